@@ -34,7 +34,7 @@ groups:
         expr: wcn_db_store_trouble > 0
         for: 1m
         annotations:
-          summary: "{{ $labels.instance }} refuses writes: {{ $labels.kind }}. See docs/operating.md, Full or failing disks."
+          summary: "{{ $labels.instance }} refuses writes: {{ $labels.kind }}. See docs/runbooks.md, Full or failing disks."
       - alert: WcnDiskNearlyFull
         expr: wcn_disk_available_space / wcn_disk_total_space < 0.15
         for: 10m

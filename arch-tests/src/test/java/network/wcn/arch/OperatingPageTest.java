@@ -19,7 +19,9 @@ import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.node.NodeSettings;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/operating.md} names everything that an operator can set or watch. */
+/**
+ * Checks that the pages of settings and metrics name everything that an operator can set or watch.
+ */
 class OperatingPageTest {
   private static final Pattern METRIC = Pattern.compile("\"((?:wcn|futures?)_[a-z_]*[a-z])\"");
 
@@ -34,7 +36,7 @@ class OperatingPageTest {
 
   @Test
   void describesEveryVariableAsTheCodeDoes() throws IOException {
-    String page = Documents.below(Path.of("..")).text("docs/operating.md");
+    String page = Documents.below(Path.of("..")).text("docs/settings.md");
     Environment node = new Environment(Map.of());
     NodeSettings.read(node);
     Environment database = new Environment(Map.of());
@@ -53,12 +55,12 @@ class OperatingPageTest {
   @Test
   void namesEveryMetric() throws IOException {
     Documents project = Documents.below(Path.of(".."));
-    assertNamed(project.inServerSources(METRIC, ""), project.text("docs/operating.md"), 20);
+    assertNamed(project.inServerSources(METRIC, ""), project.text("docs/metrics.md"), 20);
   }
 
   @Test
   void alertsAndDashboardUseMetricsThatExist() throws IOException {
-    String page = Documents.below(Path.of("..")).text("docs/operating.md");
+    String page = Documents.below(Path.of("..")).text("docs/metrics.md");
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       Set<String> names =
           Pattern.compile("\\b(?:wcn|futures?)_[a-z_]+")

@@ -17,7 +17,7 @@ import network.wcn.port.rpc.PeerClass;
 /**
  * Counts connections, calls and errors of the QUIC transport, so that operators can watch them.
  *
- * @see "docs/operating.md#metrics"
+ * @see "docs/metrics.md"
  */
 final class TransportMetrics {
   private static final String PEERS = "peers";

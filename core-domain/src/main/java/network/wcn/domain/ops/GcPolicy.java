@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param interval from one run to the next, STORAGE_GC_INTERVAL_SECS
  * @param keepHistory whether to keep expired records until told to clean up, STORAGE_KEEP_HISTORY
- * @see "docs/operating.md#database-settings"
+ * @see "docs/settings.md#database-settings"
  */
 public record GcPolicy(Duration interval, boolean keepHistory) {
   /**

@@ -35,7 +35,7 @@ import network.wcn.domain.record.Retention;
  *
  * @param missing the shards for which the database does not vote
  * @param keyspaceVersion of all requests so far; present only while {@link State#UNDECIDED}
- * @see "docs/operating.md#refilling-a-database"
+ * @see "docs/runbooks.md#refilling-a-database"
  */
 public record Completeness(State state, MissingShards missing, OptionalLong keyspaceVersion) {
   private static final long MICROS_PER_SECOND = 1_000_000;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * the environment. A later file wins over an earlier one, and the environment over all. Upper and
  * lower case of names do not matter.
  *
- * @see "docs/operating.md#files-of-settings"
+ * @see "docs/settings.md#files-of-settings"
  */
 public final class GivenVariables {
   static final String FILES = "WCN_SETTINGS";

@@ -11,7 +11,7 @@ public enum Unready {
   DB_UNREACHABLE("start the database; if it runs, wcn node doctor says what is in the way"),
   REFILLING("wait: the other operators send what the database lacks"),
   UNFILLED(
-      "nobody sends what the database lacks: see docs/operating.md, Refilling a database,"
+      "nobody sends what the database lacks: see docs/runbooks.md, Refilling a database,"
           + " for wcn db import and wcn db release"),
   CLOCK_WRONG("set the clock: timedatectl set-ntp true"),
   VIEW_STALE("run wcn node doctor: no provider of the chain answers"),
@@ -19,7 +19,7 @@ public enum Unready {
   DISK_FULL("make room on the disk"),
   DISK_READ_ONLY("check the disk: dmesg says why it can only be read"),
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
-  CORRUPT("see docs/operating.md, Damaged files"),
+  CORRUPT("see docs/runbooks.md, Damaged files"),
   CONNECTING("wait a moment: it has just started, and does not reach the other operators yet");
 
   private final String advice;

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>A database that no node has used yet is ready, so that a script can wait for it before it
  * starts the nodes.
  *
- * @see "docs/operating.md#refilling-a-database"
+ * @see "docs/runbooks.md#refilling-a-database"
  */
 final class FillWatch implements FillListener {
   private static final Logger log = LoggerFactory.getLogger(FillWatch.class);
