@@ -83,6 +83,12 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-app-base</artifactId>
     </dependency>
+    <!-- Optional for the client, but one of its public types shows it. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>

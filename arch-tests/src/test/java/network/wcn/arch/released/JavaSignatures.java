@@ -9,6 +9,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * Lists what a Java program can rely on, one fact on each line: that a type exists, its supertypes,
- * its public and protected members, and whether it can be extended.
+ * its public and protected members, a record's components, and whether it can be extended.
  */
 final class JavaSignatures {
   /** Marks a method that an implementation has to have. A new one breaks those that exist. */
@@ -122,11 +123,21 @@ final class JavaSignatures {
         .filter(parent -> isVisible(parent) && !isImplied(parent))
         .forEach(parent -> facts.add(" is " + parent.getName()));
     members(type).forEach(member -> facts.add(" has " + signature(member)));
+    if (type.isRecord()) {
+      facts.add(" components " + components(type));
+    }
     if (isExtensible(type)) {
       facts.add(" extensible");
       abstractMethods(type).forEach(method -> facts.add(REQUIRES + call(method)));
     }
     return facts;
+  }
+
+  /** A record pattern names all components in order, so even one more breaks a program. */
+  private static String components(Class<?> record) {
+    return Stream.of(record.getRecordComponents())
+        .map(RecordComponent::getName)
+        .collect(Collectors.joining(", ", "(", ")"));
   }
 
   private static boolean isImplied(Class<?> parent) {

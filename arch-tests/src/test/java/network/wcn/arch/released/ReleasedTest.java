@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -19,13 +21,16 @@ import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.OracleSettings;
+import network.wcn.app.voter.wiring.VoterSettings;
 import network.wcn.bench.Main;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Fails when something disappears that a release has had. What releases had is recorded in {@code
- * src/test/resources/released}, so this needs neither their jars nor the history.
+ * src/test/resources/released}, so this needs neither their jars nor the history. {@code
+ * ReleasedCallsIT} checks what needs a running network.
  *
  * @see "docs/compatibility.md"
  */
@@ -33,7 +38,13 @@ class ReleasedTest {
   private static final Path ROOT = Path.of("..");
   private static final Path RECORDS = Path.of("src/test/resources/released");
   private static final Pattern VARIABLE = Pattern.compile("\\b[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\\b");
-  private static final Pattern PATH = Pattern.compile("(?<=\")/[\\w./]*(?=\")");
+  private static final Pattern METRIC = Pattern.compile("(?<=\")(wcn|futures?)_[a-z_]*[a-z](?=\")");
+  private static final Map<String, Consumer<Environment>> SERVERS =
+      Map.of(
+          "node", NodeSettings::read,
+          "db", DatabaseSettings::read,
+          "voter", VoterSettings::read,
+          "oracle", OracleSettings::read);
 
   private static SortedSet<String> released(String list) throws IOException {
     SortedSet<String> lines = new TreeSet<>(Files.readAllLines(RECORDS.resolve(list + ".txt")));
@@ -87,8 +98,15 @@ class ReleasedTest {
   }
 
   @Test
-  void serversStillReadEveryVariable() throws IOException {
-    assertKept(released("server-variables"), serverVariables());
+  void serversStillReadEveryVariableAndAcceptItsValues() throws IOException {
+    List<String> refused = new ArrayList<>();
+    for (String line : released("server-variables")) {
+      List<String> words = List.of(line.split(" ", -1));
+      Consumer<Environment> reader = Objects.requireNonNull(SERVERS.get(words.getFirst()));
+      refused.addAll(AcceptedValues.refused(reader, words.get(1), words.subList(2, words.size())));
+    }
+
+    assertEquals(List.of(), refused, "released, and refused now");
   }
 
   @Test
@@ -101,28 +119,19 @@ class ReleasedTest {
   }
 
   @Test
-  void serversStillNameEveryRoute() throws IOException {
-    Set<String> routes = new TreeSet<>();
-    for (String server : List.of("node", "db")) {
-      Set<String> paths = found(PATH, "app-base/src/main", "app-" + server + "/src/main");
-      for (String path : paths) {
-        routes.add(server + " " + path);
-        paths.forEach(suffix -> routes.add(server + " " + path + suffix));
-      }
-    }
-
-    assertKept(released("routes"), routes);
+  void serversStillNameEveryMetric() throws IOException {
+    assertKept(released("metrics"), metrics());
   }
 
-  private static SortedSet<String> serverVariables() {
-    SortedSet<String> lines = new TreeSet<>();
-    Map.<String, Consumer<Environment>>of("node", NodeSettings::read, "db", DatabaseSettings::read)
-        .forEach((server, reader) -> {
-          Environment environment = new Environment(Map.of());
-          reader.accept(environment);
-          environment.variables().forEach(known -> lines.add(server + " " + known.name()));
-        });
-    return lines;
+  private static Set<String> metrics() throws IOException {
+    try (Stream<Path> modules = Files.list(ROOT)) {
+      return found(
+          METRIC,
+          modules
+              .map(module -> module.getFileName() + "/src/main/java")
+              .filter(sources -> sources.matches("(app-(?!cli)|adapters-|ports/|client/).*"))
+              .toArray(String[]::new));
+    }
   }
 
   /** Returns the matches of a pattern in files, and in all files below directories. */
@@ -147,7 +156,10 @@ class ReleasedTest {
   void recordsARelease() throws IOException {
     record("java", JavaSignatures.of(JavaSignatures.publicTypes(ROOT)));
     record("commands", CommandSignatures.of(Main.commandLine()));
-    record("server-variables", serverVariables());
+    record("metrics", metrics());
+    for (var server : SERVERS.entrySet()) {
+      record("server-variables", AcceptedValues.of(server.getKey(), server.getValue()));
+    }
   }
 
   private static void record(String list, Set<String> present) throws IOException {
