@@ -40,6 +40,21 @@ tests:
           - exp_annotations:
               summary: The operator was up for 30% of the last day. The network expects 99 %.
 
+  - name: a stalled disk is told at once, and still after a restart has ended the stall
+    interval: 1m
+    input_series:
+      - {series: 'wcn_disk_oldest_call_seconds{instance="db"}', values: "0x9 40 0x30"}
+      - {series: 'wcn_disk_stalls{instance="db"}', values: "0x9 1 0x30"}
+    alert_rule_test:
+      - {alertname: WcnDiskStalled, eval_time: 9m}
+      - alertname: WcnDiskStalled
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {instance: db}
+            exp_annotations:
+              summary: The disk of db has not answered for 15 s or more. See docs/runbooks.md, Full or failing disks.
+      - {alertname: WcnDiskStalled, eval_time: 30m}
+
   - name: a missing backup is told after an hour, since a new database has none at first
     interval: 1m
     input_series:

@@ -35,6 +35,10 @@ groups:
         for: 1m
         annotations:
           summary: "{{ $labels.instance }} refuses writes: {{ $labels.kind }}. See docs/runbooks.md, Full or failing disks."
+      - alert: WcnDiskStalled
+        expr: wcn_disk_oldest_call_seconds >= 15 or increase(wcn_disk_stalls[10m]) > 0
+        annotations:
+          summary: "The disk of {{ $labels.instance }} has not answered for 15 s or more. See docs/runbooks.md, Full or failing disks."
       - alert: WcnDiskNearlyFull
         expr: wcn_disk_available_space / wcn_disk_total_space < 0.15
         for: 10m

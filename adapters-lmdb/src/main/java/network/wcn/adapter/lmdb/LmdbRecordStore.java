@@ -75,7 +75,10 @@ public final class LmdbRecordStore implements CopyableStore {
           Thread.ofPlatform().name("lmdb-sweep").daemon().factory());
   private final AtomicReference<@Nullable StoreException> sweepFault = new AtomicReference<>();
   private final OpenGate gate = new OpenGate();
-  private final ReentrantLock writing = new ReentrantLock();
+
+  /** Fair, so that a batch gets its turn between two runs of a purge. */
+  private final ReentrantLock writing = new ReentrantLock(true);
+
   private final AtomicBoolean isReadOnlyTold = new AtomicBoolean();
   private volatile boolean isMapFull;
 

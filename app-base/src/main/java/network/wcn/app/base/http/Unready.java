@@ -19,6 +19,7 @@ public enum Unready {
   DISK_FULL("make room on the disk"),
   DISK_READ_ONLY("check the disk: dmesg says why it can only be read"),
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
+  DISK_STALLED("check the disk and its link: dmesg says why calls do not return"),
   CORRUPT("see docs/runbooks.md, Damaged files"),
   CONNECTING("wait a moment: it has just started, and does not reach the other operators yet");
 

@@ -1,12 +1,10 @@
 package network.wcn.app.db.health;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import network.wcn.port.storage.engine.FileTree;
 import org.jspecify.annotations.Nullable;
 
 /** Tells {@link StoreWatch} how much of the disk is free, and whether it can be written to. */
@@ -35,21 +33,7 @@ interface Disk {
 
       @Override
       public void tryWriting() throws IOException {
-        Path file = directory.resolve("TRIAL");
-        try (FileChannel channel =
-            FileChannel.open(
-                file,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-          ByteBuffer zeros = ByteBuffer.allocate(TRIAL_BYTES);
-          while (zeros.hasRemaining()) {
-            channel.write(zeros);
-          }
-          channel.force(true);
-        } finally {
-          Files.deleteIfExists(file);
-        }
+        FileTree.tryWriting(directory, TRIAL_BYTES);
       }
     };
   }

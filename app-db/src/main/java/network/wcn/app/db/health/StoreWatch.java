@@ -15,6 +15,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import network.wcn.app.base.disk.DiskWatchdog;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.RestorableStore;
@@ -35,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * seconds whether it is gone: it writes a file, then a {@linkplain Watched#probe probe} through the
  * engine. If only the engine fails, it is opened again. The thread also asks the engine for errors
  * of its background work, so that damage is reported before a client reads it. Damage lasts until
- * the store is replaced, because no test can show that it is gone.
+ * the store is replaced, because no test can show that it is gone. Calls that do not return are
+ * reported by a {@link DiskWatchdog}.
  */
 public final class StoreWatch implements StoreListener, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StoreWatch.class);
@@ -50,6 +53,7 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
   private final long reserveBytes;
   private final Readiness readiness;
   private final Ticker ticker;
+  private final DiskWatchdog watchdog;
   private final Map<Unready, Metrics.Counter> faults = new EnumMap<>(Unready.class);
   private final Metrics.Counter reopenings;
   private final ScheduledExecutorService thread =
@@ -82,6 +86,7 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
     this.reserveBytes = reserveBytes;
     this.readiness = readiness;
     this.ticker = ticker;
+    this.watchdog = new DiskWatchdog(readiness, metrics, ticker);
     this.lastTestNanos = ticker.nanos() - TEST_INTERVAL_NANOS;
     this.reopenings = metrics.counter("wcn_db_store_reopenings");
     for (StoreException.Kind kind : StoreException.Kind.values()) {
@@ -108,6 +113,11 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
 
   private synchronized boolean stands(Unready trouble) {
     return problems.contains(trouble);
+  }
+
+  /** Returns what times the calls to the disk; the caller starts and closes it. */
+  public DiskWatchdog watchdog() {
+    return watchdog;
   }
 
   /** Begins to watch {@code store}. Problems from its opening are known when this returns. */
@@ -264,6 +274,11 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
     if (isReserveTouched) {
       throw reserveTouched();
     }
+  }
+
+  @Override
+  public <T> T timed(String what, Supplier<T> call) {
+    return watchdog.timed(what, call);
   }
 
   @Override

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import network.wcn.app.base.disk.DiskGauges;
+import network.wcn.app.base.disk.DiskWatchdog;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.http.Readiness;
@@ -88,6 +90,9 @@ public final class DatabaseServer {
             readiness,
             metrics,
             ticker);
+    DiskWatchdog disk = watch.watchdog();
+    lifecycle.onClose("disk watchdog", disk);
+    disk.start(settings.storage().directory());
     Optional<CopyProgress> imported = completeImport();
     RestorableStore store = openStore(watch);
     lifecycle.onClose("store", store);
@@ -101,7 +106,8 @@ public final class DatabaseServer {
     lifecycle.onClose("readers", readers);
     GroupCommitter committer = new GroupCommitter(store, bounds(), retention, ticker, metrics);
     lifecycle.onClose("committer", committer);
-    areResponsive.set(() -> !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
+    areResponsive.set(
+        () -> disk.isLive() && !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
     exportGauges(store);
 
     administration(store, readiness).start(lifecycle, health);
@@ -177,11 +183,12 @@ public final class DatabaseServer {
   private void exportGauges(RestorableStore store) {
     metrics.gauge("wcn_db_missing_shards", () -> store.missing().count());
     SystemGauges.register(metrics);
-    SystemGauges.registerDisk(metrics, settings.storage().directory());
-    metrics.gauge(
+    DiskGauges ofDisk = new DiskGauges(metrics);
+    SystemGauges.registerDisk(ofDisk, settings.storage().directory());
+    ofDisk.gauge(
         "wcn_db_directory_bytes", () -> FileTree.sizeBytes(settings.storage().directory()));
     metrics.gauge("wcn_db_version", () -> (double) BuildVersion.current().number());
-    EngineMetrics.export(store, metrics, ticker);
+    EngineMetrics.export(store, ofDisk, ticker);
   }
 
   private ServerSettings server(String name, int port, Priority priority) {

@@ -220,6 +220,10 @@ public final class RestorableStore implements CopyableStore {
     }
   }
 
+  private <T> T timed(String what, Supplier<T> call) {
+    return using(() -> listener.timed(what, call));
+  }
+
   /** Tells the listener if {@code call} fails. */
   private <T> T heard(Supplier<T> call) {
     try {
@@ -248,17 +252,17 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public <T> T reading(Function<RecordReader, T> read) {
-    return using(() -> read.apply(current));
+    return timed("a read", () -> read.apply(current));
   }
 
   @Override
   public Optional<StoredRecord> read(RecordKey key) {
-    return using(() -> current.read(key));
+    return timed("a read", () -> current.read(key));
   }
 
   @Override
   public Optional<RecordHeader> readHeader(RecordKey key) {
-    return using(() -> current.readHeader(key));
+    return timed("a read", () -> current.readHeader(key));
   }
 
   @Override
@@ -273,19 +277,21 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public List<MergeResult> apply(List<Merge> merges) {
-    return using(() -> {
-      listener.writing();
-      return current.apply(merges);
-    });
+    return timed(
+        "a write",
+        () -> {
+          listener.writing();
+          return current.apply(merges);
+        });
   }
 
   @Override
   public ExportCursor export(PositionRange range, Optional<RecordKey> from) {
-    ExportCursor cursor = using(() -> current.export(range, from));
+    ExportCursor cursor = timed("an export", () -> current.export(range, from));
     return new ExportCursor() {
       @Override
       public Optional<ExportedRecord> next() {
-        return heard(cursor::next);
+        return heard(() -> listener.timed("an export", cursor::next));
       }
 
       @Override

@@ -3,6 +3,7 @@ package network.wcn.port.storage.engine;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,9 @@ import network.wcn.domain.Bytes;
 
 /** Writes files so that a power cut cannot damage them; lists, measures and deletes directories. */
 public final class FileTree {
+  /** The file of {@link #tryWriting}. */
+  static final String TRIAL_FILE = "TRIAL";
+
   private FileTree() {}
 
   /** Returns the files below {@code directory} in a fixed order. */
@@ -77,6 +81,22 @@ public final class FileTree {
     sync(Files.write(partial, content.toArray(), StandardOpenOption.WRITE));
     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     sync(file.resolveSibling("")); // The directory, which holds the name.
+  }
+
+  /** Puts {@code bytes} zeros on stable storage, in a file that loses its name at once. */
+  public static void tryWriting(Path directory, int bytes) throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(
+            directory.resolve(TRIAL_FILE),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      ByteBuffer zeros = ByteBuffer.allocate(bytes);
+      while (zeros.hasRemaining()) {
+        channel.write(zeros);
+      }
+      channel.force(true);
+    }
   }
 
   /** Puts a file, or the names in a directory, on stable storage. */

@@ -36,7 +36,8 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   private static final String FORMAT_FILE = "FORMAT";
   private static final String PARTIAL_FILE = "FORMAT.partial";
   private static final String DATA_DIRECTORY = "db";
-  private static final Set<String> NOT_OURS_BUT_HARMLESS = Set.of("lost+found", LOCK_FILE);
+  private static final Set<String> NOT_OURS_BUT_HARMLESS =
+      Set.of("lost+found", LOCK_FILE, FileTree.TRIAL_FILE);
 
   /** The reference implementation keeps RocksDB's files at the top of its directory. */
   private static final Set<String> PLAIN_ROCKSDB_FILES = Set.of("CURRENT", "IDENTITY");
