@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.record.Retention;
 
 /**
  * Decides when a database makes backups and which it keeps.
@@ -92,6 +93,14 @@ public record BackupPolicy(Duration interval, int retentionDays) {
         .limit(Math.max(0, complete.size() - 1))
         .filter(row -> row.createdAt().isBefore(oldestKept))
         .toList();
+  }
+
+  /**
+   * Returns whether a dump may hold records whose deletion the network has forgotten. The age of
+   * one that is dated far ahead is unknown, so that counts as old, too.
+   */
+  public static boolean isTooOldToRestore(Instant createdAt, Instant now) {
+    return Duration.between(createdAt, now).abs().toSeconds() >= Retention.TOMBSTONE_TTL_SECONDS;
   }
 
   /** Returns the free space without which no backup is begun, in bytes. */

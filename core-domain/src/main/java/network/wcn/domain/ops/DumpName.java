@@ -3,6 +3,8 @@ package network.wcn.domain.ops;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 
 /** Names a backup's file after its start: {@code wcn_db_2025-09-18T04-00-00-000Z.dump}. */
 public final class DumpName {
@@ -21,5 +23,18 @@ public final class DumpName {
   /** Returns the name of a dump that is begun at {@code time}, to the millisecond. */
   public static String at(Instant time) {
     return PREFIX + TIME.format(time) + SUFFIX;
+  }
+
+  /** Returns when the dump with this name was begun, unless the file was renamed. */
+  public static Optional<Instant> timeOf(String name) {
+    if (!name.startsWith(PREFIX) || !name.endsWith(SUFFIX)) {
+      return Optional.empty();
+    }
+    try {
+      String time = name.substring(PREFIX.length(), name.length() - SUFFIX.length());
+      return Optional.of(TIME.parse(time, Instant::from));
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
   }
 }

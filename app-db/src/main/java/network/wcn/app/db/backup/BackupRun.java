@@ -66,7 +66,7 @@ final class BackupRun {
     DumpRow completed;
     try {
       // An interrupted backup may have left it, and the disk may be full now.
-      FileTree.remove(database.resolve(COPY));
+      removeCopy(database);
       dumps.catalog().put(row);
       checkSpace(needed);
       long size = write(row);
@@ -83,6 +83,11 @@ final class BackupRun {
         .addKeyValue("millis", completed.meta().durationMillis())
         .log("Backed up");
     return completed;
+  }
+
+  /** Deletes the copy that an interrupted backup has left. No backup may be running. */
+  static void removeCopy(Path database) throws IOException {
+    FileTree.remove(database.resolve(COPY));
   }
 
   /** Deletes databases that earlier restores replaced. If that fails, the dump is still good. */

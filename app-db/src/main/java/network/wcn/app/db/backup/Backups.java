@@ -1,7 +1,5 @@
 package network.wcn.app.db.backup;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,18 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import network.wcn.app.db.store.MissingShardsFile;
-import network.wcn.app.db.store.Replacement;
+import java.util.Set;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.ops.BackupPolicy;
-import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
-import network.wcn.domain.record.Retention;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
-import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
-import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
@@ -33,11 +26,6 @@ import org.slf4j.LoggerFactory;
 public final class Backups {
   private static final Logger log = LoggerFactory.getLogger(Backups.class);
 
-  /** How long a restore waits for calls that use the old database. */
-  private static final Duration DRAIN = Duration.ofSeconds(10);
-
-  private static final long MEMORY_HOURS = Retention.TOMBSTONE_TTL_SECONDS / 3_600;
-
   private final StoreEngine engine;
   private final Path database;
   private final DumpDirectory dumps;
@@ -45,6 +33,7 @@ public final class Backups {
   private final BackupMetrics metrics;
   private final WallClock clock;
   private final Ticker ticker;
+  private final Restoration restoration;
 
   /** Also tidies up what an earlier process left half done. */
   public Backups(
@@ -61,6 +50,7 @@ public final class Backups {
     this.settings = settings;
     this.clock = clock;
     this.ticker = ticker;
+    this.restoration = new Restoration(engine, database, settings, clock);
     settle();
     this.metrics = new BackupMetrics(metrics, dumps.catalog());
   }
@@ -124,84 +114,29 @@ public final class Backups {
     Path dump = dumps.resolve(path);
     // Under the lock: another process would delete the scratch directory.
     try (ProcessLock _ = dumps.take()) {
-      Path scratch = dumps.scratch();
-      try {
-        return unpacking().unpack(dump, scratch.resolve("database"));
-      } finally {
-        FileTree.remove(scratch);
-      }
-    } catch (IOException e) {
-      throw new DumpException(
-          DumpProblem.RESTORE_FAILED, "the scratch directory cannot be made or removed: " + e, e);
+      return restoration.verify(dump, dumps.path());
     }
   }
 
-  private Unpacking unpacking() {
-    return new Unpacking(engine, settings.secrets());
-  }
-
-  /**
-   * Refuses a dump that is older than the network's memory of deletions: it may hold what others
-   * have deleted and forgotten. Operators restore it all the same with {@code option}.
-   */
+  /** Refuses a dump that may bring deleted records back, and names {@code option} as the remedy. */
   public void requireRecent(Optional<String> path, String option) {
     String name = String.valueOf(dumps.resolve(path).getFileName());
-    for (DumpRow row : dumps.catalog().rows()) {
-      long hours = Duration.between(row.createdAt(), clock.now()).toHours();
-      if (row.fileName().equals(name) && hours >= MEMORY_HOURS) {
-        throw new DumpException(
-            DumpProblem.DUMP_TOO_OLD,
-            "the dump is %d hours old, and deletions are remembered for %d: it can bring deleted records back. An empty database is filled by the other operators. To restore it all the same, use %s"
-                .formatted(hours, MEMORY_HOURS, option));
-      }
-    }
+    dumps.catalog().rows().stream()
+        .filter(row -> row.fileName().equals(name))
+        .forEach(row -> restoration.requireRecent(row.createdAt(), option));
   }
 
   /**
-   * Replaces the database by a dump, whether a {@code store} is open or not. If anything is wrong,
-   * the database is as it was before.
+   * Replaces the database by a dump of the catalogue, whether a {@code store} is open or not. If
+   * anything is wrong, the database is as it was before.
    */
   public Path restore(Optional<RestorableStore> store, Optional<String> path) {
     Path dump = dumps.resolve(path);
     try (ProcessLock _ = dumps.take()) {
-      log.atInfo().addKeyValue("dump", dump).log("Restoring");
-      restore(dump, store);
-      log.atInfo().addKeyValue("dump", dump).log("Restored");
+      store.ifPresentOrElse(
+          open -> restoration.replace(open, dump),
+          () -> restoration.replaceClosed(dump, Set.of(Restoration.Consent.ACCEPT_OLD)));
       return dump;
     }
-  }
-
-  private void restore(Path dump, Optional<RestorableStore> store) {
-    try {
-      if (store.isPresent()) {
-        try (Replacement restored = new Replacement(database, clock.now())) {
-          unpack(dump, restored);
-          store.get().replace(restored, DRAIN);
-        }
-      } else {
-        restoreClosed(dump);
-      }
-    } catch (IOException | RuntimeException failure) {
-      log.atError().addKeyValue("dump", dump).setCause(failure).log("A restore failed");
-      throw failure instanceof DumpException fault
-          ? fault
-          : new DumpException(
-              DumpProblem.RESTORE_FAILED, "restoring failed: " + failure.getMessage(), failure);
-    }
-  }
-
-  private void restoreClosed(Path dump) throws IOException {
-    Files.createDirectories(database);
-    try (ProcessLock _ = StoreDirectory.lock(database);
-        Replacement restored = new Replacement(database, clock.now())) {
-      unpack(dump, restored);
-      restored.decide();
-      Replacement.finishLocked(database);
-    }
-  }
-
-  private void unpack(Path dump, Replacement restored) throws IOException {
-    DumpManifest _ = unpacking().unpack(dump, restored.restoring());
-    MissingShardsFile.mark(restored.restoring());
   }
 }

@@ -1,13 +1,21 @@
 package network.wcn.app.db.backup;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.wcn.app.base.input.InputException;
 import network.wcn.domain.ops.DumpName;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
@@ -32,6 +40,11 @@ public final class DumpDirectory {
   private DumpDirectory(Path directory) {
     this.directory = directory;
     this.catalog = new DumpCatalog(directory);
+  }
+
+  /** Returns {@code directory} as it is: it may be missing, read-only or another user's. */
+  public static DumpDirectory at(Path directory) {
+    return new DumpDirectory(directory.toAbsolutePath().normalize());
   }
 
   /** Opens {@code directory}, which is made (with its parents) if it is missing. */
@@ -84,7 +97,43 @@ public final class DumpDirectory {
 
   /** Returns a new, empty directory. The caller removes it, or else the next start does. */
   Path scratch() throws IOException {
-    return Files.createTempDirectory(directory, SCRATCH_PREFIX);
+    return scratchIn(directory);
+  }
+
+  static Path scratchIn(Path parent) throws IOException {
+    return Files.createTempDirectory(parent, SCRATCH_PREFIX);
+  }
+
+  /** Returns whether this process can unpack {@code dump} here. */
+  public boolean hasRoomFor(Path dump) {
+    try {
+      return Files.isWritable(directory) && fileStore().getUsableSpace() >= Files.size(dump);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Returns the dumps here that the catalogue does not list, such as copies from elsewhere. */
+  public List<Path> unlisted() {
+    Set<String> listed = catalog.rows().stream().map(DumpRow::fileName).collect(Collectors.toSet());
+    try {
+      return FileTree.namesIn(directory).stream()
+          .filter(name -> name.endsWith(DumpName.SUFFIX) && !listed.contains(name))
+          .sorted(Comparator.reverseOrder())
+          .map(directory::resolve)
+          .toList();
+    } catch (NoSuchFileException _) {
+      return List.of();
+    } catch (IOException e) {
+      throw new DumpException(
+          DumpProblem.DUMP_FILE_ACCESS_ERROR,
+          "the dump directory cannot be read: " + InputException.describe(e),
+          e);
+    }
+  }
+
+  public Path path() {
+    return directory;
   }
 
   public DumpCatalog catalog() {
@@ -129,20 +178,31 @@ public final class DumpDirectory {
     } catch (InvalidPathException _) {
       throw notOurs(text);
     }
-    if (!Files.exists(place)) {
-      throw new DumpException(DumpProblem.DUMP_FILE_NOT_FOUND, "Dump file not found: " + text);
-    }
-    if (!Files.isRegularFile(place)) {
-      throw new DumpException(DumpProblem.INVALID_DUMP_FILE, "Dump path is not a file: " + text);
-    }
-    if (!Files.isReadable(place)) {
-      throw new DumpException(
-          DumpProblem.DUMP_FILE_ACCESS_ERROR, "Dump file cannot be read: " + text);
-    }
+    requireReadable(place, text);
     if (!isCompleted(place)) {
       throw notOurs(text);
     }
     return place;
+  }
+
+  /** Refuses {@code place}, which the user has named {@code text}, unless it is a readable file. */
+  public static void requireReadable(Path place, String text) {
+    try {
+      if (!Files.readAttributes(place, BasicFileAttributes.class).isRegularFile()) {
+        throw new DumpException(DumpProblem.INVALID_DUMP_FILE, "Dump path is not a file: " + text);
+      }
+      Files.newInputStream(place).close();
+    } catch (AccessDeniedException e) {
+      throw new DumpException(
+          DumpProblem.DUMP_FILE_ACCESS_ERROR,
+          "Dump file cannot be read by user " + System.getProperty("user.name") + ": " + text,
+          e);
+    } catch (IOException e) {
+      throw Files.exists(place)
+          ? new DumpException(
+              DumpProblem.DUMP_FILE_ACCESS_ERROR, "Dump file cannot be read: " + text, e)
+          : new DumpException(DumpProblem.DUMP_FILE_NOT_FOUND, "Dump file not found: " + text, e);
+    }
   }
 
   private DumpException notOurs(String path) {

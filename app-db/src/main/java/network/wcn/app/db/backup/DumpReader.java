@@ -40,6 +40,15 @@ public final class DumpReader {
    * Writes the files of {@code dump} durably to {@code directory}, which is empty, and checks them.
    */
   public DumpManifest extract(Path dump, Path directory) {
+    return read(dump, Optional.of(directory));
+  }
+
+  /** Checks every byte of {@code dump}, and writes nothing. */
+  DumpManifest check(Path dump) {
+    return read(dump, Optional.empty());
+  }
+
+  private DumpManifest read(Path dump, Optional<Path> directory) {
     try (InputStream file = new BufferedInputStream(Files.newInputStream(dump), BUFFER_BYTES)) {
       Extraction extraction = new Extraction(Files.size(dump), directory);
       Optional<DumpCipher> cipher = Optional.empty();
@@ -55,7 +64,9 @@ public final class DumpReader {
         }
       }
       DumpManifest manifest = extraction.checked(cipher);
-      syncDirectories(directory);
+      if (directory.isPresent()) {
+        syncDirectories(directory.get());
+      }
       return manifest;
     } catch (EOFException | ZipException | IllegalArgumentException damage) {
       throw DumpException.invalid("the dump is damaged: " + damage.getMessage());
@@ -75,14 +86,14 @@ public final class DumpReader {
 
   private static final class Extraction {
     private final long dumpBytes;
-    private final Path directory;
+    private final Optional<Path> directory;
     private final List<DumpManifest.Entry> files = new ArrayList<>();
     private Bytes manifest = Bytes.empty();
     private Bytes mac = Bytes.empty();
     private long unpackedBytes;
     private final Progress progress = new Progress("Unpacking a dump", Ticker.system());
 
-    Extraction(long dumpBytes, Path directory) {
+    Extraction(long dumpBytes, Optional<Path> directory) {
       this.dumpBytes = dumpBytes;
       this.directory = directory;
     }
@@ -107,7 +118,11 @@ public final class DumpReader {
     }
 
     private DumpManifest.Entry readFile(String path, InputStream in) throws IOException {
-      Path file = directory.resolve(checkedPath(path));
+      if (directory.isEmpty()) {
+        return DumpManifest.Entry.copy(
+            checkedPath(path), in, OutputStream.nullOutputStream(), this::moving);
+      }
+      Path file = directory.get().resolve(checkedPath(path));
       Files.createDirectories(file.resolveSibling("."));
       DumpManifest.Entry entry;
       try (OutputStream out = SyncingOutputStream.create(file)) {

@@ -23,17 +23,13 @@ final class Unpacking {
   DumpManifest unpack(Path dump, Path directory) {
     DumpManifest manifest;
     try {
-      checkSpace(dump, directory);
+
       Files.createDirectory(directory);
       manifest = new DumpReader(secrets).extract(dump, directory);
     } catch (IOException e) {
       throw new DumpException(DumpProblem.RESTORE_FAILED, "the dump cannot be unpacked: " + e, e);
     }
-    if (!manifest.engine().equals(engine.name())) {
-      throw new DumpException(
-          DumpProblem.INVALID_DUMP_FILE,
-          "the dump is of the engine " + manifest.engine() + ", this is " + engine.name());
-    }
+    requireEngine(manifest);
     RecordCounts found = count(directory);
     if (!found.equals(manifest.counts())) {
       throw new DumpException(
@@ -43,13 +39,23 @@ final class Unpacking {
     return manifest;
   }
 
-  private static void checkSpace(Path dump, Path directory) throws IOException {
-    long needed = Files.size(dump);
-    long free = Files.getFileStore(directory.resolveSibling(".")).getUsableSpace();
-    if (free < needed) {
-      throw new DumpException(
-          DumpProblem.RESTORE_FAILED,
-          "unpacking needs " + needed + " free bytes beside the database, there are " + free);
+  /** Checks all that can be checked of {@code dump} without unpacking it. */
+  DumpManifest check(Path dump) {
+    DumpManifest manifest = new DumpReader(secrets).check(dump);
+    requireEngine(manifest);
+    return manifest;
+  }
+
+  private void requireEngine(DumpManifest manifest) {
+    if (!manifest.engine().equals(engine.name())) {
+      throw DumpException.invalid(
+          "the dump is of the engine %1$s, this is %2$s: set STORAGE_BACKEND=%1$s"
+              .formatted(manifest.engine(), engine.name()));
+    }
+    if (manifest.engineFormat() > engine.formatVersion()) {
+      throw DumpException.invalid(
+          "the dump is of the later version %s, in format %d; the newest known here is %d"
+              .formatted(manifest.writer(), manifest.engineFormat(), engine.formatVersion()));
     }
   }
 

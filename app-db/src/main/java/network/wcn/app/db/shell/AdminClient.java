@@ -50,7 +50,7 @@ final class AdminClient {
             .orElseThrow(() ->
                 DatabaseAccess.wrongSettings(
                     "a process holds the database, and its admin port wants a password: set"
-                        + " ADMIN_PASSWORD to that of the server"));
+                        + " ADMIN_PASSWORD to that of the server, or stop it"));
     return JSON.createObjectNode().put("password", password.text().toUtf8());
   }
 
@@ -87,7 +87,7 @@ final class AdminClient {
       HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
       if (response.statusCode() == NOT_FOUND) {
         throw new CommandException(
-            "the server at %s does not offer %s: start it with ADMIN_PASSWORD and DUMP_DIR"
+            "the server at %s does not offer %s: start it with ADMIN_PASSWORD and DUMP_DIR, or stop it"
                 .formatted(request.uri().getAuthority(), request.uri().getPath()));
       }
       JsonNode answer = JSON.readTree(response.body());

@@ -1,20 +1,30 @@
 package network.wcn.app.db.shell;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.db.backup.Backups;
 import network.wcn.app.db.backup.DumpDirectory;
 import network.wcn.app.db.backup.DumpManifest;
 import network.wcn.app.db.backup.DumpRowJson;
+import network.wcn.app.db.backup.Restoration;
 import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.RestoreTarget;
+import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
-import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.ProcessLock;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +34,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "backup", description = "Creates, lists, verifies and restores dumps.")
 final class BackupCommand extends CommandGroup {
   private static final String PATH = "dump_path";
-  private static final String ACCEPT_OLD = "--accept-old";
+  private static final String DUMP = "The name of a file in the dump directory, or any path.";
+
+  /** Why a server refuses a dump that a restore without it would take. */
+  private static final Set<String> NEEDS_STOPPED_SERVER =
+      Set.of(DumpProblem.INVALID_DUMP_PATH.name(), DumpProblem.DUMP_FILE_NOT_FOUND.name());
 
   @Command(
       name = "now",
@@ -37,31 +51,36 @@ final class BackupCommand extends CommandGroup {
     DatabaseAccess database = options.access();
     output.answer(
         output.during(
-            "Backing up",
-            () ->
-                database.work(
-                    "/db_dump/v1",
-                    store -> {
-                      Backups backups = database.backups();
-                      DumpRow row = backups.backUp(store);
-                      return DumpRowJson.created(row, backups.pathOf(row).toString());
-                    })));
+            "Backing up", () -> database.work("/db_dump/v1", store -> backUp(database, store))));
+  }
+
+  private static JsonNode backUp(DatabaseAccess database, RestorableStore store) {
+    try (Ownership _ = new Ownership(database.dumpDirectory())) {
+      Backups backups = database.backups();
+      DumpRow row = backups.backUp(store);
+      return DumpRowJson.created(row, backups.pathOf(row).toString());
+    }
   }
 
   @Command(name = "list", description = "Lists the dumps in the dump directory, the newest first.")
   void list(@Mixin DatabaseOptions options, @Mixin Output output) {
-    DumpDirectory dumps = options.access().dumps();
+    DumpDirectory dumps = DumpDirectory.at(options.accessToDumps().dumpDirectory());
     List<DumpRow> rows = dumps.catalog().rows().reversed();
+    List<Path> unlisted = dumps.unlisted();
+    String text =
+        Stream.concat(
+                rows.stream().map(row -> line(dumps, row)),
+                unlisted.stream().map(file -> "not in the catalogue  " + file))
+            .collect(Collectors.joining("\n"));
     output.answer(
-        rows.isEmpty()
-            ? "There are no dumps."
-            : rows.stream().map(row -> line(dumps, row)).collect(Collectors.joining("\n")),
+        text.isEmpty() ? "There are no dumps." : text,
         new JsonObject()
             .put(
                 "dumps",
                 rows.stream()
                     .map(row -> DumpRowJson.write(row, dumps.pathOf(row).toString()))
-                    .toList()));
+                    .toList())
+            .put("unlisted", unlisted.stream().map(Path::toString).toList()));
   }
 
   private static String line(DumpDirectory dumps, DumpRow row) {
@@ -74,19 +93,28 @@ final class BackupCommand extends CommandGroup {
       name = "verify",
       description = {
         "Proves that a dump can be restored.",
-        "Unpacks it into a temporary directory beside it and compares checksums and counts with what",
-        "the dump says; the database is not touched."
+        "Unpacks it into a temporary directory and compares checksums and counts with what the dump",
+        "says; the database is not touched."
       })
   void verify(
       @Mixin DatabaseOptions options,
       @Mixin Output output,
-      @Parameters(
-              paramLabel = "DUMP",
-              description = "File name or path of a dump in the dump directory.")
-          String dump) {
-    DatabaseAccess database = options.access();
+      @Parameters(paramLabel = "DUMP", description = DUMP) String dump,
+      @Option(
+              names = "--scratch-dir",
+              paramLabel = "DIRECTORY",
+              description =
+                  "Where to unpack it; by default the dump directory if that has room, else the system's temporary one.")
+          @Nullable Path scratch) {
+    DatabaseAccess database = options.accessToDumps();
+    Path file = database.findDump(dump);
     DumpManifest found =
-        output.during("Verifying", () -> database.backups().verify(Optional.of(dump)));
+        output.during(
+            "Verifying",
+            () ->
+                scratch == null
+                    ? verify(database, file)
+                    : database.restoration().verify(file, scratch));
     output.tell("The dump is sound.");
     output.answer(
         new JsonObject()
@@ -98,6 +126,23 @@ final class BackupCommand extends CommandGroup {
             .put("bytes", found.sizeBytes())
             .put("singles", found.counts().singles())
             .put("fields", found.counts().fields()));
+  }
+
+  private static DumpManifest verify(DatabaseAccess database, Path dump) {
+    Optional<DumpDirectory> dumps =
+        database
+            .dumpSettings()
+            .directory()
+            .map(DumpDirectory::at)
+            .filter(directory -> directory.hasRoomFor(dump));
+    if (dumps.isEmpty()) {
+      return database.restoration().verify(dump, Path.of(System.getProperty("java.io.tmpdir")));
+    }
+    // Under the lock: another process would delete the scratch directory.
+    try (Ownership _ = new Ownership(dumps.get().path());
+        ProcessLock _ = dumps.get().take()) {
+      return database.restoration().verify(dump, dumps.get().path());
+    }
   }
 
   @Command(
@@ -114,45 +159,60 @@ final class BackupCommand extends CommandGroup {
       @Mixin Output output,
       @Parameters(
               paramLabel = "DUMP",
-              description =
-                  "File name, or path as the server sees it, of a dump in its dump directory.")
+              description = {DUMP, "A running server takes only the dumps that it lists."})
           String dump,
       @Option(
-              names = ACCEPT_OLD,
+              names = "--accept-old",
               description = {
                 "Restore it even if it is more than a day old: records that were deleted since may",
                 "come back. An empty database is filled by the other operators without that risk."
               })
-          boolean acceptsOld) {
+          boolean acceptsOld,
+      @Option(
+              names = "--discard-database",
+              description = {
+                "If the disk has no room for both, check the dump and then delete the old database",
+                "first. The server has to be stopped."
+              })
+          boolean discards) {
     DatabaseAccess database = options.access();
-    String restored = output.during("Restoring", () -> restore(database, dump, acceptsOld));
+    Set<Restoration.Consent> consent = EnumSet.noneOf(Restoration.Consent.class);
+    if (acceptsOld) {
+      consent.add(Restoration.Consent.ACCEPT_OLD);
+    }
+    if (discards) {
+      consent.add(Restoration.Consent.DISCARD_DATABASE);
+    }
+    String restored = output.during("Restoring", () -> restore(database, dump, consent));
     output.answer("Restored " + restored, new JsonObject().put(PATH, restored));
   }
 
-  private static String restore(DatabaseAccess database, String dump, boolean acceptsOld) {
-    Optional<RestorableStore> open = Optional.empty();
-    // A new machine has no database yet, so no server can have it open.
-    boolean isThere = Files.exists(database.directory());
-    try {
-      open = isThere ? database.open() : open;
-    } catch (StoreException damaged) {
-      if (damaged.kind() != StoreException.Kind.CORRUPT) {
-        throw damaged;
-      }
-      isThere = false; // That is what a dump is for.
+  private static String restore(
+      DatabaseAccess database, String dump, Set<Restoration.Consent> consent) {
+    if (RestoreTarget.isInUse(database.directory())) {
+      return askServer(database.server(), dump, consent.contains(Restoration.Consent.ACCEPT_OLD));
     }
-    if (isThere && open.isEmpty()) {
-      ObjectNode body = database.server().body().put(PATH, dump).put("accept_old", acceptsOld);
-      return database.server().post("/db_dump/v1/restore", body).path(PATH).asText();
+    Path file = database.findDump(dump);
+    try (Ownership _ = new Ownership(database.directory())) {
+      database.restoration().replaceClosed(file, consent);
     }
+    return file.toString();
+  }
+
+  private static String askServer(AdminClient server, String dump, boolean acceptsOld) {
+    ObjectNode body = server.body().put(PATH, dump).put("accept_old", acceptsOld);
     try {
-      Backups backups = database.backups();
-      if (!acceptsOld) {
-        backups.requireRecent(Optional.of(dump), ACCEPT_OLD);
+      return server.post("/db_dump/v1/restore", body).path(PATH).asText();
+    } catch (CommandException refusal) {
+      if (!NEEDS_STOPPED_SERVER.contains(refusal.kind())) {
+        throw refusal;
       }
-      return backups.restore(open, Optional.of(dump)).toString();
-    } finally {
-      open.ifPresent(RestorableStore::close);
+      throw new CommandException(
+          ExitStatus.FAILED,
+          refusal.kind(),
+          refusal.getMessage()
+              + ". A running server takes only the dumps that it lists: stop it to restore any other",
+          refusal);
     }
   }
 }

@@ -10,14 +10,18 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.UserPath;
 import network.wcn.app.db.StorageSettings;
 import network.wcn.app.db.admin.OperationSettings;
 import network.wcn.app.db.backup.BackupSettings;
 import network.wcn.app.db.backup.Backups;
 import network.wcn.app.db.backup.DumpDirectory;
+import network.wcn.app.db.backup.DumpException;
+import network.wcn.app.db.backup.Restoration;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.ops.DumpProblem;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.StoreException;
@@ -45,12 +49,31 @@ record DatabaseAccess(
     return new DatabaseAccess(storage.directory(), engine, operations.backup(), server);
   }
 
-  DumpDirectory dumps() {
-    return DumpDirectory.open(
+  Path dumpDirectory() {
+    return dumpSettings
+        .directory()
+        .orElseThrow(
+            () -> wrongSettings("there is no dump directory: set DUMP_DIR or give --dump-dir"));
+  }
+
+  /** Returns the file that a user means: one in the dump directory, or else any path. */
+  Path findDump(String text) {
+    if (text.isBlank()) {
+      throw new DumpException(DumpProblem.INVALID_DUMP_PATH, "A dump is expected, got (none)");
+    }
+    Path given = UserPath.parse(text);
+    Path dump =
         dumpSettings
             .directory()
-            .orElseThrow(() ->
-                wrongSettings("there is no dump directory: set DUMP_DIR or give --dump-dir")));
+            .map(dumps -> DumpDirectory.at(dumps).path().resolve(given))
+            .filter(inDumps -> Files.exists(inDumps) || !Files.exists(given))
+            .orElseGet(given::toAbsolutePath);
+    DumpDirectory.requireReadable(dump, text);
+    return dump;
+  }
+
+  Restoration restoration() {
+    return new Restoration(engine, directory, dumpSettings, WallClock.system());
   }
 
   /** Returns the failure of a command whose options or variables do not suffice. */
@@ -62,7 +85,7 @@ record DatabaseAccess(
     return new Backups(
         engine,
         directory,
-        dumps(),
+        DumpDirectory.open(dumpDirectory()),
         dumpSettings,
         Metrics.none(),
         WallClock.system(),
@@ -81,12 +104,14 @@ record DatabaseAccess(
   /** Does {@code work} with the database, or posts to {@code path} if a server has it open. */
   JsonNode work(String path, Function<RestorableStore, JsonNode> work) {
     requireDatabase();
-    Optional<RestorableStore> open = open();
-    if (open.isEmpty()) {
-      return server.post(path, server.body());
-    }
-    try (RestorableStore store = open.get()) {
-      return work.apply(store);
+    try (Ownership _ = new Ownership(directory)) {
+      Optional<RestorableStore> open = open();
+      if (open.isEmpty()) {
+        return server.post(path, server.body());
+      }
+      try (RestorableStore store = open.get()) {
+        return work.apply(store);
+      }
     }
   }
 

@@ -99,6 +99,13 @@ final class DatabaseOptions {
     return name.toUpperCase(Locale.ROOT).replaceFirst(IN_FILE + "$", "");
   }
 
+  /** Returns access for commands that only read dumps, also on a machine without a database. */
+  DatabaseAccess accessToDumps() {
+    Map<String, String> all = variables();
+    put(all, "ROCKSDB_DIR", "unused");
+    return DatabaseAccess.from(all);
+  }
+
   DatabaseAccess access() {
     return DatabaseAccess.from(variables());
   }

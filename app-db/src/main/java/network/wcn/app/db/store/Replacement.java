@@ -2,12 +2,14 @@ package network.wcn.app.db.store;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
+import network.wcn.port.storage.engine.RetentionClock;
 import network.wcn.port.storage.engine.StoreDirectory;
 
 /**
@@ -29,6 +31,17 @@ public final class Replacement implements AutoCloseable {
   private static final String RESTORED = "restored-";
   private static final String REPLACED = "replaced-";
 
+  /**
+   * What describes the old database and is in no backup. Left in place it would be taken for the
+   * new one's: an unfinished import would keep the server from starting.
+   */
+  private static final List<String> OF_OLD_DATABASE =
+      List.of(RetentionClock.FILE, "FORMAT.partial", "MISSING.state", "IMPORT");
+
+  private static final String FORMAT = "FORMAT";
+  private static final String DATA = "db";
+  private static final String MISSING = "MISSING";
+
   private final Path database;
   private final String time;
 
@@ -37,7 +50,17 @@ public final class Replacement implements AutoCloseable {
     this.database = database;
     this.time = now.toString().replace(':', '-').replace('.', '-');
     Files.createDirectories(database);
+    requireMovable(database.resolve(DATA));
     close();
+  }
+
+  /** Checked first: after the decision, a failed rename would keep the database from opening. */
+  private void requireMovable(Path data) throws IOException {
+    if (Files.isDirectory(data, LinkOption.NOFOLLOW_LINKS)
+        && !Files.getAttribute(data, "unix:dev").equals(Files.getAttribute(database, "unix:dev"))) {
+      throw new IOException(
+          data + " is a mount point, and cannot be replaced: mount its disk at " + database);
+    }
   }
 
   /** Returns where to write the restored database; there is nothing yet. */
@@ -71,7 +94,7 @@ public final class Replacement implements AutoCloseable {
 
   /** Finishes a decided replacement and removes an undecided one. The database must not be open. */
   public static void finish(Path database) throws IOException {
-    if (!namesIn(database, RESTORING).isEmpty() || !namesIn(database, RESTORED).isEmpty()) {
+    if (Files.exists(database.resolve(RESTORING)) || !directoriesIn(database, RESTORED).isEmpty()) {
       try (ProcessLock _ = StoreDirectory.lock(database)) {
         finishLocked(database);
       }
@@ -81,7 +104,7 @@ public final class Replacement implements AutoCloseable {
   /** Does the same while the caller holds the database's lock. */
   public static void finishLocked(Path database) throws IOException {
     FileTree.remove(database.resolve(RESTORING));
-    for (String restored : namesIn(database, RESTORED)) {
+    for (String restored : directoriesIn(database, RESTORED)) {
       String replaced = REPLACED + restored.substring(RESTORED.length());
       exchange(database, database.resolve(restored), database.resolve(replaced));
     }
@@ -93,28 +116,69 @@ public final class Replacement implements AutoCloseable {
   private static void exchange(Path database, Path restored, Path replaced) throws IOException {
     Files.createDirectories(replaced);
     Files.deleteIfExists(restored.resolve(StoreDirectory.LOCK_FILE));
-    for (String name : FileTree.namesIn(restored)) {
-      Path place = database.resolve(name);
-      if (Files.exists(place)) {
-        move(place, replaced.resolve(name));
+    if (Files.exists(restored.resolve(FORMAT))) {
+      // FORMAT goes first, so that a repetition does not set aside what has just been put in place.
+      for (String name : OF_OLD_DATABASE) {
+        setAside(database.resolve(name), replaced);
       }
-      move(restored.resolve(name), place);
+      putInPlace(FORMAT, database, restored, replaced);
+    }
+    for (String name : FileTree.namesIn(restored)) {
+      putInPlace(name, database, restored, replaced);
     }
     FileTree.sync(database);
     Files.delete(restored);
   }
 
+  private static void putInPlace(String name, Path database, Path restored, Path replaced)
+      throws IOException {
+    setAside(database.resolve(name), replaced);
+    move(restored.resolve(name), database.resolve(name));
+  }
+
+  /** Moves whatever is at {@code place}, also a broken link, and overwrites nothing. */
+  private static void setAside(Path place, Path replaced) throws IOException {
+    if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
+      Path kept = replaced.resolve(place.getFileName());
+      for (int copy = 2; Files.exists(kept, LinkOption.NOFOLLOW_LINKS); copy++) {
+        kept = replaced.resolve(place.getFileName() + "." + copy);
+      }
+      move(place, kept);
+    }
+  }
+
+  /** Returns how many bytes {@link #discardOld} would free. */
+  public long discardableBytes() throws IOException {
+    Path data = database.resolve(DATA);
+    long bytes = Files.isSymbolicLink(data) ? 0 : FileTree.sizeBytes(data);
+    for (String name : directoriesIn(database, REPLACED)) {
+      bytes += FileTree.sizeBytes(database.resolve(name));
+    }
+    return bytes;
+  }
+
+  /** Deletes the records in place and all that earlier replacements have kept, to make room. */
+  public void discardOld() throws IOException {
+    // An empty MISSING needs no space, and says that whatever a crash leaves here is incomplete.
+    Path missing = database.resolve(MISSING);
+    if (!Files.isDirectory(missing)) {
+      FileTree.sync(Files.write(missing, new byte[0]));
+    }
+    forgetReplaced(database);
+    FileTree.remove(database.resolve(DATA));
+  }
+
   /** Removes what earlier replacements have kept. */
   public static void forgetReplaced(Path database) throws IOException {
-    for (String name : namesIn(database, REPLACED)) {
+    for (String name : directoriesIn(database, REPLACED)) {
       FileTree.remove(database.resolve(name));
     }
   }
 
-  private static List<String> namesIn(Path database, String prefix) throws IOException {
+  private static List<String> directoriesIn(Path database, String prefix) throws IOException {
     return Files.isDirectory(database)
         ? FileTree.namesIn(database).stream()
-            .filter(name -> name.startsWith(prefix))
+            .filter(name -> name.startsWith(prefix) && Files.isDirectory(database.resolve(name)))
             .sorted()
             .toList()
         : List.of();

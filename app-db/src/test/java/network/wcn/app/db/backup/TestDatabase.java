@@ -160,6 +160,12 @@ public final class TestDatabase implements AutoCloseable {
     return environment.finish(BackupSettings.from(environment));
   }
 
+  /** Makes a dump, dated by the test's clock, and returns its file. */
+  public Path backUp() {
+    Backups backups = backups();
+    return backups.pathOf(backups.backUp(store));
+  }
+
   Backups backups() {
     return backups(Metrics.none());
   }

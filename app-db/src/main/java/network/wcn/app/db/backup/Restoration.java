@@ -1,0 +1,203 @@
+package network.wcn.app.db.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.Replacement;
+import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.RestoreTarget;
+import network.wcn.domain.ops.BackupPolicy;
+import network.wcn.domain.ops.DumpName;
+import network.wcn.domain.ops.DumpProblem;
+import network.wcn.domain.record.Retention;
+import network.wcn.port.backup.StoreEngine;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.ProcessLock;
+import network.wcn.port.storage.engine.StoreDirectory;
+import network.wcn.port.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces a database by a dump, and verifies dumps. It needs only the dump's file: no catalogue,
+ * no right to write beside it, and no database that can still be opened.
+ */
+public final class Restoration {
+  private static final Logger log = LoggerFactory.getLogger(Restoration.class);
+
+  /** How long a restore waits for calls that use the old database. */
+  private static final Duration DRAIN = Duration.ofSeconds(10);
+
+  private static final long TOMBSTONE_TTL_HOURS = Retention.TOMBSTONE_TTL_SECONDS / 3_600;
+  private static final String ACCEPT_OLD = "--accept-old";
+
+  private final Unpacking unpacking;
+  private final Path database;
+  private final WallClock clock;
+
+  /** What a restore does only if the operator says so. */
+  public enum Consent {
+    /** Restore a dump that may bring deleted records back. */
+    ACCEPT_OLD,
+    /** Delete the database first if the disk has no room for both. */
+    DISCARD_DATABASE
+  }
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  public Restoration(StoreEngine engine, Path database, BackupSettings settings, WallClock clock) {
+    this.unpacking = new Unpacking(engine, settings.secrets());
+    this.database = database;
+    this.clock = clock;
+  }
+
+  /** Unpacks a dump below {@code scratchParent}, checks every byte and reads every record. */
+  public DumpManifest verify(Path dump, Path scratchParent) {
+    try {
+      requireSpace(dump, scratchParent, 0, "name a larger place with --scratch-dir");
+      Path scratch = DumpDirectory.scratchIn(scratchParent);
+      try {
+        return unpacking.unpack(dump, scratch.resolve("database"));
+      } finally {
+        FileTree.remove(scratch);
+      }
+    } catch (IOException e) {
+      throw new DumpException(
+          DumpProblem.RESTORE_FAILED,
+          "the dump cannot be unpacked (%s): name another place with --scratch-dir"
+              .formatted(InputException.describe(e)),
+          e);
+    }
+  }
+
+  /**
+   * Refuses a dump that is older than the network's memory of deletions: it may hold what others
+   * have deleted and forgotten. Operators restore it all the same with {@code option}.
+   */
+  void requireRecent(Instant createdAt, String option) {
+    if (BackupPolicy.isTooOldToRestore(createdAt, clock.now())) {
+      long hours = Duration.between(createdAt, clock.now()).toHours();
+      String age =
+          hours < 0
+              ? "dated " + -hours + " hours ahead of the clock, so its age is unknown"
+              : hours + " hours old";
+      throw new DumpException(
+          DumpProblem.DUMP_TOO_OLD,
+          "the dump is %s, and deletions are remembered for %d hours: it can bring deleted records back. An empty database is filled by the other operators. To restore it all the same, use %s"
+              .formatted(age, TOMBSTONE_TTL_HOURS, option));
+    }
+  }
+
+  /** Replaces an open database. If anything is wrong, it is as it was before. */
+  void replace(RestorableStore store, Path dump) {
+    logging(
+        dump,
+        () -> {
+          try (Replacement restored = begin()) {
+            makeRoom(dump, restored, Set.of());
+            unpack(dump, restored, Set.of(Consent.ACCEPT_OLD));
+            store.replace(restored, DRAIN);
+          }
+        });
+  }
+
+  /**
+   * Replaces whatever is in the directory, which no process has open. If anything is wrong, that is
+   * as it was before, unless it was discarded.
+   */
+  public void replaceClosed(Path dump, Set<Consent> consent) {
+    if (!consent.contains(Consent.ACCEPT_OLD)) {
+      // The manifest decides, but it is the last part of what may be hours of reading.
+      DumpName.timeOf(String.valueOf(dump.getFileName()))
+          .ifPresent(time -> requireRecent(time, ACCEPT_OLD));
+    }
+    logging(
+        dump,
+        () -> {
+          StoreDirectory.refuseReference(database);
+          try (ProcessLock _ = RestoreTarget.lock(database)) {
+            Replacement.finishLocked(database);
+            try (Replacement restored = begin()) {
+              makeRoom(dump, restored, consent);
+              unpack(dump, restored, consent);
+              restored.decide();
+              Replacement.finishLocked(database);
+            }
+          }
+        });
+  }
+
+  private Replacement begin() throws IOException {
+    BackupRun.removeCopy(database);
+    return new Replacement(database, clock.now());
+  }
+
+  private void makeRoom(Path dump, Replacement restored, Set<Consent> consent) throws IOException {
+    if (Files.size(dump) <= Files.getFileStore(database).getUsableSpace()) {
+      return;
+    }
+    requireSpace(
+        dump,
+        database,
+        restored.discardableBytes(),
+        "that counts the old database as free. Use a larger disk");
+    if (!consent.contains(Consent.DISCARD_DATABASE)) {
+      throw new DumpException(
+          DumpProblem.RESTORE_FAILED,
+          "the disk of %s has no room for the dump's %d bytes beside the old database. Make room, or stop the server and use wcn db backup restore --discard-database"
+              .formatted(database, Files.size(dump)));
+    }
+    requireSuitable(unpacking.check(dump), consent);
+    log.atWarn().addKeyValue("directory", database).log("Deleting the old database to make room");
+    restored.discardOld();
+  }
+
+  private static void requireSpace(Path dump, Path place, long alsoFreeBytes, String advice)
+      throws IOException {
+    long free = Files.getFileStore(place).getUsableSpace() + alsoFreeBytes;
+    if (free < Files.size(dump)) {
+      throw new DumpException(
+          DumpProblem.RESTORE_FAILED,
+          "unpacking needs %d free bytes in %s, there are %d; %s"
+              .formatted(Files.size(dump), place, free, advice));
+    }
+  }
+
+  private void unpack(Path dump, Replacement restored, Set<Consent> consent) throws IOException {
+    requireSuitable(unpacking.unpack(dump, restored.restoring()), consent);
+    MissingShardsFile.mark(restored.restoring());
+  }
+
+  /** Refuses a sound dump that must not replace this database. Nothing has been changed yet. */
+  private void requireSuitable(DumpManifest manifest, Set<Consent> consent) {
+    if (!consent.contains(Consent.ACCEPT_OLD)) {
+      requireRecent(manifest.createdAt(), ACCEPT_OLD);
+    }
+  }
+
+  private static void logging(Path dump, Work restore) {
+    log.atInfo().addKeyValue("dump", dump).log("Restoring");
+    try {
+      restore.run();
+    } catch (DumpException refusal) {
+      log.atError()
+          .addKeyValue("dump", dump)
+          .addKeyValue("reason", refusal.getMessage())
+          .log("A restore failed");
+      throw refusal;
+    } catch (IOException | RuntimeException failure) {
+      log.atError().addKeyValue("dump", dump).setCause(failure).log("A restore failed");
+      String reason =
+          failure instanceof IOException e ? InputException.describe(e) : failure.getMessage();
+      throw new DumpException(DumpProblem.RESTORE_FAILED, "restoring failed: " + reason, failure);
+    }
+    log.atInfo().addKeyValue("dump", dump).log("Restored");
+  }
+}
