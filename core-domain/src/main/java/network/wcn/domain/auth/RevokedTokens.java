@@ -24,7 +24,10 @@ public final class RevokedTokens {
 
   /** Revokes the token {@code id} of {@code client}; false if there is no room for it. */
   public boolean add(PeerId client, String id, long nowUnixSeconds) {
-    forgetExpired(nowUnixSeconds);
+    // Only for room: a clock that is ahead for a moment would make revoked tokens valid again.
+    if (revokedAt.size() >= MAX_TOKENS) {
+      forgetExpired(nowUnixSeconds);
+    }
     if (revokedAt.size() >= MAX_TOKENS) {
       return false;
     }
@@ -34,7 +37,7 @@ public final class RevokedTokens {
 
   private void forgetExpired(long nowUnixSeconds) {
     Iterator<Long> times = revokedAt.values().iterator();
-    while (times.hasNext() && times.next() < nowUnixSeconds - KEPT_SECONDS) {
+    while (times.hasNext() && Math.abs(nowUnixSeconds - times.next()) > KEPT_SECONDS) {
       times.remove();
     }
   }

@@ -14,6 +14,9 @@ public record EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
   /** Fewer answers in one round say more about the oracle's network than about the operators. */
   private static final int MIN_ANSWERS_PER_ROUND = 2;
 
+  private static final long MAX_CLOCK_BEHIND_SECONDS = 60;
+  private static final long MAX_BLOCK_AGE_SECONDS = 86_400;
+
   /**
    * One hour of one operator.
    *
@@ -38,6 +41,17 @@ public record EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
    */
   public static boolean isRoundTrusted(long answers) {
     return answers >= MIN_ANSWERS_PER_ROUND;
+  }
+
+  /**
+   * Returns whether an oracle's clock may date a round. A verdict is never replaced, so one in the
+   * wrong unit would count for a week that it says nothing about. No block is from the future, but
+   * the newest one may be old: a test chain makes none while it is idle.
+   *
+   * @param chainTime of the newest block; both are Unix seconds
+   */
+  public static boolean isClockTrusted(long now, long chainTime) {
+    return chainTime - now <= MAX_CLOCK_BEHIND_SECONDS && now - chainTime <= MAX_BLOCK_AGE_SECONDS;
   }
 
   public HourSamples hour(int hour, long id) {

@@ -41,4 +41,12 @@ class RevokedTokensTest {
     assertTrue(revoked.add(OWNER, "one more", A_DAY + 241));
     assertFalse(revoked.contains(token(OWNER, "id 0")));
   }
+
+  @Test
+  void aClockThatIsAYearAheadForAMomentUndoesNoRevocation() {
+    assertTrue(revoked.add(OWNER, "id", 0));
+    assertTrue(revoked.add(OTHER, "id", 365 * A_DAY));
+
+    assertTrue(revoked.contains(token(OWNER, "id")));
+  }
 }

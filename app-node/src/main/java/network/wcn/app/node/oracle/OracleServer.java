@@ -164,8 +164,9 @@ public final class OracleServer {
 
   @CanIgnoreReturnValue
   private Duration readChain(IncentiveContracts contracts, ClusterContract cluster) {
+    long chainTime = contracts.now();
     if (probeSettings.followsChainClock()) {
-      clockOffsetSeconds.accumulateAndGet(contracts.now() - systemClock.unixSeconds(), Math::max);
+      clockOffsetSeconds.accumulateAndGet(chainTime - systemClock.unixSeconds(), Math::max);
     }
     PerformanceReader performance = contracts.performance().orElseThrow();
     nextEpoch = performance.nextEpoch().number();
@@ -177,7 +178,10 @@ public final class OracleServer {
     targets.set(
         Optional.of(
             new Sampler.Targets(
-                known.orElseGet(() -> readView(cluster)), performance.registry().active(), now())));
+                known.orElseGet(() -> readView(cluster)),
+                performance.registry().active(),
+                now(),
+                probeSettings.followsChainClock() ? now() : chainTime)));
     return probeSettings.followsChainClock() ? TEST_CHAIN_READ_INTERVAL : READ_INTERVAL;
   }
 

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes one round of probes and records it. A round is dropped, which counts as uptime for all, if
- * the fault may be the oracle's: it was paused itself, hardly anybody answered, or its list of
- * nodes is old.
+ * the fault may be the oracle's: it was paused itself, hardly anybody answered, its list of nodes
+ * is old, or its clock is wrong.
  */
 final class Sampler {
   /** An operator may have moved its nodes since. */
@@ -37,8 +37,13 @@ final class Sampler {
   private final Ticker ticker;
   private boolean isWarm;
 
-  /** Whom to probe, as the chain told at {@code readAt}. */
-  record Targets(ClusterView view, List<RegisteredOperator> operators, long readAt) {}
+  /**
+   * Whom to probe, as the chain told at {@code readAt}.
+   *
+   * @param chainTime that of the chain's newest block then; both are Unix seconds
+   */
+  record Targets(
+      ClusterView view, List<RegisteredOperator> operators, long readAt, long chainTime) {}
 
   /** Asks all operators of a view whether they are up. */
   @FunctionalInterface
@@ -58,8 +63,13 @@ final class Sampler {
 
   /** Probes for the unit that runs at {@code now}. An interrupted round records nothing. */
   void sample(Targets targets, long now) throws InterruptedException {
-    if (now - targets.readAt() > MAX_TARGET_AGE_SECONDS) {
+    if (Math.abs(now - targets.readAt()) > MAX_TARGET_AGE_SECONDS) {
       drop("the chain has not told the nodes for a minute");
+      return;
+    }
+    if (!EpochSamples.isClockTrusted(now, targets.chainTime())) {
+      drop(
+          "this machine's clock differs from the chain's by " + (now - targets.chainTime()) + " s");
       return;
     }
     if (!isWarm) {

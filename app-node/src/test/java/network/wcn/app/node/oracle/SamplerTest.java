@@ -18,6 +18,8 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SamplerTest {
   private static final Epoch EPOCH = new Epoch(2870);
@@ -27,6 +29,7 @@ class SamplerTest {
   private int rounds;
   private Duration roundTakes = Duration.ofSeconds(5);
   private long nanos;
+  private long chainTime = NOW;
 
   /** Returns what is recorded of the operator in slot 0 if those in these slots answer. */
   private OperatorUptime sample(long targetsReadAt, int... slotsUp) throws InterruptedException {
@@ -51,7 +54,8 @@ class SamplerTest {
               : answers;
         };
     Sampler sampler = new Sampler(probe, Duration.ofSeconds(5), store, () -> nanos, Metrics.none());
-    var targets = new Sampler.Targets(new TestNetwork().view(), List.of(operator), targetsReadAt);
+    var targets =
+        new Sampler.Targets(new TestNetwork().view(), List.of(operator), targetsReadAt, chainTime);
     sampler.sample(targets, NOW);
     return new OperatorUptime(EPOCH, 7, List.of(store.samples(EPOCH)));
   }
@@ -80,5 +84,18 @@ class SamplerTest {
   void aRoundInWhichTheOracleWasPausedRecordsNothing() throws InterruptedException {
     roundTakes = Duration.ofSeconds(8);
     assertThat(sample(NOW, 1, 2).unitsObserved()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-365, 365})
+  void anOracleWhoseClockIsAYearOffRecordsNothing(long days) throws InterruptedException {
+    chainTime = NOW + days * 86_400;
+
+    assertThat(sample(NOW, 1, 2).unitsObserved()).isZero();
+  }
+
+  @Test
+  void aListOfNodesFromBeforeTheClockWasSetBackRecordsNothing() throws InterruptedException {
+    assertThat(sample(NOW + 3_600, 1, 2).unitsObserved()).isZero();
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -76,9 +77,12 @@ public final class AntiEntropy implements AutoCloseable {
   private final StallWatch watch;
   private final Metrics.Counter comparedShards;
   private final Metrics.Counter differingRecords;
-  private final long begunSeconds;
+  private final long begunNanos;
 
-  /** When each shard was compared by this node, or found to be none of its own; unix seconds. */
+  /**
+   * When each shard was compared by this node, or found to be none of its own: in seconds since the
+   * start, which no wrong clock can change.
+   */
   private final AtomicLongArray comparedSeconds = new AtomicLongArray(ShardId.COUNT);
 
   private final Thread thread = Thread.ofVirtual().name("anti-entropy").unstarted(this::run);
@@ -101,7 +105,7 @@ public final class AntiEntropy implements AutoCloseable {
     this.ticker = ticker;
     this.pause = pause;
     this.watch = watch;
-    this.begunSeconds = clock.unixSeconds();
+    this.begunNanos = ticker.nanos();
     comparedShards = metrics.counter("wcn_node_compared_shards");
     differingRecords = metrics.counter("wcn_node_differing_records");
     metrics.gauge("wcn_node_oldest_comparison_seconds", this::oldestSeconds);
@@ -115,7 +119,11 @@ public final class AntiEntropy implements AutoCloseable {
   long oldestSeconds() {
     long oldest =
         IntStream.range(0, ShardId.COUNT).mapToLong(comparedSeconds::get).min().orElseThrow();
-    return clock.unixSeconds() - Math.max(begunSeconds, oldest);
+    return uptimeSeconds() - oldest;
+  }
+
+  private long uptimeSeconds() {
+    return TimeUnit.NANOSECONDS.toSeconds(ticker.nanos() - begunNanos);
   }
 
   private void run() {
@@ -124,7 +132,8 @@ public final class AntiEntropy implements AutoCloseable {
       while (true) {
         Thread.sleep(GATHERING);
         long now = clock.unixSeconds();
-        List<ShardId> due = due(since, now);
+        // After the clock has jumped ahead, one cycle is all that there is to catch up on.
+        List<ShardId> due = due(Math.max(since, now - ComparisonSchedule.CYCLE_SECONDS), now);
         for (int i = 0; i < due.size(); i += SHARDS_PER_CALL) {
           compare(due.subList(i, Math.min(i + SHARDS_PER_CALL, due.size())));
         }
@@ -156,7 +165,7 @@ public final class AntiEntropy implements AutoCloseable {
     if (own.isEmpty()
         || !holders.contains(own.getAsInt())
         || !isOurShare(view.nodes(own.getAsInt()), shard)) {
-      comparedSeconds.set(shard.index(), turnUnixSeconds);
+      comparedSeconds.set(shard.index(), uptimeSeconds());
       return false;
     }
     return ComparisonSchedule.comparer(holders, turnUnixSeconds) == own.getAsInt();
@@ -206,7 +215,7 @@ public final class AntiEntropy implements AutoCloseable {
           };
     }
     if (isCompared) {
-      comparedSeconds.set(first.request.shard().index(), first.request.nowUnixSeconds());
+      comparedSeconds.set(first.request.shard().index(), uptimeSeconds());
       comparedShards.increment();
     }
   }

@@ -170,8 +170,9 @@ class AntiEntropyTest {
   }
 
   @Test
-  void theOldestComparisonCountsFromTheStart() {
-    nowSeconds.addAndGet(100);
+  void theOldestComparisonCountsFromTheStartWhateverTheClockShows() {
+    nowNanos.addAndGet(100_000_000_000L);
+    nowSeconds.addAndGet(-365 * 86_400);
     assertEquals(100, service.oldestSeconds());
     service.compare(List.of(SHARD));
     assertEquals(100, service.oldestSeconds(), "other shards wait still");
