@@ -55,6 +55,18 @@ tests:
               summary: The disk of db has not answered for 15 s or more. See docs/runbooks.md, Full or failing disks.
       - {alertname: WcnDiskStalled, eval_time: 30m}
 
+  - name: a backup that is dated a year ahead does not silence the alert
+    interval: 1m
+    input_series:
+      - {series: 'wcn_db_backup_last_success_timestamp_seconds{instance="db"}', values: "31536000x90"}
+    alert_rule_test:
+      - alertname: WcnBackupMissing
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {instance: db}
+            exp_annotations:
+              summary: db has made no backup for two days, or its clock is wrong. Its log says why.
+
   - name: a missing backup is told after an hour, since a new database has none at first
     interval: 1m
     input_series:
@@ -66,7 +78,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: db}
             exp_annotations:
-              summary: db has made no backup for two days. Its log says why.
+              summary: db has made no backup for two days, or its clock is wrong. Its log says why.
 
   - name: nobody hears of shards that cannot be compared, but of a node that no longer compares any
     interval: 1m

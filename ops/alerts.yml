@@ -45,10 +45,10 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left."
       - alert: WcnBackupMissing
-        expr: time() - wcn_db_backup_last_success_timestamp_seconds > 2 * 86400
+        expr: abs(time() - wcn_db_backup_last_success_timestamp_seconds) > 2 * 86400
         for: 1h
         annotations:
-          summary: "{{ $labels.instance }} has made no backup for two days. Its log says why."
+          summary: "{{ $labels.instance }} has made no backup for two days, or its clock is wrong. Its log says why."
 
       - alert: WcnIsolated
         expr: wcn_isolated == 1

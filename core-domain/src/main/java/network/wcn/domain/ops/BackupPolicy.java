@@ -2,9 +2,10 @@ package network.wcn.domain.ops;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import network.wcn.domain.record.Retention;
 
 /**
@@ -14,6 +15,10 @@ import network.wcn.domain.record.Retention;
  * backup nor add one. A backup that fails is tried again after a quarter of an hour, three times,
  * and then an interval after the first of these attempts.
  *
+ * <p>Any date in the catalogue may be wrong, and so may the clock. But a catalogue is in the order
+ * in which the dumps were made. So a dump that is dated in the future delays nothing, and a dump
+ * grows old only as later ones succeed: by at most a day, or an interval, with each.
+ *
  * @param interval from one success to the next backup, BACKUP_INTERVAL_SECS
  * @param retentionDays how long completed dumps are kept, BACKUP_RETENTION_DAYS; 0 and less for
  *     ever
@@ -22,8 +27,9 @@ import network.wcn.domain.record.Retention;
 public record BackupPolicy(Duration interval, int retentionDays) {
   private static final Duration RETRY_AFTER = Duration.ofMinutes(15);
   private static final int ATTEMPTS = 4;
+  private static final Duration DAY = Duration.ofDays(1);
 
-  /** How much more space than the last dump took must be free, in tenths. */
+  /** How much more space than a dump takes must be free, in tenths. */
   private static final int SPACE_TENTHS = 12;
 
   /**
@@ -40,12 +46,18 @@ public record BackupPolicy(Duration interval, int retentionDays) {
   /**
    * Returns when the next backup is due, {@code now} or earlier if at once.
    *
-   * @param catalogue all dumps, in any order
-   * @param now the time that counts if there was no backup yet
+   * @param catalogue all dumps, in the order in which they were begun
    */
   public Instant nextRun(List<DumpRow> catalogue, Instant now) {
-    Instant due = lastSuccess(catalogue).map(row -> row.createdAt().plus(interval)).orElse(now);
-    List<DumpRow> failures = failuresSince(lastSuccess(catalogue).map(_ -> due), catalogue);
+    Optional<Instant> afterSuccess =
+        lastSuccess(catalogue, now).map(row -> row.createdAt().plus(interval));
+    Instant due = afterSuccess.orElse(now);
+    List<DumpRow> failures =
+        catalogue.stream()
+            .filter(row -> row.status() == DumpStatus.FAILED)
+            .filter(row -> !isAhead(row.createdAt(), now) && !isAhead(row.updatedAt(), now))
+            .filter(row -> afterSuccess.isEmpty() || !row.createdAt().isBefore(due))
+            .toList();
     if (failures.isEmpty()) {
       return due;
     }
@@ -56,42 +68,65 @@ public record BackupPolicy(Duration interval, int retentionDays) {
     return later(due, first.createdAt().plus(interval));
   }
 
-  private static List<DumpRow> failuresSince(Optional<Instant> due, List<DumpRow> catalogue) {
-    return catalogue.stream()
-        .filter(row -> row.status() == DumpStatus.FAILED)
-        .filter(row -> due.isEmpty() || !row.createdAt().isBefore(due.get()))
-        .sorted(Comparator.comparing(DumpRow::createdAt))
-        .toList();
-  }
-
   private static Instant later(Instant one, Instant other) {
     return one.isAfter(other) ? one : other;
   }
 
-  /** Returns the newest dump that was completed, whether or not it is still kept. */
-  public static Optional<DumpRow> lastSuccess(List<DumpRow> catalogue) {
-    return catalogue.stream()
-        .filter(row -> row.status() == DumpStatus.COMPLETED || row.status() == DumpStatus.DELETED)
-        .max(Comparator.comparing(DumpRow::createdAt));
+  /** Returns whether a date lies so far after {@code now} that one of the two is wrong. */
+  public static boolean isAhead(Instant date, Instant now) {
+    return date.isAfter(now.plusSeconds(Retention.LEEWAY_SECONDS));
   }
 
   /**
-   * Returns the dumps whose time is over at {@code now}, the oldest first: never the newest one of
-   * those that are complete.
+   * Returns the last dump that was completed and is not dated in the future, whether or not it is
+   * still kept.
+   */
+  public static Optional<DumpRow> lastSuccess(List<DumpRow> catalogue, Instant now) {
+    return successes(catalogue).reversed().stream()
+        .filter(row -> !isAhead(row.createdAt(), now))
+        .findFirst();
+  }
+
+  private static List<DumpRow> successes(List<DumpRow> catalogue) {
+    return catalogue.stream()
+        .filter(row -> row.status() == DumpStatus.COMPLETED || row.status() == DumpStatus.DELETED)
+        .toList();
+  }
+
+  /**
+   * Returns the dumps whose time is over, the oldest first: those {@linkplain #expendable
+   * expendable} ones whose age later backups confirm.
    */
   public List<DumpRow> outdated(List<DumpRow> catalogue, Instant now) {
+    Duration maxStep = interval.compareTo(DAY) > 0 ? interval : DAY;
+    List<DumpRow> successes = successes(catalogue);
+    Duration age = Duration.ZERO;
+    Set<DumpRow> old = new HashSet<>();
+    for (int i = successes.size() - 2; i >= 0; i--) {
+      Duration step =
+          Duration.between(successes.get(i).createdAt(), successes.get(i + 1).createdAt());
+      age = age.plusMillis(Math.clamp(step.toMillis(), 0, maxStep.toMillis()));
+      if (age.toDays() >= retentionDays) {
+        old.add(successes.get(i));
+      }
+    }
+    return expendable(catalogue, now).stream().filter(old::contains).toList();
+  }
+
+  /**
+   * Returns the dumps that may make room for a new one, the oldest first: those whose date is
+   * further from {@code now} than the retention. The last complete one is never among them.
+   */
+  public List<DumpRow> expendable(List<DumpRow> catalogue, Instant now) {
     if (retentionDays <= 0) {
       return List.of();
     }
-    Instant oldestKept = now.minus(Duration.ofDays(retentionDays));
+    Duration retention = Duration.ofDays(retentionDays);
     List<DumpRow> complete =
-        catalogue.stream()
-            .filter(row -> row.status() == DumpStatus.COMPLETED)
-            .sorted(Comparator.comparing(DumpRow::createdAt))
-            .toList();
+        catalogue.stream().filter(row -> row.status() == DumpStatus.COMPLETED).toList();
     return complete.stream()
         .limit(Math.max(0, complete.size() - 1))
-        .filter(row -> row.createdAt().isBefore(oldestKept))
+        .filter(row -> Duration.between(row.createdAt(), now).abs().compareTo(retention) > 0)
         .toList();
   }
 
@@ -103,8 +138,8 @@ public record BackupPolicy(Duration interval, int retentionDays) {
     return Duration.between(createdAt, now).abs().toSeconds() >= Retention.TOMBSTONE_TTL_SECONDS;
   }
 
-  /** Returns the free space without which no backup is begun, in bytes. */
-  public static long neededSpaceBytes(List<DumpRow> catalogue) {
-    return lastSuccess(catalogue).map(row -> row.meta().sizeBytes() / 10 * SPACE_TENTHS).orElse(0L);
+  /** Returns the free space without which files of {@code sizeBytes} are not dumped, in bytes. */
+  public static long neededSpaceBytes(long sizeBytes) {
+    return sizeBytes / 10 * SPACE_TENTHS;
   }
 }

@@ -1,8 +1,6 @@
 package network.wcn.domain.ops;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 
 /**
  * Decides when a database cleans up expired records.
@@ -24,11 +22,11 @@ public record GcPolicy(Duration interval, boolean keepHistory) {
   }
 
   /**
-   * Returns when the next run is due, or nothing if it never is.
+   * Returns whether a run is due.
    *
-   * @param last when the last one ended, or else when the process began
+   * @param sinceLast since the last one began, or else the process, by a clock that cannot be set
    */
-  public Optional<Instant> nextRun(Instant last) {
-    return keepHistory ? Optional.empty() : Optional.of(last.plus(interval));
+  public boolean isDue(Duration sinceLast) {
+    return !keepHistory && sinceLast.compareTo(interval) >= 0;
   }
 }

@@ -1,6 +1,8 @@
 package network.wcn.domain.ops;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupPolicyTest {
   private static final Instant NOON = Instant.parse("2025-09-18T12:00:00Z");
@@ -20,6 +24,12 @@ class BackupPolicyTest {
     DumpMeta meta =
         status == DumpStatus.FAILED ? DumpMeta.failed("no luck", 1) : DumpMeta.completed(1000, 1);
     catalogue.add(new DumpRow("dump-" + catalogue.size(), status, DumpName.at(at), meta, at, at));
+  }
+
+  private void addDaily(Instant first, int days) {
+    for (int day = 0; day < days; day++) {
+      add(DumpStatus.COMPLETED, first.plus(DAY.multipliedBy(day)));
+    }
   }
 
   @Test
@@ -50,12 +60,13 @@ class BackupPolicyTest {
     for (int failures = 1; failures <= 3; failures++) {
       add(DumpStatus.FAILED, attempt);
       attempt = attempt.plus(Duration.ofMinutes(15));
-      assertEquals(attempt, policy.nextRun(catalogue, NOON), "after " + failures + " failures");
+      assertEquals(attempt, policy.nextRun(catalogue, attempt), "after " + failures + " failures");
     }
     add(DumpStatus.FAILED, attempt);
-    assertEquals(NOON.plus(DAY), policy.nextRun(catalogue, NOON));
+    assertEquals(NOON.plus(DAY), policy.nextRun(catalogue, attempt));
     add(DumpStatus.FAILED, NOON.plus(DAY));
-    assertEquals(NOON.plus(DAY).plus(Duration.ofMinutes(15)), policy.nextRun(catalogue, NOON));
+    assertEquals(
+        NOON.plus(DAY).plus(Duration.ofMinutes(15)), policy.nextRun(catalogue, NOON.plus(DAY)));
   }
 
   @Test
@@ -78,8 +89,7 @@ class BackupPolicyTest {
   void completeDumpsGoAfterAWeekAndFailedOnesAreNotTouched() {
     add(DumpStatus.COMPLETED, NOON.minus(DAY.multipliedBy(7)).minusSeconds(1));
     add(DumpStatus.FAILED, NOON.minus(DAY.multipliedBy(8)));
-    add(DumpStatus.COMPLETED, NOON.minus(DAY.multipliedBy(7)));
-    add(DumpStatus.COMPLETED, NOON);
+    addDaily(NOON.minus(DAY.multipliedBy(7)), 8);
     assertEquals(List.of(catalogue.get(0)), policy.outdated(catalogue, NOON));
   }
 
@@ -89,7 +99,8 @@ class BackupPolicyTest {
     add(DumpStatus.COMPLETED, NOON.minus(DAY.multipliedBy(100)));
     add(DumpStatus.COMPLETED, NOON.minus(DAY.multipliedBy(50)));
     add(DumpStatus.FAILED, NOON);
-    assertEquals(List.of(catalogue.get(0)), policy.outdated(catalogue, NOON));
+
+    assertEquals(List.of(catalogue.get(0)), policy.expendable(catalogue, NOON));
   }
 
   @Test
@@ -97,12 +108,52 @@ class BackupPolicyTest {
     add(DumpStatus.COMPLETED, NOON.minus(DAY.multipliedBy(100)));
     add(DumpStatus.COMPLETED, NOON);
     assertEquals(List.of(), new BackupPolicy(DAY, 0).outdated(catalogue, NOON));
+    assertEquals(List.of(), new BackupPolicy(DAY, 0).expendable(catalogue, NOON));
   }
 
   @Test
-  void aFifthMoreThanTheLastDumpMustBeFree() {
-    assertEquals(0, BackupPolicy.neededSpaceBytes(catalogue));
-    add(DumpStatus.COMPLETED, NOON);
-    assertEquals(1200, BackupPolicy.neededSpaceBytes(catalogue));
+  void aFifthMoreThanADumpMustBeFree() {
+    assertEquals(1200, BackupPolicy.neededSpaceBytes(1000));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {365, -365})
+  void oneBackupWithAWrongClockDeletesNothingAndDelaysNothing(int daysAhead) {
+    addDaily(NOON.minus(DAY.multipliedBy(6)), 6);
+    Instant wrong = NOON.plus(DAY.multipliedBy(daysAhead));
+    assertFalse(policy.nextRun(catalogue, wrong).isAfter(wrong));
+
+    add(DumpStatus.COMPLETED, wrong);
+
+    assertEquals(List.of(), policy.outdated(catalogue, wrong));
+    assertEquals(wrong.plus(DAY), policy.nextRun(catalogue, wrong));
+    assertEquals(List.of(), policy.outdated(catalogue, NOON));
+    assertFalse(policy.nextRun(catalogue, NOON).isAfter(NOON));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {365, -365})
+  void aDumpWithAWrongDateGoesAfterAWeekOfBackups(int daysAhead) {
+    add(DumpStatus.COMPLETED, NOON.plus(DAY.multipliedBy(daysAhead)));
+    addDaily(NOON, 6);
+    assertEquals(List.of(), policy.outdated(catalogue, NOON.plus(DAY.multipliedBy(5))));
+
+    addDaily(NOON.plus(DAY.multipliedBy(6)), 2);
+
+    assertEquals(
+        List.of(catalogue.getFirst()), policy.outdated(catalogue, NOON.plus(DAY.multipliedBy(7))));
+  }
+
+  @Test
+  void aFailureInTheFutureDelaysNothing() {
+    add(DumpStatus.FAILED, NOON.plus(DAY.multipliedBy(365)));
+
+    assertEquals(NOON, policy.nextRun(catalogue, NOON));
+  }
+
+  @Test
+  void aDumpThatIsDatedFarAheadIsRestoredOnlyOnPurpose() {
+    assertFalse(BackupPolicy.isTooOldToRestore(NOON.plusSeconds(600), NOON));
+    assertTrue(BackupPolicy.isTooOldToRestore(NOON.plus(DAY.multipliedBy(365)), NOON));
   }
 }

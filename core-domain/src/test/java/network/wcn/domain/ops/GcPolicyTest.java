@@ -1,25 +1,22 @@
 package network.wcn.domain.ops;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Checks when a database cleans up expired records. */
 class GcPolicyTest {
-  private static final Instant NOON = Instant.parse("2025-09-18T12:00:00Z");
+  private static final Duration DAY = Duration.ofDays(1);
 
   @Test
   void garbageIsCollectedDaily() {
-    assertEquals(
-        Optional.of(NOON.plus(Duration.ofDays(1))),
-        new GcPolicy(Duration.ofDays(1), false).nextRun(NOON));
+    assertFalse(new GcPolicy(DAY, false).isDue(DAY.minusSeconds(1)));
+    assertTrue(new GcPolicy(DAY, false).isDue(DAY));
   }
 
   @Test
   void whoeverKeepsHistoryCollectsByHand() {
-    assertEquals(Optional.empty(), new GcPolicy(Duration.ofDays(1), true).nextRun(NOON));
+    assertFalse(new GcPolicy(DAY, true).isDue(DAY.multipliedBy(100)));
   }
 }

@@ -74,7 +74,7 @@ public final class Administration {
   public void start(Lifecycle lifecycle, Map<String, Supplier<HttpReply>> health) {
     Optional<Backups> backups = backups();
     GarbageCollection garbage = new GarbageCollection(store, database, ticker);
-    Housekeeping housekeeping = new Housekeeping(store, backups, garbage, settings.gc(), clock);
+    Housekeeping housekeeping = new Housekeeping(store, backups, garbage, settings.gc(), ticker);
     lifecycle.onClose("housekeeping", housekeeping);
     listen(health, backups, garbage).ifPresent(open -> lifecycle.onClose("admin", open));
     housekeeping.start();

@@ -1,45 +1,61 @@
 package network.wcn.app.db.backup;
 
-import java.util.concurrent.atomic.AtomicReference;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
 import network.wcn.domain.ops.BackupPolicy;
-import network.wcn.domain.ops.DumpMeta;
 import network.wcn.domain.ops.DumpRow;
 import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.WallClock;
 
 /** Metrics that tell operators whether backups work: the last success, its size, and failures. */
 final class BackupMetrics {
   private static final double MILLIS_PER_SECOND = 1000;
 
-  private final AtomicReference<Last> last = new AtomicReference<>(new Last(0, DumpMeta.UNKNOWN));
+  private final WallClock clock;
   private final Metrics.Counter failures;
   private final Metrics.Counter deleted;
   private final Metrics.Counter notDeleted;
 
-  /** The last success; time 0 if there was none. */
-  private record Last(long unixSeconds, DumpMeta meta) {}
+  /** Kept in memory, because the disk may hang. Which row counts depends on the clock. */
+  private volatile List<DumpRow> catalogue;
 
-  BackupMetrics(Metrics metrics, DumpCatalog catalog) {
+  BackupMetrics(Metrics metrics, List<DumpRow> catalogue, WallClock clock) {
+    this.clock = clock;
+    this.catalogue = catalogue;
     failures = metrics.counter("wcn_db_backup_failures_total");
     deleted = metrics.counter("wcn_db_backup_deleted_total");
     notDeleted = metrics.counter("wcn_db_backup_delete_failures_total");
-    BackupPolicy.lastSuccess(catalog.rows()).ifPresent(this::succeeded);
-    metrics.gauge("wcn_db_backup_last_success_timestamp_seconds", () -> last.get().unixSeconds());
+    metrics.gauge("wcn_db_backup_last_success_timestamp_seconds", () -> ofLast(this::endSeconds));
     metrics.gauge(
         "wcn_db_backup_duration_seconds",
-        () -> last.get().meta().durationMillis() / MILLIS_PER_SECOND);
-    metrics.gauge("wcn_db_backup_size_bytes", () -> last.get().meta().sizeBytes());
+        () -> ofLast(row -> row.meta().durationMillis() / MILLIS_PER_SECOND));
+    metrics.gauge("wcn_db_backup_size_bytes", () -> ofLast(row -> row.meta().sizeBytes()));
   }
 
-  void succeeded(DumpRow row) {
-    last.set(new Last(row.updatedAt().getEpochSecond(), row.meta()));
+  /** Returns a figure of the last success, or 0 if there was none. */
+  private double ofLast(ToDoubleFunction<DumpRow> figure) {
+    return BackupPolicy.lastSuccess(catalogue, clock.now()).map(figure::applyAsDouble).orElse(0.0);
+  }
+
+  private double endSeconds(DumpRow row) {
+    Instant end = row.createdAt().plusMillis(row.meta().durationMillis());
+    return (double) Math.min(end.getEpochSecond(), clock.unixSeconds());
+  }
+
+  void show(List<DumpRow> rows) {
+    catalogue = rows;
   }
 
   void failed() {
     failures.increment();
   }
 
-  void removed(BackupRun.Removal removal) {
-    deleted.add(removal.removed());
-    notDeleted.add(removal.failed());
+  void deleted() {
+    deleted.increment();
+  }
+
+  void notDeleted() {
+    notDeleted.increment();
   }
 }

@@ -20,6 +20,7 @@ import network.wcn.domain.ops.DumpStatus;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +34,14 @@ final class BackupRun {
   private static final Logger log = LoggerFactory.getLogger(BackupRun.class);
   private static final String COPY = "backup-copy";
 
+  /** Room for the catalogue, which is written before the dump. */
+  private static final long CATALOGUE_BYTES = 8 << 20;
+
   private final StoreEngine engine;
   private final RestorableStore store;
   private final Path database;
   private final DumpDirectory dumps;
+  private final DumpPruning pruning;
   private final BackupSettings settings;
   private final Ticker ticker;
   private final Supplier<Instant> now;
@@ -46,6 +51,7 @@ final class BackupRun {
       RestorableStore store,
       Path database,
       DumpDirectory dumps,
+      DumpPruning pruning,
       BackupSettings settings,
       Ticker ticker,
       Supplier<Instant> now) {
@@ -53,6 +59,7 @@ final class BackupRun {
     this.store = store;
     this.database = database;
     this.dumps = dumps;
+    this.pruning = pruning;
     this.settings = settings;
     this.ticker = ticker;
     this.now = now;
@@ -61,21 +68,21 @@ final class BackupRun {
   DumpRow run() {
     DumpRow row = DumpRow.begun(UUID.randomUUID().toString(), now.get());
     long begun = ticker.nanos();
-    long needed = BackupPolicy.neededSpaceBytes(dumps.catalog().rows());
+
     log.atInfo().addKeyValue("dump", row.fileName()).log("Backing up");
     DumpRow completed;
     try {
       // An interrupted backup may have left it, and the disk may be full now.
       removeCopy(database);
+      pruning.makeRoom(CATALOGUE_BYTES);
       dumps.catalog().put(row);
-      checkSpace(needed);
       long size = write(row);
       completed =
           row.become(DumpStatus.COMPLETED, DumpMeta.completed(size, millisSince(begun)), now.get());
-      dumps.catalog().put(completed);
     } catch (IOException | RuntimeException failure) {
       throw giveUp(row, begun, failure);
     }
+    dumps.catalog().put(completed); // If this fails, the next backup finds the dump and notes it.
     forgetReplaced();
     log.atInfo()
         .addKeyValue("dump", row.fileName())
@@ -106,24 +113,19 @@ final class BackupRun {
     return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - begun);
   }
 
-  private void checkSpace(long dumpBytes) throws IOException {
-    FileStore ofDumps = dumps.fileStore();
-    FileStore ofDatabase = Files.getFileStore(database);
-    long copyBytes = store.copyBytes();
-    if (ofDumps.equals(ofDatabase)) {
-      checkSpace(ofDumps, dumpBytes + copyBytes, "a dump and the copy it is made from");
-    } else {
-      checkSpace(ofDumps, dumpBytes, "a dump");
-      checkSpace(ofDatabase, copyBytes, "the copy that a dump is made from");
+  /**
+   * Makes room on the disk of {@code place} if the dumps are there, and fails if it is too little.
+   */
+  private void requireRoom(Path place, long neededBytes, String what) throws IOException {
+    FileStore disk = Files.getFileStore(place);
+    if (disk.equals(dumps.fileStore())) {
+      pruning.makeRoom(neededBytes);
     }
-  }
-
-  private static void checkSpace(FileStore disk, long needed, String what) throws IOException {
     long free = disk.getUsableSpace();
-    if (free < needed) {
+    if (free < neededBytes) {
       throw new DumpException(
           DumpProblem.DUMP_FAILED,
-          "%s need %d free bytes on %s, there are %d".formatted(what, needed, disk, free));
+          "%s needs %d free bytes on %s, there are %d".formatted(what, neededBytes, disk, free));
     }
   }
 
@@ -132,8 +134,11 @@ final class BackupRun {
     Path partial = dumps.partialOf(row);
     TransferPace pace = TransferPace.of(settings.bytesPerSecond());
     try {
+      requireRoom(database, store.copyBytes(), "the copy that a dump is made from");
       store.copyTo(copy);
       RecordCounts counts = RecordCounts.of(engine.examine(copy), pace);
+      // Only now: a damaged database must not cost a good dump.
+      requireRoom(dumps.path(), BackupPolicy.neededSpaceBytes(FileTree.sizeBytes(copy)), "a dump");
       new DumpWriter(settings.secret(), pace)
           .write(copy, DumpManifest.of(engine, row.createdAt(), counts), partial);
       long size = Files.size(partial);
@@ -148,9 +153,16 @@ final class BackupRun {
 
   private DumpException giveUp(DumpRow row, long begun, Exception failure) {
     String reason = String.valueOf(failure.getMessage());
-    dumps
-        .catalog()
-        .put(row.become(DumpStatus.FAILED, DumpMeta.failed(reason, millisSince(begun)), now.get()));
+    try {
+      boolean isFull = StoreDirectory.ofSystem(reason) == StoreException.Kind.DISK_FULL;
+      if (isFull && failure instanceof DumpException) {
+        pruning.removeOldest(); // A quota, or no inodes: the next attempt finds more room.
+      }
+      DumpMeta meta = DumpMeta.failed(reason, millisSince(begun));
+      dumps.catalog().put(row.become(DumpStatus.FAILED, meta, now.get()));
+    } catch (DumpException notNoted) {
+      failure.addSuppressed(notNoted);
+    }
     log.atError().addKeyValue("dump", row.fileName()).setCause(failure).log("A backup failed");
     return switch (failure) {
       case DumpException fault -> fault;
@@ -160,26 +172,4 @@ final class BackupRun {
       default -> new DumpException(DumpProblem.DUMP_FAILED, "the dump failed: " + reason, failure);
     };
   }
-
-  Removal removeOutdated() {
-    int removed = 0;
-    int failed = 0;
-    for (DumpRow row : settings.policy().outdated(dumps.catalog().rows(), now.get())) {
-      try {
-        Files.deleteIfExists(dumps.pathOf(row));
-        dumps.catalog().put(row.become(DumpStatus.DELETED, row.meta(), now.get()));
-        removed++;
-      } catch (IOException e) {
-        failed++;
-        log.atError()
-            .addKeyValue("dump", row.fileName())
-            .setCause(e)
-            .log("An old dump cannot be removed and is tried again after the next backup");
-      }
-    }
-    return new Removal(removed, failed);
-  }
-
-  /** How many dumps are gone, and how many should be. */
-  record Removal(int removed, int failed) {}
 }

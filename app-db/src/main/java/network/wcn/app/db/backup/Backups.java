@@ -3,13 +3,13 @@ package network.wcn.app.db.backup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.ops.BackupPolicy;
+import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
@@ -52,14 +52,23 @@ public final class Backups {
     this.ticker = ticker;
     this.restoration = new Restoration(engine, database, settings, clock);
     settle();
-    this.metrics = new BackupMetrics(metrics, dumps.catalog());
+    this.metrics = new BackupMetrics(metrics, dumps.catalog().rows(), clock);
   }
 
   private void settle() {
     try (ProcessLock _ = dumps.take()) {
+      settleLocked();
+    } catch (DumpException fault) {
+      // Another process is working, or the disk is read-only: the next backup tries again.
+      log.atWarn().setCause(fault).log("The dump directory cannot be locked now");
+    }
+  }
+
+  /** A failure does not stop a backup, which may make the room that was lacking. */
+  private void settleLocked() {
+    try {
       dumps.settle(clock.now());
     } catch (DumpException fault) {
-      // Another process is working, or the disk is read-only: the next start tries again.
       log.atWarn().setCause(fault).log("What an earlier backup may have left is not removed");
     }
   }
@@ -80,17 +89,29 @@ public final class Backups {
   /** Makes a dump and deletes outdated ones; refused while another backup or restore runs. */
   public DumpRow backUp(RestorableStore store) {
     try (ProcessLock _ = dumps.take()) {
-      BackupRun run = new BackupRun(engine, store, database, dumps, settings, ticker, clock::now);
-      DumpRow row;
-      try {
-        row = run.run();
-      } catch (DumpException fault) {
-        metrics.failed();
-        throw fault;
-      }
-      metrics.succeeded(row);
-      metrics.removed(run.removeOutdated());
+      settleLocked();
+      warnOfWrongClock();
+      DumpPruning pruning = new DumpPruning(dumps, settings.policy(), metrics, clock);
+      DumpRow row =
+          new BackupRun(engine, store, database, dumps, pruning, settings, ticker, clock::now)
+              .run();
+      metrics.show(dumps.catalog().rows());
+      pruning.removeOutdated();
       return row;
+    } catch (DumpException fault) {
+      if (fault.problem() != DumpProblem.BACKUP_IN_PROGRESS) {
+        metrics.failed();
+      }
+      throw fault;
+    }
+  }
+
+  private void warnOfWrongClock() {
+    List<DumpRow> rows = dumps.catalog().rows();
+    if (!rows.isEmpty() && BackupPolicy.isAhead(rows.getLast().createdAt(), clock.now())) {
+      log.atWarn()
+          .addKeyValue("dump", rows.getLast().fileName())
+          .log("The last backup is dated in the future: the clock was wrong then, or is now");
     }
   }
 
@@ -98,15 +119,14 @@ public final class Backups {
   public List<DumpRow> list(OptionalInt days) {
     Instant since =
         days.isPresent() ? clock.now().minus(Duration.ofDays(days.getAsInt())) : Instant.MIN;
-    return dumps.catalog().rows().stream()
+    return dumps.catalog().rows().reversed().stream()
         .filter(row -> !row.createdAt().isBefore(since))
-        .sorted(Comparator.comparing(DumpRow::createdAt).reversed())
         .toList();
   }
 
   /** Returns the newest dump that was completed, whether or not it is still kept. */
   public Optional<DumpRow> lastSuccess() {
-    return BackupPolicy.lastSuccess(dumps.catalog().rows());
+    return BackupPolicy.lastSuccess(dumps.catalog().rows(), clock.now());
   }
 
   /** Restores a dump into a scratch directory, checks every byte and reads every record. */

@@ -36,6 +36,7 @@ public final class DumpCatalog {
     this.directory = directory;
   }
 
+  /** Returns all dumps in the order in which they were begun, whatever their dates say. */
   public List<DumpRow> rows() {
     return List.copyOf(byId().values());
   }
@@ -69,8 +70,15 @@ public final class DumpCatalog {
 
   /** Adds {@code row}, or replaces the row with the same ID, on stable storage. */
   void put(DumpRow row) {
+    putAll(List.of(row));
+  }
+
+  void putAll(List<DumpRow> changed) {
+    if (changed.isEmpty()) {
+      return;
+    }
     Map<String, DumpRow> rows = byId();
-    rows.put(row.id(), row);
+    changed.forEach(row -> rows.put(row.id(), row));
     String text =
         rows.values().stream()
             .map(each -> DumpRowJson.write(each, each.fileName()) + "\n")
@@ -82,11 +90,16 @@ public final class DumpCatalog {
     }
   }
 
-  /** Marks unfinished dumps of another process as failed. No dump may be running. */
+  /** Notes how dumps ended whose end was not noted. No dump may be running. */
   void settle(Instant now) {
     for (DumpRow row : rows()) {
       if (row.status() == DumpStatus.IN_PROGRESS) {
-        put(row.become(DumpStatus.FAILED, DumpMeta.failed("interrupted", 0), now));
+        // A dump gets its name only when it is complete.
+        long size = directory.resolve(row.fileName()).toFile().length();
+        put(
+            size > 0
+                ? row.become(DumpStatus.COMPLETED, DumpMeta.completed(size, 0), now)
+                : row.become(DumpStatus.FAILED, DumpMeta.failed("interrupted", 0), now));
       }
     }
   }

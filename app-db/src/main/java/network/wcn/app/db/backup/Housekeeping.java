@@ -1,66 +1,86 @@
 package network.wcn.app.db.backup;
 
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.ops.GcPolicy;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.thread.FatalErrors;
-import network.wcn.port.time.WallClock;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs scheduled backups and clean-ups on one thread.
+ * Runs scheduled backups and clean-ups. Each has a thread, so that one that fails or hangs does not
+ * stop the other. They take turns, because a clean-up during a backup would double the files on
+ * disk.
  *
- * <p>The clock is checked once a minute, so that clock changes are noticed. Attempts are at least a
- * minute apart.
+ * <p>Each is looked at once a minute, so attempts are at least a minute apart.
  */
 public final class Housekeeping implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Housekeeping.class);
   private static final long POLL_SECONDS = 60;
 
+  /** After this time a backup or clean-up may be hanging, and the other no longer waits for it. */
+  private static final Duration MAX_TURN = Duration.ofHours(6);
+
   private final RestorableStore store;
   private final Optional<Backups> backups;
   private final GarbageCollection garbage;
   private final GcPolicy gcPolicy;
-  private final WallClock clock;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("housekeeping").daemon().factory());
-  private Instant lastCollection;
+  private final Ticker ticker;
+  private final ScheduledExecutorService threads =
+      Executors.newScheduledThreadPool(
+          2, Thread.ofPlatform().name("housekeeping-", 0).daemon().factory());
+
+  /** When the turn of the running task ends at the latest; empty while none runs. */
+  private final AtomicReference<Optional<Deadline>> turn = new AtomicReference<>(Optional.empty());
+
+  private volatile long lastCollectionNanos;
 
   public Housekeeping(
       RestorableStore store,
       Optional<Backups> backups,
       GarbageCollection garbage,
       GcPolicy gcPolicy,
-      WallClock clock) {
+      Ticker ticker) {
     this.store = store;
     this.backups = backups;
     this.garbage = garbage;
     this.gcPolicy = gcPolicy;
-    this.clock = clock;
-    this.lastCollection = clock.now();
+    this.ticker = ticker;
+    this.lastCollectionNanos = ticker.nanos();
   }
 
   public void start() {
-    Future<?> _ =
-        thread.scheduleWithFixedDelay(
-            FatalErrors.reporting(this::tryWork), 0, POLL_SECONDS, TimeUnit.SECONDS);
+    schedule(this::backUpIfDue, 0);
+    schedule(this::collectIfDue, POLL_SECONDS / 2);
   }
 
-  private void tryWork() {
+  private void schedule(Runnable task, long delaySeconds) {
+    Future<?> _ =
+        threads.scheduleWithFixedDelay(
+            FatalErrors.reporting(() -> attempt(task)),
+            delaySeconds,
+            POLL_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  private static void attempt(Runnable task) {
     try {
-      work();
+      task.run();
     } catch (DumpException fault) {
-      // The run has logged it and noted it in the catalogue.
-      log.atWarn().addKeyValue("problem", fault.problem()).log("No backup was made");
+      log.atWarn()
+          .addKeyValue("problem", fault.problem())
+          .addKeyValue("reason", fault.getMessage())
+          .log("No backup was made");
     } catch (StoreException fault) {
       log.atError().addKeyValue("kind", fault.kind()).setCause(fault).log("Housekeeping failed");
     } catch (RuntimeException bug) {
@@ -68,18 +88,33 @@ public final class Housekeeping implements AutoCloseable {
     }
   }
 
-  /** Runs what is due now. */
-  void work() {
-    Instant now = clock.now();
-    backups.filter(Backups::isDue).ifPresent(known -> known.backUp(store));
-    Optional<Instant> collection = gcPolicy.nextRun(lastCollection);
-    if (collection.isPresent() && !collection.get().isAfter(now)) {
-      lastCollection = now;
-      collect();
+  void backUpIfDue() {
+    backups.filter(Backups::isDue).ifPresent(known -> inTurn(() -> known.backUp(store)));
+  }
+
+  void collectIfDue() {
+    if (gcPolicy.isDue(Duration.ofNanos(ticker.nanos() - lastCollectionNanos))) {
+      inTurn(this::collect);
+    }
+  }
+
+  /**
+   * Runs {@code task}, unless it is the other one's turn: then it is still due at the next look.
+   */
+  private void inTurn(Runnable task) {
+    Optional<Deadline> other = turn.get();
+    Optional<Deadline> own = Optional.of(Deadline.after(ticker, MAX_TURN));
+    if (other.map(end -> end.hasPassed(ticker)).orElse(true) && turn.compareAndSet(other, own)) {
+      try {
+        task.run();
+      } finally {
+        turn.compareAndSet(own, Optional.empty());
+      }
     }
   }
 
   private void collect() {
+    lastCollectionNanos = ticker.nanos();
     garbage
         .run()
         .ifPresent(outcome ->
@@ -91,12 +126,12 @@ public final class Housekeeping implements AutoCloseable {
                 .log("Collected garbage"));
   }
 
-  /** Ends the thread; a backup that takes more than 10 s is interrupted. */
+  /** Ends the threads; a backup that takes more than 10 s is interrupted. */
   @Override
   public void close() {
-    thread.shutdown();
+    threads.shutdown();
     try {
-      if (!thread.awaitTermination(10, TimeUnit.SECONDS)) {
+      if (!threads.awaitTermination(10, TimeUnit.SECONDS)) {
         log.warn("A backup or garbage collection is cut off by the end of the process");
       }
     } catch (InterruptedException _) {

@@ -22,6 +22,7 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.ops.DumpProblem;
+import network.wcn.domain.record.Retention;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.StoreException;
@@ -36,7 +37,20 @@ import network.wcn.wire.identity.SecretKey;
  */
 record DatabaseAccess(
     Path directory, StoreEngine engine, BackupSettings dumpSettings, AdminClient server) {
+  /**
+   * No write confirms the machine's clock here. An engine would save a wrong one, and then remove
+   * nothing until the real time gets there.
+   */
+  private static final WallClock FORGETS_NOTHING = () -> Retention.FORGET_NOTHING * 1_000_000;
+
   static DatabaseAccess from(Map<String, String> variables) {
+    return from(variables, FORGETS_NOTHING);
+  }
+
+  /**
+   * Returns access with an engine that removes old records by {@code clock}, when it is asked to.
+   */
+  static DatabaseAccess from(Map<String, String> variables, WallClock clock) {
     Environment in = new Environment(variables);
     StorageSettings storage = StorageSettings.from(in);
     OperationSettings operations = OperationSettings.from(in);
@@ -44,8 +58,7 @@ record DatabaseAccess(
         in.optional("SECRET_KEY", SettingType.SECRET_KEY, "identity of the database")
             .map(SecretKey::peerId);
     AdminClient server = new AdminClient(in.finish(operations.admin()), peer);
-    // No write confirms the clock here, so only "compact" may forget by it.
-    StoreEngine engine = storage.engine().engine(true, WallClock.system(), Metrics.none());
+    StoreEngine engine = storage.engine().engine(true, clock, Metrics.none());
     return new DatabaseAccess(storage.directory(), engine, operations.backup(), server);
   }
 

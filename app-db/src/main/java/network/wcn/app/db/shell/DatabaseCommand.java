@@ -20,7 +20,9 @@ import network.wcn.app.db.backup.DumpException;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.CopyException;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.ops.DumpProblem;
+import network.wcn.domain.transfer.Completeness;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Ticker;
@@ -76,7 +78,7 @@ public final class DatabaseCommand extends CommandGroup {
         "Through the admin port if a process has it open, else in the directory itself."
       })
   void compact(@Mixin DatabaseOptions options, @Mixin Output output) {
-    DatabaseAccess database = options.access();
+    DatabaseAccess database = DatabaseAccess.from(options.variables(), WallClock.system());
     output.answer(
         output.during(
             "Compacting",
@@ -84,6 +86,12 @@ public final class DatabaseCommand extends CommandGroup {
   }
 
   private static JsonNode compact(RestorableStore store, Path directory) {
+    if (store.missing().completeness().state() == Completeness.State.INCOMPLETE
+        && store.missing().count() == ShardId.COUNT) {
+      // A clock that is days ahead makes the database look long unused, and its records expired.
+      // Once they are removed, setting the clock right must not make it complete again.
+      store.missing().markIncomplete();
+    }
     return new GarbageCollection(store, directory, Ticker.system()).run().orElseThrow().json();
   }
 

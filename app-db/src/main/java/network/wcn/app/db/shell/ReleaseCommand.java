@@ -44,13 +44,15 @@ final class ReleaseCommand implements Runnable {
     if (!creates) {
       database.requireDatabase();
     }
-    Optional<RestorableStore> open = database.open();
-    if (open.isPresent()) {
-      try (RestorableStore store = open.get()) {
-        store.missing().release();
+    try (Ownership _ = new Ownership(database.directory())) {
+      Optional<RestorableStore> open = database.open();
+      if (open.isPresent()) {
+        try (RestorableStore store = open.get()) {
+          store.missing().release();
+        }
+      } else {
+        askServer(database.directory());
       }
-    } else {
-      askServer(database.directory());
     }
     output.answer(
         new JsonObject().put("directory", database.directory()).put("answers_reads", true));

@@ -194,10 +194,10 @@ class BackupIT extends BackupFixture {
               Optional.of(backups),
               new GarbageCollection(shop.store, shop.database, Ticker.system()),
               new GcPolicy(Duration.ofDays(1), false),
-              () -> shop.clockSeconds.get() * 1_000_000);
+              Ticker.system());
       for (int day = 0; day < 10; day++) {
-        chores.work();
-        chores.work();
+        chores.backUpIfDue();
+        chores.backUpIfDue();
         assertEquals(day + 1, backups.list(OptionalInt.empty()).size(), "on day " + day);
         shop.clockSeconds.addAndGet(Duration.ofDays(1).toSeconds());
       }
@@ -215,7 +215,7 @@ class BackupIT extends BackupFixture {
   @Test
   void missingOldDumpsCountAsDeletedAndFailedRemovalsAreReported() throws IOException {
     PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
-    try (TestDatabase shop = new TestDatabase(directory)) {
+    try (TestDatabase shop = new TestDatabase(directory, "BACKUP_RETENTION_DAYS", "1")) {
       Backups backups = shop.backups(metrics);
       DumpRow gone = backups.backUp(shop.store);
       shop.clockSeconds.addAndGet(1);

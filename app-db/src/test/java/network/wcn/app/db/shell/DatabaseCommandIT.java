@@ -18,6 +18,8 @@ import network.wcn.adapter.rocksdb.RocksStoreEngine;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.port.storage.engine.RetentionClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -237,6 +239,29 @@ class DatabaseCommandIT {
   void theMachinesClockAloneDoesNotLetCommandsForgetRecords() {
     DatabaseAccess database = DatabaseAccess.from(Map.of("ROCKSDB_DIR", "unused"));
     assertTrue(((RocksStoreEngine) database.engine()).settings().keepHistory());
+  }
+
+  @Test
+  void aCommandDoesNotSaveAClockThatNoWriteHasConfirmed() throws Exception {
+    filled(10, "v", 1);
+
+    assertEquals(ExitStatus.DONE, run("release"), err::toString);
+
+    assertEquals(TestDatabase.NOON, RetentionClock.savedSeconds(directory.resolve("rocksdb")));
+  }
+
+  @Test
+  void aDatabaseThatWasCompactedByAClockFarAheadDoesNotVote() throws Exception {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      shop.store.missing().release();
+      shop.fill(10, "v", 1);
+    }
+
+    assertEquals(ExitStatus.DONE, run("compact"), err::toString);
+
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      assertEquals(ShardId.COUNT, shop.store.missing().count());
+    }
   }
 
   @Test

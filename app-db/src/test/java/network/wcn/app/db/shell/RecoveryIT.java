@@ -1,6 +1,7 @@
 package network.wcn.app.db.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,12 +12,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.db.backup.SizedDisk;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.switching.Checkpoint;
 import network.wcn.domain.keyspace.ShardId;
@@ -192,6 +195,27 @@ class RecoveryIT {
     for (Path file : FileTree.filesOf(volume)) {
       assertEquals(
           file.equals(foreign) ? 0 : 1001, Files.getAttribute(file, "unix:uid"), file::toString);
+    }
+  }
+
+  @Test
+  void onATooSmallDiskTheOldDatabaseGoesOnlyOnRequestAndForASoundDump() throws Exception {
+    try (SizedDisk disk = SizedDisk.mount(directory.resolve("disk"), 1)) {
+      String target = "--dir=" + disk.root();
+      Path old = Files.createDirectory(disk.root().resolve("db")).resolve("damaged");
+      Files.write(old, new byte[500_000]);
+      disk.fill(0);
+      Path cut =
+          Files.write(directory.resolve("cut"), Arrays.copyOf(Files.readAllBytes(dump), 999));
+
+      assertEquals(ExitStatus.FAILED, run("restore", dump.toString(), target));
+      assertTrue(json().path("error").asText().contains("--discard-database"), out::toString);
+      assertEquals(ExitStatus.FAILED, run("restore", cut.toString(), target, "--discard-database"));
+      assertTrue(Files.exists(old));
+      assertDone("restore", dump.toString(), target, "--discard-database");
+
+      assertFalse(Files.exists(old));
+      assertTrue(Files.exists(disk.root().resolve("FORMAT")));
     }
   }
 }

@@ -1,0 +1,75 @@
+package network.wcn.app.db.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.ops.BackupPolicy;
+import network.wcn.domain.ops.DumpRow;
+import network.wcn.domain.ops.DumpStatus;
+import network.wcn.port.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes the dumps that {@link BackupPolicy} gives up. Only under the dump directory's lock. */
+final class DumpPruning {
+  private static final Logger log = LoggerFactory.getLogger(DumpPruning.class);
+
+  private final DumpDirectory dumps;
+  private final BackupPolicy policy;
+  private final BackupMetrics metrics;
+  private final WallClock clock;
+
+  DumpPruning(DumpDirectory dumps, BackupPolicy policy, BackupMetrics metrics, WallClock clock) {
+    this.dumps = dumps;
+    this.policy = policy;
+    this.metrics = metrics;
+    this.clock = clock;
+  }
+
+  void removeOutdated() {
+    List<DumpRow> deleted = new ArrayList<>();
+    for (DumpRow row : policy.outdated(dumps.catalog().rows(), clock.now())) {
+      delete(row).ifPresent(deleted::add);
+    }
+    dumps.catalog().putAll(deleted);
+  }
+
+  /** Deletes expendable dumps, the oldest first, until {@code bytes} are free or none is left. */
+  void makeRoom(long bytes) throws IOException {
+    List<DumpRow> deleted = new ArrayList<>();
+    for (DumpRow row : policy.expendable(dumps.catalog().rows(), clock.now())) {
+      if (dumps.fileStore().getUsableSpace() >= bytes) {
+        break;
+      }
+      delete(row).ifPresent(deleted::add);
+    }
+    dumps.catalog().putAll(deleted); // Afterwards: the catalogue needs space, too.
+  }
+
+  /** Deletes the oldest expendable dump: for a disk that is full although it shows free space. */
+  void removeOldest() {
+    policy.expendable(dumps.catalog().rows(), clock.now()).stream()
+        .findFirst()
+        .flatMap(this::delete)
+        .ifPresent(dumps.catalog()::put);
+  }
+
+  /** Deletes a dump's file and returns its new row, or nothing if the file stays. */
+  private Optional<DumpRow> delete(DumpRow row) {
+    try {
+      Files.deleteIfExists(dumps.pathOf(row));
+    } catch (IOException e) {
+      metrics.notDeleted();
+      log.atError()
+          .addKeyValue("dump", row.fileName())
+          .setCause(e)
+          .log("An old dump cannot be removed and is tried again with the next backup");
+      return Optional.empty();
+    }
+    metrics.deleted();
+    log.atInfo().addKeyValue("dump", row.fileName()).log("Removed an old dump");
+    return Optional.of(row.become(DumpStatus.DELETED, row.meta(), clock.now()));
+  }
+}
