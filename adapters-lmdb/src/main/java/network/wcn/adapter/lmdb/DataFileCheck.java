@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import network.wcn.port.storage.StoreException;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
@@ -83,14 +84,30 @@ final class DataFileCheck {
 
   /** Throws a fault of kind {@code CORRUPT} if the environment in {@code directory} is damaged. */
   static void run(Path directory) throws IOException {
+    long _ = read(directory, DataFileCheck::check);
+  }
+
+  /** Returns the number of the newest transaction, and checks the meta pages only. */
+  static long newestTransaction(Path directory) throws IOException {
+    return read(
+        directory,
+        file ->
+            Math.max(
+                file.meta(0).get(LONG, TRANSACTION_AT), file.meta(1).get(LONG, TRANSACTION_AT)));
+  }
+
+  private static long read(Path directory, ToLongFunction<DataFileCheck> reading)
+      throws IOException {
     Path path = directory.resolve("data.mdb");
     try (FileChannel channel = FileChannel.open(path);
         Arena arena = Arena.ofConfined()) {
-      new DataFileCheck(path, channel.map(MapMode.READ_ONLY, 0, channel.size(), arena)).check();
+      MemorySegment file = channel.map(MapMode.READ_ONLY, 0, channel.size(), arena);
+      return reading.applyAsLong(new DataFileCheck(path, file));
     } catch (NoSuchFileException _) {
       throw LmdbFaults.damaged(path + " is missing");
     } catch (IndexOutOfBoundsException e) {
-      throw LmdbFaults.damaged(path + " is damaged: it leads to a wrong place, " + e.getMessage());
+      throw LmdbFaults.damaged(
+          path + " is damaged or cut short: it leads to a wrong place, " + e.getMessage());
     } catch (InternalError e) { // This is how Java tells that a mapped page cannot be read.
       throw new StoreException(StoreException.Kind.IO, "the disk cannot read " + path, e);
     }
@@ -102,7 +119,8 @@ final class DataFileCheck {
     }
   }
 
-  private void check() {
+  /** Returns the number of the newest transaction. */
+  private long check() {
     MemorySegment first = meta(0);
     MemorySegment second = meta(1);
     boolean isFirstNewer = first.get(LONG, TRANSACTION_AT) > second.get(LONG, TRANSACTION_AT);
@@ -115,6 +133,7 @@ final class DataFileCheck {
         pages <= file.byteSize() / pageBytes || pages == taken.length(),
         newer.get(LONG, 0),
         "the number of pages is wrong");
+    return lastTransaction;
   }
 
   private MemorySegment meta(int number) {

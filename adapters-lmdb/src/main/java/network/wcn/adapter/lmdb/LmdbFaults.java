@@ -93,8 +93,8 @@ final class LmdbFaults {
     return new StoreException(
         StoreException.Kind.CORRUPT,
         what
-            + ". Restore a backup (wcn db backup restore) after a look at the disk; what is newer"
-            + " than the backup is healed by the other replicas");
+            + ". Restore a backup (wcn db backup restore) or begin with an empty directory, after a"
+            + " look at the disk; the other operators send what is missing");
   }
 
   private static String place(RowKey key) {

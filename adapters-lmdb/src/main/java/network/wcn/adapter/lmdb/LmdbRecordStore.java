@@ -81,12 +81,14 @@ public final class LmdbRecordStore implements CopyableStore {
 
   private final AtomicBoolean isReadOnlyTold = new AtomicBoolean();
   private volatile boolean isMapFull;
+  private volatile long committed;
 
   private LmdbRecordStore(OpenDatabase open) {
     this.open = open;
     clock = open.clock();
     tables = open.tables();
     sweep = new LmdbSweep(tables);
+    committed = tables.env().info().lastTransactionId;
   }
 
   /**
@@ -235,10 +237,16 @@ public final class LmdbRecordStore implements CopyableStore {
             if (batch.changes() > 0) {
               batch.forEachChange((key, row) -> tables.put(transaction, key, row));
               transaction.commit();
+              committed = tables.env().info().lastTransactionId;
             }
             return results;
           }
         });
+  }
+
+  @Override
+  public long commitPosition() {
+    return committed;
   }
 
   private MergeResult merge(Merge merge, MergeBatch<RowKey> batch) {

@@ -2,6 +2,7 @@ package network.wcn.adapter.lmdb;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportCursor;
@@ -28,6 +29,22 @@ public record LmdbStoreEngine(LmdbSettings settings, WallClock clock) implements
   @Override
   public CopyableStore open(Path directory) {
     return LmdbRecordStore.open(directory, settings, clock);
+  }
+
+  /** {@inheritDoc} A position is the number of a transaction. */
+  @Override
+  public Optional<String> findLoss(Path directory, long commitPosition) {
+    Path data = StoreDirectory.dataOf(directory, FORMAT);
+    try {
+      long newest = DataFileCheck.newestTransaction(data);
+      return newest >= commitPosition
+          ? Optional.empty()
+          : Optional.of(
+              "%s is an older copy: it ends with transaction %s, and %s was acknowledged"
+                  .formatted(data.resolve("data.mdb"), newest, commitPosition));
+    } catch (IOException e) {
+      throw StoreDirectory.failed("checking " + directory, e);
+    }
   }
 
   @Override

@@ -35,19 +35,38 @@ final class LogCheck {
   private static final int MIDDLE = 3;
   private static final int LAST = 4;
 
+  /** How much of a record a {@link Reader} gets. */
+  private static final int HEAD_BYTES = 256;
+
+  private final Reader reader;
+  private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private final byte[] block = new byte[BLOCK_BYTES];
   private final ByteBuffer numbers = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
   private int size;
   private boolean isWithin;
 
-  private LogCheck() {}
+  /** Takes the whole records of a file, in order. */
+  @FunctionalInterface
+  interface Reader {
+    /** Takes the first bytes of a record, little-endian, and the offset behind its last part. */
+    void take(ByteBuffer head, long endOffset);
+  }
+
+  private LogCheck(Reader reader) {
+    this.reader = reader;
+  }
 
   /**
    * Returns where the first damaged record begins. An incomplete last one is no damage: it was
    * never acknowledged.
    */
   static OptionalLong damage(Path file) throws IOException {
-    return new LogCheck().search(file);
+    return read(file, (_, _) -> {});
+  }
+
+  /** Returns the same as {@link #damage}, and shows {@code reader} all records before it. */
+  static OptionalLong read(Path file, Reader reader) throws IOException {
+    return new LogCheck(reader).search(file);
   }
 
   private OptionalLong search(Path file) throws IOException {
@@ -55,7 +74,7 @@ final class LogCheck {
       long start = 0;
       do {
         size = in.readNBytes(block, 0, BLOCK_BYTES);
-        int damaged = searchBlock();
+        int damaged = searchBlock(start);
         if (damaged >= 0) {
           boolean isUnwritten = isZero(damaged) && isZero(in);
           return isUnwritten ? OptionalLong.empty() : OptionalLong.of(start + damaged);
@@ -67,7 +86,7 @@ final class LogCheck {
   }
 
   /** Returns where in the block a damaged record begins, or -1. */
-  private int searchBlock() {
+  private int searchBlock(long start) {
     int at = 0;
     while (at + HEADER_BYTES <= size) {
       int length = Short.toUnsignedInt(numbers.getShort(at + Integer.BYTES));
@@ -80,6 +99,11 @@ final class LogCheck {
       }
       if (!matches(at, checksum(at, end))) {
         return at;
+      }
+      head.put(block, at + HEADER_BYTES, Math.min(length, head.remaining()));
+      if (!isWithin) {
+        reader.take(head.flip(), start + end);
+        head.clear();
       }
       at = end;
     }

@@ -51,7 +51,7 @@ final class LogFiles {
     }
   }
 
-  private static void refuse(Path file, OptionalLong damage) {
+  static void refuse(Path file, OptionalLong damage) {
     if (damage.isPresent()) {
       throw RocksFaults.damagedLog(file, damage.getAsLong());
     }

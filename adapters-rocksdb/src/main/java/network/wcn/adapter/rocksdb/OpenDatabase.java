@@ -1,5 +1,6 @@
 package network.wcn.adapter.rocksdb;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -98,6 +99,17 @@ record OpenDatabase(
       families.put(table, ours.next());
     }
     return rocks;
+  }
+
+  /** Returns what follows the write-ahead log from now on; call it before the first write. */
+  LogEnd logEnd() {
+    Path data = directory.data();
+    try {
+      // Opened for reading only, RocksDB has not synced its files.
+      return new LogEnd(data, whyReadOnly.isPresent() ? 0 : Manifest.in(data).oldestLog());
+    } catch (IOException e) {
+      throw StoreDirectory.failed("reading the MANIFEST in " + data, e);
+    }
   }
 
   /** Ends background work and frees all native memory; no call may be running. */

@@ -35,9 +35,11 @@ final class RocksFaults {
   }
 
   static StoreException damagedLog(Path file, long at) {
-    return new StoreException(
-        StoreException.Kind.CORRUPT,
-        "the record at byte " + at + " of " + file + " is not what was written" + REMEDY);
+    return damaged("the record at byte " + at + " of " + file + " is not what was written");
+  }
+
+  static StoreException damaged(String what) {
+    return new StoreException(StoreException.Kind.CORRUPT, what + REMEDY);
   }
 
   private static String text(RocksDBException cause, @Nullable Status status) {

@@ -59,6 +59,7 @@ public final class RocksRecordStore implements CopyableStore {
   private final ParallelLookups lookups;
   private final Optional<RecordReader> cached = Optional.of(new CachedRecords());
   private final RocksMetrics metrics;
+  private final LogEnd logEnd;
   private final OpenGate gate = new OpenGate();
   private final ReentrantLock writing = new ReentrantLock();
   private final ReentrantLock purging = new ReentrantLock();
@@ -67,6 +68,7 @@ public final class RocksRecordStore implements CopyableStore {
 
   private RocksRecordStore(OpenDatabase open) {
     this.open = open;
+    logEnd = open.logEnd();
     database = open.rocks();
     options = open.options();
     rows = new Rows(database, options.point(), open.families());
@@ -82,10 +84,15 @@ public final class RocksRecordStore implements CopyableStore {
    */
   public static RocksRecordStore open(
       Path directory, RocksSettings settings, WallClock clock, Metrics metrics) {
-    RocksRecordStore store =
-        new RocksRecordStore(OpenDatabase.open(directory, settings, clock, metrics));
-    OpenStores.add(store);
-    return store;
+    OpenDatabase open = OpenDatabase.open(directory, settings, clock, metrics);
+    try {
+      RocksRecordStore store = new RocksRecordStore(open);
+      OpenStores.add(store);
+      return store;
+    } catch (StoreException fault) {
+      open.close();
+      throw fault;
+    }
   }
 
   @Override
@@ -136,13 +143,28 @@ public final class RocksRecordStore implements CopyableStore {
           try (WriteBatch batch = new WriteBatch()) {
             T result = filling.fill(batch);
             if (batch.getDataSize() > EMPTY_BATCH_BYTES) {
-              database.write(options.durable(), batch);
+              write(batch);
             }
             return result;
           } finally {
             writing.unlock();
           }
         });
+  }
+
+  private void write(WriteBatch batch) throws RocksDBException {
+    try {
+      database.write(options.durable(), batch);
+    } catch (RocksDBException e) {
+      logEnd.writeFailed();
+      throw e;
+    }
+    logEnd.written();
+  }
+
+  @Override
+  public long commitPosition() {
+    return logEnd.position();
   }
 
   @Override

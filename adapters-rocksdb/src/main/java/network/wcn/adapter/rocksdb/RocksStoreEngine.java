@@ -1,10 +1,13 @@
 package network.wcn.adapter.rocksdb;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
+import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.storage.engine.StoreFormat;
 import network.wcn.port.time.WallClock;
 
@@ -27,6 +30,16 @@ public record RocksStoreEngine(RocksSettings settings, WallClock clock, Metrics 
   @Override
   public CopyableStore open(Path directory) {
     return RocksRecordStore.open(directory, settings, clock, metrics);
+  }
+
+  @Override
+  public Optional<String> findLoss(Path directory, long commitPosition) {
+    Path data = StoreDirectory.dataOf(directory, FORMAT);
+    try {
+      return LogChain.findLoss(data, LogPosition.of(commitPosition), settings.walRecovery());
+    } catch (IOException e) {
+      throw StoreDirectory.failed("checking the logs in " + data, e);
+    }
   }
 
   @Override

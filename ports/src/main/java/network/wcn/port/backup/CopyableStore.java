@@ -25,6 +25,15 @@ public interface CopyableStore extends RecordStore {
    */
   long copyBytes();
 
+  /**
+   * Returns a number for what is on stable storage now, which {@link StoreEngine#findLoss} can look
+   * for. It is not negative, and grows with each batch that changes something, also from one
+   * opening to the next; a copy may begin anew. Called after every batch. By default it stays 0.
+   */
+  default long commitPosition() {
+    return 0;
+  }
+
   /** Returns how many records this store has forgotten since it was opened, in whatever way. */
   long forgotten();
 }

@@ -1,6 +1,7 @@
 package network.wcn.port.backup;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import network.wcn.port.storage.ExportCursor;
 
 /**
@@ -25,6 +26,20 @@ public interface StoreEngine {
    * network.wcn.port.storage.engine.StoreDirectory} does both.
    */
   CopyableStore open(Path directory);
+
+  /**
+   * Checks that the closed database in {@code directory}, which the caller has locked, still holds
+   * every commit up to {@code commitPosition}. Changes nothing there.
+   *
+   * <p>The server calls this before {@link #open}, and has the database refilled after a loss. What
+   * a crash or a power cut leaves is no loss. By default nothing is found.
+   *
+   * @param commitPosition what {@link CopyableStore#commitPosition} returned last; 0 if unknown
+   * @return what shows that commits are missing, with the name of the file
+   */
+  default Optional<String> findLoss(Path directory, long commitPosition) {
+    return Optional.empty();
+  }
 
   /**
    * Opens a walk over all records of the database in {@code directory} and changes nothing there.

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
@@ -26,11 +28,12 @@ import org.slf4j.LoggerFactory;
  *  MISSING        when the database was last in use (8 bytes, Unix seconds), then its {@link
  *                 MissingShards}; written once a minute. Empty in a restored database
  *  MISSING.state  the name of its {@link State}; only NEW and RELEASED add to what MISSING says
+ *  MISSING.since  shows that one of the two is lost or an older copy, see {@link LatestLoss}
  *  RELEASE        the operator's request to a running server, see {@link #requestRelease}
  * </pre>
  *
- * <p>A directory with records but without {@code MISSING} is one of the first release, which did
- * not write that file, and is complete.
+ * <p>A directory with records but without {@code MISSING}, and without a file that is written after
+ * it, is one of the first release, and is complete.
  */
 public final class MissingShardsFile {
   private static final Logger log = LoggerFactory.getLogger(MissingShardsFile.class);
@@ -57,7 +60,7 @@ public final class MissingShardsFile {
   MissingShardsFile(Path directory, WallClock clock, OptionalLong firstReleaseUsedAt) {
     this.directory = directory;
     this.clock = clock;
-    if (existsIn(directory)) {
+    if (existsIn(directory) || (firstReleaseUsedAt.isPresent() && wasIncomplete())) {
       completeness = read();
     } else {
       long usedAt = firstReleaseUsedAt.orElse(clock.unixSeconds());
@@ -71,41 +74,80 @@ public final class MissingShardsFile {
     withdrawRelease(directory); // It was meant for an earlier process.
   }
 
-  /** Returns whether {@code directory} says which shards are missing. */
+  /** Returns whether {@code directory} says which shards are missing, or has done so. */
   static boolean existsIn(Path directory) {
-    return Files.exists(directory.resolve(SHARDS_FILE));
+    return Files.exists(directory.resolve(SHARDS_FILE))
+        || LatestLoss.existsIn(directory)
+        || CommitFile.existsIn(directory);
   }
 
-  /** Marks a restored database, which is not open yet, as one that lacks everything. */
+  /** Returns whether a release that wrote only the state besides has left it incomplete. */
+  private boolean wasIncomplete() {
+    try {
+      return Files.exists(directory.resolve(STATE_FILE)) && readState() != State.COMPLETE;
+    } catch (IOException _) {
+      return true;
+    }
+  }
+
+  /** Marks a database that is not open as one that lacks everything. That needs no free space. */
   public static void mark(Path directory) throws IOException {
-    Files.createFile(directory.resolve(SHARDS_FILE));
+    Path empty = directory.resolve(SHARDS_FILE + ".partial");
+    FileTree.sync(Files.write(empty, new byte[0]));
+    Files.move(empty, directory.resolve(SHARDS_FILE), StandardCopyOption.ATOMIC_MOVE);
     FileTree.sync(directory);
+  }
+
+  static boolean isMarked(Path directory) throws IOException {
+    Path file = directory.resolve(SHARDS_FILE);
+    return Files.exists(file) && Files.size(file) == 0;
   }
 
   private Completeness read() {
     Path file = directory.resolve(SHARDS_FILE);
     long now = clock.unixMicros();
     try {
-      if (!Files.exists(file) || Files.size(file) == 0) {
-        log.info("The database was replaced: it may lack records of every shard");
-        return Completeness.lacking(MissingShards.all(now));
+      Optional<LatestLoss> latest = LatestLoss.in(directory);
+      Completeness lost =
+          Completeness.lacking(MissingShards.all(latest.map(LatestLoss::since).orElse(0L)))
+              .afterLoss(now);
+      if (isMarked(directory)) {
+        log.info("The database was restored or has lost data: it may lack records of every shard");
+        return lost;
+      }
+      if (!Files.exists(file) || Files.size(file) != Long.BYTES + MissingShards.SIZE_BYTES) {
+        LossCheck.report(file + " is missing or damaged");
+        return lost;
       }
       Bytes form = Bytes.wrap(Files.readAllBytes(file));
-      long usedAt = ByteBuffer.wrap(form.toArray()).getLong();
       Completeness saved =
           Completeness.saved(
               readState(), MissingShards.fromBytes(form.slice(Long.BYTES, form.size())));
-      Completeness current = saved.afterDowntime(usedAt, now);
-      if (!current.equals(saved)) {
-        log.atWarn()
-            .addKeyValue("hours", (clock.unixSeconds() - usedAt) / 3_600)
-            .log("The database was away for too long: it may lack records of every shard");
+      if (latest.map(loss -> loss.isLaterThan(saved)).orElse(LatestLoss.existsIn(directory))) {
+        LossCheck.report(
+            file
+                + " or "
+                + STATE_FILE
+                + " is an older copy, or "
+                + LatestLoss.NAME
+                + " is damaged");
+        return lost;
       }
-      return current;
+      return afterDowntime(saved, ByteBuffer.wrap(form.toArray()).getLong());
     } catch (IOException | RuntimeException e) {
       log.atWarn().addKeyValue("file", file).setCause(e).log("It is not known what is missing");
       return Completeness.lacking(MissingShards.all(now));
     }
+  }
+
+  private Completeness afterDowntime(Completeness saved, long usedAtSeconds) {
+    Completeness current = saved.afterDowntime(usedAtSeconds, clock.unixMicros());
+    if (!current.equals(saved)) {
+      log.atWarn()
+          .addKeyValue("hours", (clock.unixSeconds() - usedAtSeconds) / 3_600)
+          .log("The database was away for too long: it may lack records of every shard");
+    }
+    return current;
   }
 
   private State readState() throws IOException {
@@ -270,6 +312,9 @@ public final class MissingShardsFile {
     byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(usedAtSeconds).array();
     FileTree.replace(
         directory.resolve(SHARDS_FILE), Bytes.wrap(time).concat(saved.missing().toBytes()));
+    if (CommitFile.existsIn(directory)) {
+      LatestLoss.of(saved).saveIn(directory);
+    }
     savedAtSeconds = usedAtSeconds;
   }
 }

@@ -54,6 +54,7 @@ public final class RestorableStore implements CopyableStore {
   private volatile Optional<StoreException.Kind> away = Optional.empty();
   private volatile CopyableStore current;
   private final MissingShardsFile missing;
+  private final CommitFile commits;
 
   /** Opens the store, and finishes a restore that an earlier process has decided on. */
   public RestorableStore(
@@ -61,11 +62,14 @@ public final class RestorableStore implements CopyableStore {
     this.engine = engine;
     this.directory = directory;
     this.listener = listener;
+    this.commits = new CommitFile(directory);
     OptionalLong usedAt = lastUseOfFirstRelease(directory); // Opening changes the files.
-    this.current = opened();
+    LossCheck check = checkFiles();
+    this.current = engine.open(directory);
     this.missing =
         new MissingShardsFile(
             directory, clock, usedAt.isPresent() && holdsRecords() ? usedAt : OptionalLong.empty());
+    resumeAfter(check);
   }
 
   /** Returns when a database that does not say what it lacks was last in use, in Unix seconds. */
@@ -104,13 +108,24 @@ public final class RestorableStore implements CopyableStore {
     }
   }
 
-  private CopyableStore opened() {
+  private void finishRestore() {
     try {
       Replacement.finish(directory);
     } catch (IOException e) {
       throw StoreDirectory.failed("finishing a restore in " + directory, e);
     }
-    return engine.open(directory);
+  }
+
+  private LossCheck checkFiles() {
+    finishRestore();
+    return LossCheck.run(engine, directory);
+  }
+
+  private void resumeAfter(LossCheck check) {
+    if (check.isLost()) {
+      missing.loseAll();
+    }
+    commits.reset(Math.max(check.position(), current.commitPosition()));
   }
 
   /**
@@ -124,8 +139,10 @@ public final class RestorableStore implements CopyableStore {
         drain,
         () -> {
           close(current);
-          current = opened();
+          LossCheck check = checkFiles();
+          current = engine.open(directory);
           missing.readAgain();
+          resumeAfter(check);
         });
   }
 
@@ -142,8 +159,9 @@ public final class RestorableStore implements CopyableStore {
           close(current);
           try {
             decide(restored);
-            current = opened();
-            missing.loseAll();
+            finishRestore();
+            current = engine.open(directory);
+            resumeAfter(LossCheck.LOST);
           } catch (RuntimeException failure) {
             undo(restored, failure);
             throw failure;
@@ -281,7 +299,9 @@ public final class RestorableStore implements CopyableStore {
         "a write",
         () -> {
           listener.writing();
-          return current.apply(merges);
+          List<MergeResult> results = current.apply(merges);
+          commits.note(current.commitPosition());
+          return results;
         });
   }
 
@@ -303,7 +323,10 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public void probe() {
-    running(() -> current.probe());
+    running(() -> {
+      current.probe();
+      commits.note(current.commitPosition());
+    });
   }
 
   @Override
@@ -311,6 +334,7 @@ public final class RestorableStore implements CopyableStore {
     running(() -> {
       current.checkBackground();
       missing.touch(); // Not while a restore marks everything as missing, or the store is closed.
+      commits.sync();
     });
   }
 
@@ -362,6 +386,7 @@ public final class RestorableStore implements CopyableStore {
   public void close() {
     lock.readLock().lock();
     try {
+      commits.close();
       current.close();
     } finally {
       lock.readLock().unlock();

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -143,6 +144,11 @@ public final class TestDatabase implements AutoCloseable {
               new Class<?>[] {CopyableStore.class},
               (_, method, arguments) ->
                   method.getName().equals("copyBytes") ? bytes : method.invoke(store, arguments));
+    }
+
+    @Override
+    public Optional<String> findLoss(Path directory, long commitPosition) {
+      return engine.findLoss(directory, commitPosition);
     }
 
     @Override

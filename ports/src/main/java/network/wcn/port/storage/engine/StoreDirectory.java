@@ -33,7 +33,9 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   /** The file that a process has locked while it has the database open. */
   public static final String LOCK_FILE = "LOCK";
 
-  private static final String FORMAT_FILE = "FORMAT";
+  /** The file that every database has. */
+  public static final String FORMAT_FILE = "FORMAT";
+
   private static final String PARTIAL_FILE = "FORMAT.partial";
   private static final String DATA_DIRECTORY = "db";
   private static final Set<String> NOT_OURS_BUT_HARMLESS =
@@ -99,7 +101,11 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
     if (!others.isEmpty()) {
       throw new StoreException(
           StoreException.Kind.FOREIGN,
-          directory + " was not made by this engine: it holds " + others + " and no FORMAT file");
+          directory
+              + " was not made by this engine: it holds "
+              + others
+              + " and no FORMAT file. "
+              + StoreFormat.IF_DAMAGED);
     }
   }
 

@@ -5,6 +5,10 @@ import network.wcn.port.storage.StoreException;
 
 /** The content of a database's file FORMAT: which engine wrote it, and in which format. */
 public record StoreFormat(String engine, int number) {
+  static final String IF_DAMAGED =
+      "If it is this server's database and the file was lost or damaged, put the file back, or keep"
+          + " the directory and start with an empty one, which the other operators refill";
+
   String text() {
     return engine + " " + number;
   }
@@ -15,7 +19,13 @@ public record StoreFormat(String engine, int number) {
     if (words.length != 2 || !words[0].equals(engine) || !words[1].matches("[1-9][0-9]{0,5}")) {
       throw new StoreException(
           StoreException.Kind.FOREIGN,
-          directory + "/FORMAT says \"" + text + "\" where \"" + engine + " <n>\" is expected");
+          directory
+              + "/FORMAT says \""
+              + text
+              + "\" where \""
+              + engine
+              + " <n>\" is expected. "
+              + IF_DAMAGED);
     }
     if (Integer.parseInt(words[1]) > number) {
       throw new StoreException(

@@ -1,0 +1,105 @@
+package network.wcn.adapter.rocksdb;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Finds writes that are missing from the files of a closed database. RocksDB would open it without
+ * them, and report nothing.
+ *
+ * <p>Every write is in a table or in a log that the {@link Manifest} needs. RocksDB checks that the
+ * tables are there. This checks that the logs form a chain:
+ *
+ * <ul>
+ *   <li>it begins where the tables end, which an older or shorter MANIFEST breaks, too;
+ *   <li>no log is empty before one that is not, because RocksDB leaves a log only after a write;
+ *   <li>the sequence numbers of the batches have no gap;
+ *   <li>it reaches the position of the last acknowledged write.
+ * </ul>
+ *
+ * <p>A crash breaks none of these rules: it can only cut off a write that was not acknowledged.
+ */
+final class LogChain {
+  /** A batch begins with its first sequence number (8 bytes) and how many it takes (4 bytes). */
+  private static final int BATCH_HEADER_BYTES = 12;
+
+  private final Path data;
+  private final Manifest manifest;
+  private final RocksSettings.WalRecovery recovery;
+  private long nextSequence;
+  private LogPosition end;
+  private Optional<Path> emptyLog = Optional.empty();
+  private Optional<String> loss = Optional.empty();
+
+  private LogChain(Path data, Manifest manifest, RocksSettings.WalRecovery recovery) {
+    this.data = data;
+    this.manifest = manifest;
+    this.recovery = recovery;
+    nextSequence = manifest.namesOldestLog() ? Long.MAX_VALUE : manifest.sequenceAtOpening() + 1;
+    end = new LogPosition(manifest.oldestLog(), 0);
+  }
+
+  /** Returns what shows that writes up to {@code committed} are missing, if anything does. */
+  static Optional<String> findLoss(
+      Path data, LogPosition committed, RocksSettings.WalRecovery recovery) throws IOException {
+    return new LogChain(data, Manifest.in(data), recovery).findLoss(committed);
+  }
+
+  private Optional<String> findLoss(LogPosition committed) throws IOException {
+    long oldest = manifest.oldestLog();
+    List<Long> logs = LogPosition.logsIn(data).stream().filter(log -> log >= oldest).toList();
+    if (manifest.namesOldestLog() && !logs.contains(oldest)) {
+      found(LogPosition.fileOf(data, oldest) + " is missing" + orOlderManifest());
+    }
+    for (long log : logs) {
+      read(log);
+    }
+    if (end.packed() < committed.packed()) {
+      Path last = LogPosition.fileOf(data, committed.log());
+      found(
+          logs.contains(committed.log())
+              ? last + " ends before byte " + committed.offset()
+              : last + " is missing" + orOlderManifest());
+    }
+    return loss;
+  }
+
+  private void read(long log) throws IOException {
+    Path file = LogPosition.fileOf(data, log);
+    OptionalLong damage =
+        LogCheck.read(file, (batch, offset) -> add(batch, new LogPosition(log, offset)));
+    if (recovery == RocksSettings.WalRecovery.REFUSE) {
+      LogFiles.refuse(file, damage);
+    }
+    damage.ifPresent(at -> found(file + " is damaged at byte " + at));
+    if (end.log() != log || end.offset() == 0) {
+      emptyLog = Optional.of(file);
+    }
+  }
+
+  private void add(ByteBuffer batch, LogPosition behind) {
+    if (batch.remaining() < BATCH_HEADER_BYTES) {
+      return; // RocksDB refuses such a record.
+    }
+    long sequence = batch.getLong();
+    emptyLog.ifPresent(log -> found(log + " holds no write, but a later log does"));
+    if (sequence > nextSequence) {
+      Path log = LogPosition.fileOf(data, behind.log());
+      found("the log before " + log + " is missing or cut short" + orOlderManifest());
+    }
+    nextSequence = sequence + Integer.toUnsignedLong(batch.getInt());
+    end = behind;
+  }
+
+  private String orOlderManifest() {
+    return ", or " + manifest.file() + " is cut short or an older copy";
+  }
+
+  private void found(String sign) {
+    loss = loss.or(() -> Optional.of(sign));
+  }
+}

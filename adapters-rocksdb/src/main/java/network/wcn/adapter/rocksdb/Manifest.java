@@ -1,0 +1,108 @@
+package network.wcn.adapter.rocksdb;
+
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Reads from RocksDB's MANIFEST which write-ahead logs the database needs.
+ *
+ * <p>Each opening begins a new MANIFEST, whose records are edits: lists of tags and values
+ * (RocksDB's {@code db/version_edit.cc}). The numbers that matter here come before the lists of
+ * files, so an edit is read up to its first other tag. Logs and MANIFESTs draw their numbers from
+ * one counter.
+ */
+final class Manifest {
+  private static final int COMPARATOR = 1;
+  private static final int LOG_NUMBER = 2;
+  private static final int NEXT_FILE_NUMBER = 3;
+  private static final int LAST_SEQUENCE = 4;
+  private static final int PREVIOUS_LOG_NUMBER = 9;
+  private static final int MIN_LOG_NUMBER_TO_KEEP = 10;
+  private static final int MAX_COLUMN_FAMILY = 203;
+  private static final String PREFIX = "MANIFEST-";
+
+  private final Path file;
+  private final long number;
+  private long oldestLog;
+  private long sequenceAtOpening;
+  private boolean hasFlushed;
+
+  private Manifest(Path file, long number) {
+    this.file = file;
+    this.number = number;
+  }
+
+  /** Reads the MANIFEST that {@code CURRENT} names; refuses a missing or damaged one. */
+  static Manifest in(Path data) throws IOException {
+    Path current = data.resolve("CURRENT");
+    if (!Files.exists(current)) {
+      throw RocksFaults.damaged(current + " is missing");
+    }
+    String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
+    if (!name.matches(PREFIX + "[0-9]{1,18}") || !Files.exists(data.resolve(name))) {
+      throw RocksFaults.damaged(current + " names no MANIFEST that exists");
+    }
+    Manifest manifest =
+        new Manifest(data.resolve(name), Long.parseLong(name.substring(PREFIX.length())));
+    LogFiles.refuse(manifest.file, LogCheck.read(manifest.file, (edit, _) -> manifest.add(edit)));
+    return manifest;
+  }
+
+  private void add(ByteBuffer edit) {
+    try {
+      while (edit.hasRemaining()) {
+        switch ((int) varint(edit)) {
+          case COMPARATOR -> edit.get(new byte[(int) Math.min(varint(edit), edit.capacity())]);
+          case NEXT_FILE_NUMBER, PREVIOUS_LOG_NUMBER, MAX_COLUMN_FAMILY -> {
+            long _ = varint(edit);
+          }
+          case LOG_NUMBER -> hasFlushed |= varint(edit) > number;
+          case MIN_LOG_NUMBER_TO_KEEP -> oldestLog = Math.max(oldestLog, varint(edit));
+          case LAST_SEQUENCE -> {
+            long sequence = varint(edit);
+            sequenceAtOpening = Math.max(sequenceAtOpening, hasFlushed ? 0 : sequence);
+          }
+          default -> edit.position(edit.limit());
+        }
+      }
+    } catch (BufferUnderflowException _) {
+      throw RocksFaults.damaged(file + " has a record that is no edit");
+    }
+  }
+
+  private static long varint(ByteBuffer from) {
+    long value = 0;
+    for (int shift = 0; ; shift += 7) {
+      byte next = from.get();
+      value |= (next & 0x7fL) << shift;
+      if (next >= 0) {
+        return value;
+      }
+    }
+  }
+
+  Path file() {
+    return file;
+  }
+
+  /** Returns the number below which logs hold nothing that is not in tables, too. */
+  long oldestLog() {
+    return oldestLog;
+  }
+
+  /**
+   * Returns whether {@link #oldestLog} names a file. An opening sets a mere bound, a flush a log.
+   */
+  boolean namesOldestLog() {
+    return oldestLog > number;
+  }
+
+  /** Returns the sequence number of the last write before the opening that began this MANIFEST. */
+  long sequenceAtOpening() {
+    return sequenceAtOpening;
+  }
+}

@@ -1,0 +1,299 @@
+package network.wcn.app.db.store;
+
+import static network.wcn.app.db.store.UsedDirectory.FILLS_MEMTABLE;
+import static network.wcn.app.db.store.UsedDirectory.Outcome.VOTES_WITHOUT_A_WRITE;
+import static network.wcn.app.db.store.UsedDirectory.Outcome.VOTES_WITH_ALL_WRITES;
+import static network.wcn.app.db.store.UsedDirectory.Outcome.WAITS_FOR_REFILL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import network.wcn.adapter.rocksdb.RocksSettings;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.port.storage.engine.FileTree;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that a database never votes without a write that it has acknowledged. */
+class LostFilesTest {
+  private static final boolean IS_LONG = Boolean.getBoolean("wcn.long");
+
+  /** Files that hold no record, and whose loss or age can hide none. */
+  private static final String HARMLESS = "(db/)?(LOCK|LOG.*|OPTIONS.*|IDENTITY|lock.mdb|CLOCK)";
+
+  @TempDir private Path parent;
+
+  /** Leaves tables and several logs, of which the oldest holds the only copy of a field. */
+  private static List<Path> use(UsedDirectory database) throws IOException {
+    List<Path> earlier = new ArrayList<>();
+    database.writeRecord(10);
+    database.writeField(10);
+    earlier.add(database.snapshot());
+    database.restart();
+    database.writeRecord(10);
+    earlier.add(database.snapshot());
+    database.store().purge();
+    database.writeField(10);
+    database.writeRecord(FILLS_MEMTABLE);
+    earlier.add(database.snapshot());
+    database.writeRecord(10);
+    database.writeField(10);
+    return earlier;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rocksdb, true", "rocksdb, false", "lmdb, true", "lmdb, false"})
+  void noFaultOfAnyFileLetsItVoteWithoutAWrite(String engine, boolean isKilled) throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, engine)) {
+      List<Path> earlier = use(database);
+      if (!isKilled) {
+        database.store().close();
+      }
+      Path stopped = database.snapshot();
+
+      for (FileFault fault : FileFault.allOf(stopped, earlier)) {
+        UsedDirectory.Outcome outcome = database.outcomeOf(fault.inCopyOf(stopped));
+
+        assertNotEquals(VOTES_WITHOUT_A_WRITE, outcome, fault.toString());
+        if (fault.file().matches(HARMLESS)) {
+          assertEquals(VOTES_WITH_ALL_WRITES, outcome, fault.toString());
+        }
+      }
+      assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(stopped));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb", "lmdb"})
+  void noFaultOfOurOwnFilesLetsAnIncompleteDatabaseVote(String engine) throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, engine)) {
+      database.writeRecord(10);
+      Path complete = database.snapshot();
+      database.store().missing().markIncomplete();
+      Path stopped = database.snapshot();
+
+      for (FileFault fault : FileFault.allOf(stopped, List.of(complete))) {
+        if (fault.file().matches("MISSING.*|COMMITTED")) {
+          assertEquals(
+              WAITS_FOR_REFILL, database.outcomeOf(fault.inCopyOf(stopped)), fault.toString());
+        }
+      }
+      for (String name : List.of("MISSING", "MISSING.state", "MISSING.since")) {
+        Files.delete(stopped.resolve(name));
+      }
+      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(stopped));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDatabaseWhoseLogsWereRemovedOrEmptiedVotesOnlyOnceItIsRefilled(boolean isRemoved)
+      throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
+      database.writeRecord(10);
+      database.store().close();
+      for (Path log : UsedDirectory.logsIn(database.path)) {
+        Files.delete(log);
+        if (!isRemoved) {
+          Files.createFile(log);
+        }
+      }
+
+      database.restart();
+      assertEquals(ShardId.COUNT, database.store().missing().count());
+      database.writeRecord(10);
+      database.restart();
+      assertEquals(ShardId.COUNT, database.store().missing().count(), "after a restart");
+
+      database.store().missing().markComplete();
+      database.restart();
+      assertEquals(0, database.store().missing().count());
+    }
+  }
+
+  @Test
+  void aLogThatIsRemovedWhileTheServerRunsIsMissedAtTheNextOpening() throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
+      Files.delete(UsedDirectory.logsIn(database.path).getFirst());
+      database.writeRecord(10);
+
+      database.store().reopen(Duration.ofSeconds(10));
+
+      assertEquals(ShardId.COUNT, database.store().missing().count());
+    }
+  }
+
+  @Test
+  void aLossIsRememberedIfTheServerDiesRightAfterTheEngineHasOpened() throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
+      database.writeRecord(10);
+      Path stopped = database.snapshot();
+      Files.write(UsedDirectory.logsIn(stopped).getFirst(), new byte[0]);
+      var engine = UsedDirectory.engine("rocksdb", RocksSettings.WalRecovery.REFUSE);
+
+      assertTrue(LossCheck.run(engine, stopped).isLost());
+      engine.open(stopped).close();
+
+      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(stopped));
+    }
+  }
+
+  @Test
+  void writesThatWereGivenUpBehindDamageAreRefilled() throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
+      database.writeRecord(100);
+      database.writeRecord(100);
+      Path stopped = database.snapshot();
+      Path log = UsedDirectory.logsIn(stopped).getFirst();
+      byte[] content = Files.readAllBytes(log);
+      content[50] ^= 1;
+      Files.write(log, content);
+      var lenient = UsedDirectory.engine("rocksdb", RocksSettings.WalRecovery.PREFIX);
+
+      try (var store =
+          new RestorableStore(lenient, stopped, UsedDirectory.CLOCK, StoreListener.NONE)) {
+        assertEquals(ShardId.COUNT, store.missing().count());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb", "lmdb"})
+  void anOlderCopyOfAllTheEnginesFilesIsNoticed(String engine) throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, engine)) {
+      database.writeRecord(10);
+      Path older = database.snapshot();
+      Path withoutCommitted = database.snapshot();
+      database.restart();
+      database.writeRecord(10);
+      Files.copy(
+          database.path.resolve("COMMITTED"),
+          older.resolve("COMMITTED"),
+          StandardCopyOption.REPLACE_EXISTING);
+      Files.delete(withoutCommitted.resolve("COMMITTED"));
+
+      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(older));
+      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(withoutCommitted));
+    }
+  }
+
+  /** What was not synced is lost or torn: the latest positions, and a write that had not ended. */
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb", "lmdb"})
+  void aPowerCutIsNoLoss(String engine) throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, engine)) {
+      List<Path> earlier = use(database);
+      Path stopped = database.snapshot();
+      byte[] committed = Files.readAllBytes(earlier.getLast().resolve("COMMITTED"));
+      committed[9] ^= 1;
+      Files.write(stopped.resolve("COMMITTED"), committed);
+      Files.write(stopped.resolve("MISSING.partial"), new byte[100]);
+      if (engine.equals("rocksdb")) {
+        Files.write(
+            UsedDirectory.logsIn(stopped).getLast(), new byte[5_000], StandardOpenOption.APPEND);
+      }
+
+      assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(stopped));
+    }
+  }
+
+  /** Kills it after every step of a random history, and then also damages its logs and MANIFEST. */
+  @Test
+  void rocksDbTellsEveryCrashFromEveryLoss() throws IOException {
+    long seed = Long.getLong("wcn.seed", new Random().nextLong());
+    Random random = new Random(seed);
+    List<Path> earlier = new ArrayList<>();
+    try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
+      for (int step = 0; step < (IS_LONG ? 100 : 10); step++) {
+        switch (random.nextInt(12)) {
+          case 0 -> database.restart();
+          case 1 -> database.store().purge();
+          case 2 -> database.store().probe();
+          case 3, 4, 5 -> database.writeField(random.nextInt(3) == 0 ? FILLS_MEMTABLE : 10);
+          default -> database.writeRecord(random.nextBoolean() ? FILLS_MEMTABLE : 10);
+        }
+        Path killed = database.snapshot();
+        String when = "seed " + seed + ", step " + step;
+
+        for (FileFault fault : FileFault.allOf(killed, earlier)) {
+          if (fault.file().matches("db/(MANIFEST.*|.*log)")
+              && random.nextInt(IS_LONG ? 1 : 3) == 0) {
+            assertNotEquals(
+                VOTES_WITHOUT_A_WRITE,
+                database.outcomeOf(fault.inCopyOf(killed)),
+                when + ", " + fault);
+          }
+        }
+        assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(database.snapshot()), when);
+        earlier.add(killed);
+        if (earlier.size() > 6) {
+          FileTree.remove(earlier.removeFirst());
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb", "lmdb"})
+  void aDirectoryOfAnEarlierReleaseVotesAndIsCheckedFromThenOn(String engine) throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, engine)) {
+      List<Path> _ = use(database);
+      Path earlier = database.snapshot();
+      Files.delete(earlier.resolve("COMMITTED"));
+      Files.delete(earlier.resolve("MISSING.since"));
+
+      try (RestorableStore store = database.open(earlier)) {
+        store.checkBackground();
+      }
+
+      assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(earlier));
+      Files.delete(earlier.resolve("COMMITTED"));
+      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(earlier));
+    }
+  }
+
+  @Test
+  void anOlderStateDoesNotMakeAUsedDatabaseNewAgain() throws IOException {
+    Path directory = parent.resolve("joiner");
+    var engine = UsedDirectory.engine("lmdb", RocksSettings.WalRecovery.REFUSE);
+    try (var store =
+        new RestorableStore(engine, directory, UsedDirectory.CLOCK, StoreListener.NONE)) {
+      store.missing().noteRequest(1);
+    }
+    Files.writeString(directory.resolve("MISSING.state"), "NEW\n");
+
+    try (var store =
+        new RestorableStore(engine, directory, UsedDirectory.CLOCK, StoreListener.NONE)) {
+      store.missing().noteReferenceTransfer();
+      assertFalse(store.missing().completeness().votes());
+    }
+  }
+
+  @Test
+  void filesOfFormatOneAreRead() throws IOException {
+    Files.write(
+        parent.resolve("COMMITTED"),
+        HexFormat.of()
+            .parseHex("0000000100000000000000070b9407fe00000001000000000000000855873bda"));
+    Files.writeString(parent.resolve("MISSING.since"), "1 1758196800000000 used\n");
+
+    assertEquals(OptionalLong.of(8), CommitFile.read(parent));
+    assertEquals(Optional.of(new LatestLoss(1_758_196_800_000_000L, false)), LatestLoss.in(parent));
+  }
+}
