@@ -64,6 +64,11 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
         .orElseThrow(() -> new IllegalArgumentException(NodeFailure.unknownHost(this).toString()));
   }
 
+  /** Returns who runs this node: one of an unknown operator counts as an operator of its own. */
+  Object owner() {
+    return operator.isPresent() ? operator.get() : this;
+  }
+
   LinkTarget direct() {
     return new LinkTarget(peer, address, Api.DIRECT);
   }

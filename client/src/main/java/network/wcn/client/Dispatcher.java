@@ -362,6 +362,7 @@ final class Dispatcher implements AutoCloseable {
           if (refusal.code() == Refusal.Code.UNAUTHORIZED && tryOpenNamespace()) {
             return;
           }
+          clock.refused(pending.operation(), refusal);
           report(now, Optional.of(new AttemptFailure.Refused(refusal)));
           feed(pending, () -> pending.call().refused(number, refusal, now));
         }

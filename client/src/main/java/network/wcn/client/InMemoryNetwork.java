@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageResponse;
@@ -25,6 +27,7 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.TimeCodec;
 
 /**
  * Stands in for a network in a program's unit tests: no sockets, no disk, and a clock that the test
@@ -139,6 +142,11 @@ public final class InMemoryNetwork {
 
     @Override
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+      if (method.equals(StorageMethod.GET_TIME)) {
+        // Clients have the network's own clock, so there is nothing to correct.
+        outcome.answered(TimeCodec.encode(OptionalLong.empty()));
+        return;
+      }
       Operation operation = StorageCodec.decodeRequest(method, request).operation();
       outcome.answered(StorageCodec.encodeResponse(answer(operation)));
     }

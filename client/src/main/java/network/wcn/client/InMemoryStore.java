@@ -17,8 +17,8 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.CoordinatorAdmission;
 import network.wcn.domain.replication.PageLimits;
-import network.wcn.domain.replication.RequestLimits;
 import network.wcn.domain.replication.StorageReads;
 import network.wcn.domain.replication.StorageResponse;
 
@@ -31,7 +31,8 @@ final class InMemoryStore {
       new StorageReads(reader, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false);
 
   synchronized StorageResponse apply(Operation operation, long nowUnixSeconds) {
-    Optional<Refusal> refusal = RequestLimits.DEFAULT.check(operation, nowUnixSeconds);
+    Optional<Refusal> refusal =
+        CoordinatorAdmission.refusal(operation, /* isClockWrong= */ false, nowUnixSeconds);
     if (refusal.isPresent()) {
       return StorageResponse.of(refusal.get());
     }

@@ -5,10 +5,12 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import network.wcn.client.OperationException.Kind;
 import network.wcn.domain.client.AttemptFailure;
@@ -50,6 +52,14 @@ public final class MicrometerMetrics implements MeterBinder {
         .register(registry);
     Gauge.builder("wcn.client.in.flight", client.dispatcher(), Dispatcher::inFlightCount)
         .description("Operations that have begun and not ended")
+        .tags(tags)
+        .register(registry);
+    TimeGauge.builder(
+            "wcn.client.clock.correction",
+            client,
+            TimeUnit.MILLISECONDS,
+            of -> (double) of.clockCorrection().toMillis())
+        .description("What is added to the machine's clock to get the time of the nodes")
         .tags(tags)
         .register(registry);
     countRoute(registry, "direct", RouteCounts::direct);

@@ -43,6 +43,7 @@ public final class WcnClient implements AutoCloseable {
   private final Ticker ticker = Ticker.system();
   private final LinkPool<ClientNode> links;
   private final PrivateNamespaces privateNamespaces;
+  private final ClockSync time;
   private final WriteClock clock;
   private final Optional<ContractDataReader> contractData;
   private final Optional<DirectCalls> direct;
@@ -59,10 +60,11 @@ public final class WcnClient implements AutoCloseable {
       Optional<ContractDataReader> contractData,
       WallClock wallClock) {
     this.contractData = contractData;
-    this.clock = new WriteClock(wallClock);
     this.settings = settings;
     this.transport = transport;
     this.links = new LinkPool<>(transport, settings.linkSettings(), ClientNode::coordinator);
+    this.time = new ClockSync(links, wallClock, ticker);
+    this.clock = new WriteClock(time);
     this.privateNamespaces = new PrivateNamespaces(settings, transport, ticker);
     this.direct = contractData.filter(_ -> settings.makesDirectCalls()).map(this::newDirectCalls);
     this.dispatcher = new Dispatcher(settings, links, privateNamespaces, direct, clock, ticker);
@@ -121,6 +123,7 @@ public final class WcnClient implements AutoCloseable {
     if (!await(deadline, () -> links.openCount() > 0, dispatcher::nodeFailures)) {
       throw notConnected("no node accepted a connection", dispatcher.nodeFailures(), unknownHosts);
     }
+    time.synchronize(deadline);
   }
 
   private ViewFollower follow(List<ClientNode> bootstrap, ContractDataReader reader) {
@@ -170,12 +173,11 @@ public final class WcnClient implements AutoCloseable {
   private void install(List<ClientNode> nodes) {
     Map<Object, List<ClientNode>> byOperator = new LinkedHashMap<>();
     for (ClientNode node : nodes) {
-      // A node of an unknown operator counts as an operator of its own.
-      Object owner = node.operator().isPresent() ? node.operator().get() : node;
-      byOperator.computeIfAbsent(owner, _ -> new ArrayList<>()).add(node);
+      byOperator.computeIfAbsent(node.owner(), _ -> new ArrayList<>()).add(node);
     }
     links.keep(nodes);
     dispatcher.install(List.copyOf(byOperator.values()));
+    time.install(List.copyOf(byOperator.values()));
   }
 
   /**
@@ -266,6 +268,14 @@ public final class WcnClient implements AutoCloseable {
   /** Returns how many operations went to the replicas directly, and how many to coordinators. */
   public RouteCounts routeCounts() {
     return dispatcher.routeCounts();
+  }
+
+  /**
+   * Returns what this client adds to the machine's clock for its writes. It is zero unless that
+   * clock is more than half a second from those of the nodes, and negative if it is ahead.
+   */
+  public Duration clockCorrection() {
+    return time.correction();
   }
 
   /** Returns how many nodes would take a request now. */

@@ -5,28 +5,31 @@ import java.time.Duration;
 import network.wcn.domain.client.HybridLogicalClock;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.TimeToLive;
-import network.wcn.port.time.WallClock;
 
 /**
  * Gives writes their versions and expirations. The greatest version of a record wins, so each is
  * greater than all that this client has read of the record. Safe for use by many threads.
  */
 final class WriteClock {
-  private final WallClock wall;
+  private final ClockSync time;
 
   @GuardedBy("this")
   private final HybridLogicalClock versions = new HybridLogicalClock();
 
-  WriteClock(WallClock wall) {
-    this.wall = wall;
+  WriteClock(ClockSync time) {
+    this.time = time;
   }
 
-  synchronized RecordVersion nextVersion(RecordKey key) {
-    return versions.next(key, wall.unixMicros());
+  RecordVersion nextVersion(RecordKey key) {
+    long nowMicros = time.unixMicrosForWrite();
+    synchronized (this) {
+      return versions.next(key, nowMicros);
+    }
   }
 
   /**
@@ -36,7 +39,7 @@ final class WriteClock {
    */
   Expiration expiration(Duration ttl) {
     try {
-      return new TimeToLive(ttl).expirationFrom(wall.unixMicros());
+      return new TimeToLive(ttl).expirationFrom(time.unixMicrosForWrite());
     } catch (IllegalArgumentException e) {
       throw OperationException.of(OperationException.Kind.INVALID, String.valueOf(e.getMessage()));
     }
@@ -44,6 +47,13 @@ final class WriteClock {
 
   /** Notes the versions in an answer. */
   synchronized void observe(Operation asked, Answer answer) {
-    versions.observe(asked, answer, wall.unixMicros());
+    versions.observe(asked, answer, time.unixMicros());
+  }
+
+  /** Notes that a node has refused an operation for good, which its time may have caused. */
+  void refused(Operation asked, Refusal refusal) {
+    if (asked instanceof Operation.Write && refusal.isInvalid()) {
+      time.doubt();
+    }
   }
 }

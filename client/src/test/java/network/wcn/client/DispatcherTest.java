@@ -43,12 +43,13 @@ class DispatcherTest {
             Optional.empty(),
             10,
             false);
+    LinkPool<ClientNode> pool = new LinkPool<>(network, links, ClientNode::coordinator);
     return new Dispatcher(
         settings,
-        new LinkPool<>(network, links, ClientNode::coordinator),
+        pool,
         new PrivateNamespaces(settings, network, ticker),
         Optional.empty(),
-        new WriteClock(WallClock.system()),
+        new WriteClock(new ClockSync(pool, WallClock.system(), ticker)),
         ticker);
   }
 

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,8 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageResponse;
@@ -31,6 +34,7 @@ import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.ClusterJson;
 import network.wcn.wire.json.ClusterStreamItem;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.TimeCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +49,24 @@ final class FakeNodes implements RpcTransport {
   /** The latest request to each node. */
   final Map<InetSocketAddress, Bytes> asked = new ConcurrentHashMap<>();
 
+  /** The nodes' time; a node that is in {@link #secondsAhead} tells another one. */
+  volatile WallClock clock = WallClock.system();
+
+  final Map<InetSocketAddress, Long> secondsAhead = new ConcurrentHashMap<>();
+
+  /** Whether nodes tell their time, which those of the reference do not. */
+  volatile boolean tellsTime = true;
+
   private final InMemoryStore store = new InMemoryStore();
   private final BlockingQueue<Bytes> events = new LinkedBlockingQueue<>();
   private volatile @Nullable ContractView view;
+
+  /** Returns a node that only this network can reach. */
+  static ClientNode node(int number) {
+    byte[] publicKey = new byte[32];
+    publicKey[0] = (byte) number;
+    return ClientNode.of(PeerId.ofEd25519(Bytes.of(publicKey)), "10.0.0." + number, 3010);
+  }
 
   /** Lets the nodes answer {@code next} from now on. */
   void show(ContractView next) {
@@ -76,8 +95,7 @@ final class FakeNodes implements RpcTransport {
     if (api != Api.CLUSTER) {
       return StorageCodec.encodeResponse(
           store.apply(
-              StorageCodec.decodeRequest(method, request).operation(),
-              WallClock.system().unixSeconds()));
+              StorageCodec.decodeRequest(method, request).operation(), clock.unixSeconds()));
     }
     ContractView current = view;
     if (current == null) {
@@ -106,6 +124,10 @@ final class FakeNodes implements RpcTransport {
 
     @Override
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+      if (method.equals(StorageMethod.GET_TIME)) {
+        tellTime(outcome);
+        return;
+      }
       asked.put(target.address(), request);
       Refusal refusal = refusing.get(target.address());
       if (!isOpen()) {
@@ -114,6 +136,15 @@ final class FakeNodes implements RpcTransport {
         outcome.answered(StorageCodec.encodeResponse(StorageResponse.of(refusal)));
       } else if (!mute.contains(target.address())) {
         outcome.answered(answer(target.api(), method, request));
+      }
+    }
+
+    private void tellTime(CallOutcome outcome) {
+      if (tellsTime) {
+        long aheadMicros = secondsAhead.getOrDefault(target.address(), 0L) * 1_000_000;
+        outcome.answered(TimeCodec.encode(OptionalLong.of(clock.unixMicros() + aheadMicros)));
+      } else {
+        outcome.failed(new LinkException(LinkException.Kind.STREAM_FINISHED, "unknown method"));
       }
     }
 

@@ -3,10 +3,12 @@ package network.wcn.client;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import network.wcn.client.wiring.QuicTransports;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.StorageResponse;
@@ -21,6 +23,7 @@ import network.wcn.port.rpc.ServerSettings;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.TimeCodec;
 
 /** A node over real QUIC on a port of its own, which answers from memory when it is told to. */
 final class TestNode implements RpcService, AutoCloseable {
@@ -81,6 +84,10 @@ final class TestNode implements RpcService, AutoCloseable {
 
   @Override
   public void serve(InboundCall call) {
+    if (call.method().equals(StorageMethod.GET_TIME)) {
+      call.answer(TimeCodec.encode(OptionalLong.of(WallClock.system().unixMicros())));
+      return;
+    }
     Operation operation = StorageCodec.decodeRequest(call.method(), call.request()).operation();
     StorageResponse response = store.apply(operation, WallClock.system().unixSeconds());
     var _ = gate.thenRun(() -> call.answer(StorageCodec.encodeResponse(response)));

@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import static network.wcn.client.FakeNodes.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -18,7 +19,6 @@ import java.util.stream.IntStream;
 import network.wcn.client.OperationException.Kind;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.wire.encryption.UnreadableValueException;
@@ -35,12 +35,6 @@ class WcnClientTest {
 
   private final FakeNodes network = new FakeNodes();
   private final List<WcnClient> clients = new ArrayList<>();
-
-  private static ClientNode node(int number) {
-    byte[] publicKey = new byte[32];
-    publicKey[0] = (byte) number;
-    return ClientNode.of(PeerId.ofEd25519(Bytes.of(publicKey)), "10.0.0." + number, 3010);
-  }
 
   private Records connect(WcnClientBuilder builder) {
     WcnClient client = builder.transport(network).connect();

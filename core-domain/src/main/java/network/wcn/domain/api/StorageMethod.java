@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * The remote calls that read, write and copy records, served by nodes and databases. Only those of
- * this project know the last five; others end such a call.
+ * this project know those from ID 14 on; others end such a call.
  *
  * @see "docs/protocol.md#storage-api"
  */
@@ -28,6 +28,9 @@ public final class StorageMethod {
   /** Sends a client's token, which opens its private namespaces on this connection. */
   public static final RpcMethod PRESENT_TOKEN = RpcMethod.unary(14, "PresentToken");
 
+  /** Returns the node's time, by which a client corrects its own. */
+  public static final RpcMethod GET_TIME = RpcMethod.unary(15, "GetTime");
+
   /** Returns hashes of a shard's records, so that replicas can find differences. */
   public static final RpcMethod COMPARE = RpcMethod.stream(14, "Compare");
 
@@ -49,7 +52,7 @@ public final class StorageMethod {
 
   /** What clients may ask of nodes. */
   static final List<RpcMethod> OF_COORDINATOR =
-      Stream.concat(ALL.stream(), Stream.of(PRESENT_TOKEN)).toList();
+      Stream.concat(ALL.stream(), Stream.of(PRESENT_TOKEN, GET_TIME)).toList();
 
   /** What nodes may ask of each other. */
   static final List<RpcMethod> OF_REPLICA =

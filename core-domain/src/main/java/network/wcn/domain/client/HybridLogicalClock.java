@@ -1,5 +1,7 @@
 package network.wcn.domain.client;
 
+import com.dynatrace.hash4j.hashing.HashStream64;
+import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import network.wcn.domain.operation.Answer;
@@ -12,16 +14,14 @@ import network.wcn.domain.record.RecordVersion;
  * record.
  *
  * <p>Versions are close to the time of day. The greatest version wins on every replica, so a client
- * always overrides what it has read, even if its clock is behind. Two clients that do not read each
- * other's writes are ordered by their clocks. Not safe for use by several threads at once.
+ * always overrides what it has read, even if its clock is behind. A version from the future raises
+ * only those of its own record: otherwise one fast clock would spread to every reader, and to all
+ * that they write. Not safe for use by several threads at once.
  *
  * @see "Kulkarni et al., Logical Physical Clocks, 2014"
  */
 public final class HybridLogicalClock {
-  /**
-   * Versions further ahead of the time of day than this, in microseconds, count only for their own
-   * record: nodes may refuse them, and then every later write of this client would fail.
-   */
+  /** Nodes refuse versions that are further ahead of the time of day, in microseconds. */
   public static final long MAX_AHEAD_MICROS = 120_000_000L;
 
   /**
@@ -31,10 +31,11 @@ public final class HybridLogicalClock {
    */
   @Deprecated public static final long FURTHEST_AHEAD_MICROS = MAX_AHEAD_MICROS;
 
-  private static final int MAX_FAR_AHEAD_RECORDS = 1_000;
+  /** Beyond this, the record that was read longest ago is forgotten. */
+  private static final int MAX_RECORDS_AHEAD = 100_000;
 
-  /** What was read with versions further ahead, the latest last: our clock may be behind. */
-  private final SequencedMap<RecordKey, Long> farAhead = new LinkedHashMap<>();
+  /** Versions from the future by the hash of their record, as keys can be large. Latest last. */
+  private final SequencedMap<Long, Long> ahead = new LinkedHashMap<>();
 
   private long last;
 
@@ -47,8 +48,14 @@ public final class HybridLogicalClock {
     // After a jump far ahead and back, nodes would refuse versions that follow the wrong time.
     boolean isUsable = last < wallMicros + MAX_AHEAD_MICROS;
     last = isUsable ? Math.max(wallMicros, last + 1) : wallMicros;
-    Long read = farAhead.computeIfPresent(key, (_, seen) -> Math.max(last, seen + 1));
-    return new RecordVersion(read == null ? last : read);
+    while (!ahead.isEmpty() && ahead.firstEntry().getValue() < last) {
+      ahead.pollFirstEntry();
+    }
+    Long raised =
+        ahead.isEmpty()
+            ? null
+            : ahead.computeIfPresent(hash(key), (_, seen) -> Math.max(last, seen + 1));
+    return new RecordVersion(raised == null ? last : raised);
   }
 
   /** Notes the versions in an answer that came at {@code wallMicros}. */
@@ -64,13 +71,26 @@ public final class HybridLogicalClock {
 
   void observe(RecordKey key, RecordVersion version, long wallMicros) {
     long micros = version.micros();
-    if (Long.compareUnsigned(micros, wallMicros + MAX_AHEAD_MICROS) < 0) {
+    if (micros <= wallMicros) {
       last = Math.max(last, micros);
-    } else if (micros > 0) {
-      farAhead.putLast(key, Math.max(micros, farAhead.getOrDefault(key, 0L)));
-      if (farAhead.size() > MAX_FAR_AHEAD_RECORDS) {
-        farAhead.pollFirstEntry();
-      }
+      return;
     }
+    long record = hash(key);
+    ahead.putLast(record, Math.max(micros, ahead.getOrDefault(record, 0L)));
+    if (ahead.size() > MAX_RECORDS_AHEAD) {
+      ahead.pollFirstEntry();
+    }
+  }
+
+  private static long hash(RecordKey key) {
+    HashStream64 hash =
+        Hashing.xxh3_64()
+            .hashStream()
+            .putByteArray(key.namespace().toBytes().unsafeArray())
+            .putByteArray(key.key().unsafeArray());
+    if (key instanceof RecordKey.Field field) {
+      hash.putByteArray(field.field().unsafeArray());
+    }
+    return hash.getAsLong();
   }
 }

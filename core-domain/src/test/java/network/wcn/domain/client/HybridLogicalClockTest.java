@@ -62,6 +62,23 @@ class HybridLogicalClockTest {
   }
 
   @Test
+  void aVersionFromTheFutureRaisesOnlyItsOwnRecord() {
+    clock.observe(KEY, new RecordVersion(NOON + 100_000_000L), NOON);
+    RecordVersion _ = clock.next(KEY, NOON);
+
+    assertEquals(new RecordVersion(NOON + 7), clock.next(key("other"), NOON + 7));
+  }
+
+  @Test
+  void overridesEveryFieldOfALargeScanFromTheFuture() {
+    RecordVersion foreign = new RecordVersion(NOON + 100_000_000L);
+    for (int i = 0; i < 5_000; i++) {
+      clock.observe(key("field " + i), foreign, NOON);
+    }
+    assertTrue(clock.next(key("field 0"), NOON).isAfter(foreign));
+  }
+
+  @Test
   void ignoresVersionsThatNobodyCanHaveWritten() {
     clock.observe(KEY, new RecordVersion(-1), NOON);
     assertEquals(new RecordVersion(NOON), clock.next(KEY, NOON));

@@ -68,7 +68,7 @@ class StorageVectorsTest {
   @Test
   void callsHaveTheIdsOfTheReference() {
     JsonNode ids = Vectors.read(FILE).get("rpc_ids");
-    assertEquals(ids.size() + 1, Api.COORDINATOR.methods().size(), "ours is PresentToken");
+    assertEquals(ids.size() + 2, Api.COORDINATOR.methods().size(), "PresentToken and GetTime");
     ids.properties()
         .forEach(id ->
             assertEquals(

@@ -25,6 +25,7 @@ import network.wcn.wire.json.TokenCodec;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.TimeCodec;
 
 /**
  * One connection of a client: checks its rights, and passes its operations on to the coordinator.
@@ -52,6 +53,10 @@ final class ClientSession implements CallHandler {
     if (call.method().equals(StorageMethod.PRESENT_TOKEN)) {
       // Checking a signature takes too long for the transport's thread.
       Thread.ofVirtual().name("token").start(() -> present(call, view));
+      return;
+    }
+    if (call.method().equals(StorageMethod.GET_TIME)) {
+      call.answer(TimeCodec.encode(coordinator.unixMicros()));
       return;
     }
     // Trailers of clients are ignored.

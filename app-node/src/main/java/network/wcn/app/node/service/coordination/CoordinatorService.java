@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -104,6 +105,11 @@ public final class CoordinatorService implements RpcService {
   @Override
   public void serve(InboundCall call) {
     session(call.peer()).serve(call);
+  }
+
+  /** Returns the time to tell clients: none while this node's clock is wrong. */
+  OptionalLong unixMicros() {
+    return clockWatch.isWrong() ? OptionalLong.empty() : OptionalLong.of(clock.unixMicros());
   }
 
   /** Runs an operation that its client may make. */

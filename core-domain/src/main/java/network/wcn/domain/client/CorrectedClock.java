@@ -1,0 +1,112 @@
+package network.wcn.domain.client;
+
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/**
+ * Corrects the clock of a client's machine by the time that nodes tell. With a wrong clock its
+ * writes would lose to older ones, win over newer ones, or expire before they are stored.
+ *
+ * <p>A node reads its clock between the request and the answer, so each answer puts the network's
+ * time into an interval (Cristian's algorithm). The machine's clock is wrong if it is more than
+ * half a second outside the intervals of most operators. Their median counts then, carried forward
+ * by a monotonic clock.
+ *
+ * <p>Example: the machine shows 12:00:00. Operators A and B tell 12:01:40, and C 12:00:00. Two of
+ * three disagree with the machine, so it is corrected by 100 s. With only B and C it would not be.
+ *
+ * <p>Not safe for use by several threads at once.
+ *
+ * @param <S> what names an operator; compared by {@code equals}
+ * @see "docs/consistency.md#when-a-clock-is-wrong"
+ */
+public final class CorrectedClock<S> {
+  /** How many operators count, those heard last. */
+  public static final int MAX_OPERATORS = 5;
+
+  /** The nodes' own clocks may differ by this much, so a smaller difference proves nothing. */
+  private static final long TOLERANCE_MICROS = 500_000;
+
+  private static final long NANOS_PER_MICRO = 1_000;
+
+  private final SequencedMap<S, Interval> origins = new LinkedHashMap<>();
+
+  /** What the machine's clock showed when the monotonic one was at 0, as of the latest answer. */
+  private long wallOriginMicros;
+
+  /** Bounds of what a node's clock showed when the monotonic clock was at 0, in microseconds. */
+  private record Interval(long min, long max) {
+    boolean isFarFrom(long micros) {
+      return micros < min - TOLERANCE_MICROS || micros > max + TOLERANCE_MICROS;
+    }
+
+    long middle() {
+      return min + (max - min) / 2;
+    }
+
+    /**
+     * Returns what both allow; if that is nothing, the clocks have drifted and the later counts.
+     */
+    Interval narrowedBy(Interval later) {
+      Interval both =
+          new Interval(/* min= */ Math.max(min, later.min), /* max= */ Math.min(max, later.max));
+      return both.min <= both.max ? both : later;
+    }
+  }
+
+  private static long origin(long unixMicros, long monotonicNanos) {
+    return unixMicros - monotonicNanos / NANOS_PER_MICRO;
+  }
+
+  /**
+   * Notes the time that a node told between two readings of the monotonic clock.
+   *
+   * @param wallMicros the machine's clock at {@code receivedNanos}
+   */
+  public void heard(
+      S operator, long unixMicros, long sentNanos, long receivedNanos, long wallMicros) {
+    if (hasStepped(wallMicros, receivedNanos)) {
+      forget();
+    }
+    Interval told = new Interval(origin(unixMicros, receivedNanos), origin(unixMicros, sentNanos));
+    Interval earlier = origins.get(operator);
+    origins.putLast(operator, earlier == null ? told : earlier.narrowedBy(told));
+    if (origins.size() > MAX_OPERATORS) {
+      origins.pollFirstEntry();
+    }
+    wallOriginMicros = origin(wallMicros, receivedNanos);
+  }
+
+  /**
+   * Returns whether the machine's clock has jumped since the latest answer. Either it was set, or
+   * the monotonic clock stood still while the machine slept. Only new answers can tell which.
+   */
+  public boolean hasStepped(long wallMicros, long nowNanos) {
+    return !origins.isEmpty()
+        && Math.abs(origin(wallMicros, nowNanos) - wallOriginMicros) > TOLERANCE_MICROS;
+  }
+
+  /** Forgets what nodes have told. */
+  public void forget() {
+    origins.clear();
+  }
+
+  /** Returns how many operators have told their time. */
+  public int operatorCount() {
+    return origins.size();
+  }
+
+  /** Returns what to add to the machine's clock: 0 unless it is known to be wrong. */
+  public long correctionMicros(long wallMicros, long nowNanos) {
+    long own = origin(wallMicros, nowNanos);
+    int disagreeing = 0;
+    for (Interval told : origins.values()) {
+      disagreeing += told.isFarFrom(own) ? 1 : 0;
+    }
+    if (2 * disagreeing <= origins.size() || hasStepped(wallMicros, nowNanos)) {
+      return 0;
+    }
+    long[] middles = origins.values().stream().mapToLong(Interval::middle).sorted().toArray();
+    return middles[middles.length / 2] - own;
+  }
+}

@@ -1,0 +1,57 @@
+package network.wcn.domain.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** Checks when a client trusts the clock of its machine, and when that of the nodes. */
+class CorrectedClockTest {
+  private static final long NOON = 1_800_000_000_000_000L;
+  private static final long SECOND = 1_000_000;
+
+  private final CorrectedClock<String> clock = new CorrectedClock<>();
+
+  /** The answer comes when the machine shows noon, and the monotonic clock 0. */
+  private void hear(String operator, long aheadMicros, long roundTripMicros) {
+    clock.heard(operator, NOON + aheadMicros, -roundTripMicros * 1_000, 0, NOON);
+  }
+
+  @Test
+  void theMedianOfMostOperatorsOverridesTheMachine() {
+    hear("B", 100 * SECOND, 0);
+    hear("C", 0, 0);
+    assertEquals(0, clock.correctionMicros(NOON, 0));
+
+    hear("A", 101 * SECOND, 0);
+    assertEquals(100 * SECOND, clock.correctionMicros(NOON, 0));
+  }
+
+  @Test
+  void halfASecondAndTheRoundTripProveNothing() {
+    hear("A", -3 * SECOND, 2_500_000);
+    assertEquals(0, clock.correctionMicros(NOON, 0));
+  }
+
+  @Test
+  void aSlowAnswerDoesNotSpoilAFastOne() {
+    hear("A", 100 * SECOND, 2);
+    hear("A", 100 * SECOND, SECOND);
+    assertEquals(100 * SECOND + 1, clock.correctionMicros(NOON, 0));
+  }
+
+  @Test
+  void afterAJumpNothingIsCorrectedUntilNodesHaveAnsweredAgain() {
+    hear("A", 0, 0);
+    hear("B", 0, 0);
+    long later = NOON + 3_600 * SECOND;
+    assertTrue(clock.hasStepped(later, 0));
+    assertEquals(0, clock.correctionMicros(later, 0));
+
+    clock.heard("A", later, 0, 0, later);
+
+    assertFalse(clock.hasStepped(later, 0));
+    assertEquals(0, clock.correctionMicros(later, 0));
+  }
+}
