@@ -26,7 +26,8 @@ final class KeyHistory {
           .thenComparing(StoredRecord::payload);
 
   private static final Comparator<RecordHeader> BY_EXPIRATION =
-      Comparator.comparing(RecordHeader::expirationVersion).thenComparing(RecordHeader::expiration);
+      Comparator.comparing(RecordHeader::expirationVersion)
+          .thenComparing(RecordHeader::expiration, Comparator.reverseOrder());
 
   private final List<StoredRecord> issued = new ArrayList<>();
 

@@ -79,10 +79,15 @@ public record RecordHeader(
     return order > 0 ? PayloadChoice.STORED : PayloadChoice.INCOMING;
   }
 
-  /** Returns whether a merge replaces this header's expiration register with {@code other}'s. */
+  /**
+   * Returns whether a merge replaces this header's expiration register with {@code other}'s.
+   *
+   * <p>Of one version the earlier expiration wins. Were it the later one, an empty value with the
+   * version of an expired record would give that record a new expiration, and keep its payload.
+   */
   private boolean yieldsExpirationTo(RecordHeader other) {
     int order = expirationVersion.compareTo(other.expirationVersion);
-    return order < 0 || (order == 0 && expiration.compareTo(other.expiration) < 0);
+    return order < 0 || (order == 0 && expiration.compareTo(other.expiration) > 0);
   }
 
   /** Returns the merged header, given that the payload register of {@code payload} was kept. */

@@ -66,16 +66,25 @@ class StoredRecordTest {
   }
 
   @Test
-  void ofEqualVersionsTheTombstoneWinsThenTheGreaterBytesThenTheLaterExpiration() {
+  void ofEqualVersionsTheTombstoneWinsThenTheGreaterBytesThenTheEarlierExpiration() {
     StoredRecord a = value("a", NOW + 1, 5);
     StoredRecord b = value("b", NOW + 1, 5);
     StoredRecord later = value("a", NOW + 2, 5);
     StoredRecord delete = StoredRecord.tombstone(new RecordVersion(5));
 
     assertEquals(b, a.merge(b));
-    assertEquals(later, later.merge(a));
+    assertEquals(a, later.merge(a));
     assertEquals(PayloadKind.TOMBSTONE, a.merge(delete).header().kind());
     assertEquals(a.merge(delete), delete.merge(a));
+  }
+
+  @Test
+  void aWriteWithTheVersionOfAnExpiredValueDoesNotReviveIt() {
+    StoredRecord expired = value("one-time code", NOW - 9, 5);
+    StoredRecord empty = value("", NOW + 86_400, 5);
+
+    assertEquals(expired, expired.merge(empty));
+    assertEquals(expired, empty.merge(expired));
   }
 
   @Test

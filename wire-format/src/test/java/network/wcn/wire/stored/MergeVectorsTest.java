@@ -39,13 +39,7 @@ class MergeVectorsTest {
   private static final Map<String, Different> ANSWERS =
       Map.of(
           "set, other set of the same version",
-          new Different("equal versions: the greater value wins", seen("two", 1_770_007_200)),
-          "set, write_data of the same version",
-          new Different(
-              "equal versions: the greater value and the later expiration win",
-              seen("one", 1_770_007_200)),
-          "set, set_exp of the same version",
-          new Different("equal versions: the later expiration wins", seen("one", 1_770_007_200)),
+          new Different("equal versions: the greater value wins", seen("two", 1_770_003_600)),
           "set, del of the same version",
           new Different("equal versions: a delete wins", Optional.empty()),
           "set_exp on nothing, older set",

@@ -28,8 +28,10 @@ import network.wcn.client.WcnClient;
 import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.DirectMethod;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.auth.AuthRefusal;
 import network.wcn.domain.direct.DirectRefusal;
 import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.identity.PeerId;
@@ -46,9 +48,12 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.json.ApiError;
+import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.ForwardRequest;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.TimeCodec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -339,6 +344,52 @@ class RoutesIT {
           StorageMethod.SET, link.callAndWait(StorageMethod.FORWARD, forward, TestNetwork.soon()));
     } catch (InterruptedException e) {
       throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void aWriteWithTheVersionOfAnExpiredValueDoesNotReviveIt() {
+    Operation.Set expired = set("one-time", Duration.ofMinutes(2), Duration.ofMinutes(-1));
+    for (int slot = 0; slot < OPERATORS; slot++) {
+      askDatabase(slot, expired);
+    }
+    Expiration later = set("one-time", Duration.ZERO, HOUR).expiration();
+    Operation.Set empty =
+        new Operation.Set(expired.recordKey(), Bytes.empty(), later, expired.version());
+
+    await(() -> askDirectly(CLIENT, request(empty)) instanceof StorageResponse.Succeeded);
+
+    assertFalse(holds(1, "one-time"));
+  }
+
+  @Test
+  void aHelloWithAMalformedTokenIsRefusedAsSuch() throws InterruptedException {
+    try (RpcTransport transport = LocalNetwork.transport(LocalNetwork.key(23))) {
+      RpcLink link = transport.dial(network.node(1, Api.DIRECT), LocalNetwork.PATIENT);
+      assertTrue(link.awaitOpen(TestNetwork.soon()));
+      Bytes hello = DirectCodec.encodeHello(Optional.of("no token"));
+
+      Bytes answer = link.callAndWait(DirectMethod.HELLO, hello, TestNetwork.soon());
+
+      AuthRefusal refusal = AuthRefusal.TOKEN_MALFORMED;
+      assertEquals(
+          new ApiResult.Err<>(new ApiError(refusal.code(), Optional.of(refusal.message()))),
+          DirectCodec.decodeWelcome(answer));
+    }
+  }
+
+  @Test
+  void aNodeTellsClientsItsTime() throws InterruptedException {
+    try (RpcTransport transport = LocalNetwork.transport(CLIENT)) {
+      RpcLink link = transport.dial(network.node(1, Api.COORDINATOR), LocalNetwork.PATIENT);
+      assertTrue(link.awaitOpen(TestNetwork.soon()));
+      long before = WallClock.system().unixMicros();
+
+      Bytes answer =
+          link.callAndWait(StorageMethod.GET_TIME, TimeCodec.REQUEST, TestNetwork.soon());
+
+      long told = TimeCodec.decode(answer).orElseThrow();
+      assertTrue(before <= told && told <= WallClock.system().unixMicros());
     }
   }
 }

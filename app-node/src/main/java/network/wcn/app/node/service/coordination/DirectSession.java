@@ -13,6 +13,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.port.rpc.InboundCall;
+import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.TokenCodec;
 import network.wcn.wire.storage.DirectCodec;
@@ -76,7 +77,12 @@ final class DirectSession {
           ? Optional.empty()
           : Optional.of(AuthRefusal.UNAUTHORIZED);
     }
-    Optional<TokenClaims> token = TokenCodec.verify(text.get());
+    Optional<TokenClaims> token;
+    try {
+      token = TokenCodec.verify(text.get());
+    } catch (MalformedMessageException _) {
+      return Optional.of(AuthRefusal.TOKEN_MALFORMED);
+    }
     if (token.isEmpty()) {
       return Optional.of(AuthRefusal.TOKEN_SIGNATURE);
     }
