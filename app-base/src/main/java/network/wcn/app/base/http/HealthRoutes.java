@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import network.wcn.app.base.log.StandardError;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 
 /**
@@ -17,6 +18,7 @@ public final class HealthRoutes {
   /** {@code isResponsive} says whether the threads that serve calls still make progress. */
   public static Map<String, Supplier<HttpReply>> of(
       PrometheusMetrics metrics, Readiness readiness, BooleanSupplier isResponsive) {
+    StandardError.register(metrics);
     metrics.gauge("wcn_ready", () -> readiness.reasons().isEmpty() ? 1 : 0);
     for (Unready reason : Unready.values()) {
       metrics.gauge(

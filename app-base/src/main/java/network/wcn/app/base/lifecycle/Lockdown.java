@@ -52,7 +52,14 @@ public record Lockdown(Path file) {
 
   /** Ends all servers within a second. */
   public void begin(String reason) throws IOException {
-    Files.writeString(file, reason + "\n");
+    Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+    try {
+      Files.writeString(file, reason + "\n");
+    } catch (IOException e) {
+      if (!isOn()) { // On a full disk the file stays empty, and that is enough.
+        throw e;
+      }
+    }
   }
 
   /** Lets servers start again. */

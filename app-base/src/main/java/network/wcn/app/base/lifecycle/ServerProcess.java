@@ -6,6 +6,7 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.log.StandardError;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ public final class ServerProcess {
 
   /** Runs a server until a signal ends it. Does not return. */
   public static void run(Starter starter) {
+    StandardError.queue();
     Thread.setDefaultUncaughtExceptionHandler(ServerProcess::threadEnded);
     Readiness readiness = new Readiness();
     Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
@@ -40,18 +42,32 @@ public final class ServerProcess {
     try {
       Lockdown lockdown = Lockdown.from(ProcessText.environment());
       obey(lockdown);
+      // On a thread of its own, so that it also ends a server that is starting or draining.
+      Thread.ofPlatform().name("lockdown").daemon().start(() -> watch(lockdown, lifecycle));
       starter.start(lifecycle, readiness);
       lifecycle.serving();
-      while (!lifecycle.awaitClosed(LOCKDOWN_CHECK)) {
-        obey(lockdown);
-      }
+      lifecycle.awaitClosed();
     } catch (RuntimeException e) {
       if (hook.isAlive()) {
         return; // A signal came while the server started: the hook closes its parts.
       }
       int status = report(e, System.err);
       lifecycle.shutDown();
+      halt(status);
+    }
+  }
+
+  private static void halt(int status) {
+    try {
+      StandardError.flush();
+    } finally {
       Runtime.getRuntime().halt(status);
+    }
+  }
+
+  private static void watch(Lockdown lockdown, Lifecycle lifecycle) {
+    while (!lifecycle.awaitClosed(LOCKDOWN_CHECK)) {
+      obey(lockdown);
     }
   }
 
@@ -59,7 +75,7 @@ public final class ServerProcess {
   private static void obey(Lockdown lockdown) {
     if (lockdown.isOn()) {
       System.err.println("Error: " + lockdown.message());
-      Runtime.getRuntime().halt(ExitStatus.LOCKED_DOWN);
+      halt(ExitStatus.LOCKED_DOWN);
     }
   }
 
@@ -72,7 +88,7 @@ public final class ServerProcess {
           .log("A thread ended with an error");
     } finally {
       if (thrown instanceof Error) {
-        Runtime.getRuntime().halt(ExitStatus.FAILED);
+        halt(ExitStatus.FAILED);
       }
     }
   }
@@ -80,7 +96,7 @@ public final class ServerProcess {
   /** Runs in the shutdown hook: after a signal the virtual machine would exit with 128 + signal. */
   private static void endInOrder(Lifecycle lifecycle) {
     lifecycle.shutDown();
-    Runtime.getRuntime().halt(0);
+    halt(0);
   }
 
   /** Writes why a server cannot start as plain text and returns the exit status. */

@@ -1,0 +1,59 @@
+package network.wcn.app.base.log;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.port.metrics.Metrics;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a server from waiting for whoever reads its standard error, such as a hung journald.
+ * Commands do not use it: their output must be complete.
+ *
+ * @see "docs/operating.md#logs"
+ */
+public final class StandardError {
+  private static final int CAPACITY_BYTES = 4 << 20;
+
+  /** How long the last lines may delay the end of the process. */
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
+
+  private static volatile Optional<QueuedOutput> queue = Optional.empty();
+
+  private StandardError() {}
+
+  /** Puts a queue behind {@link System#err}, which the log and all libraries write to. */
+  public static void queue() {
+    QueuedOutput output =
+        new QueuedOutput(
+            new FileOutputStream(FileDescriptor.err), CAPACITY_BYTES, StandardError::reportDropped);
+    queue = Optional.of(output);
+    System.setErr(new PrintStream(output, false, StandardCharsets.UTF_8));
+  }
+
+  private static void reportDropped(long lines) {
+    LoggerFactory.getLogger(StandardError.class)
+        .atWarn()
+        .addKeyValue("lines", lines)
+        .log("Lines of the log were dropped, because nobody read them");
+  }
+
+  /** Exports how many lines were dropped. */
+  public static void register(Metrics metrics) {
+    Metrics.Counter dropped = metrics.counter("wcn_log_dropped_lines_total");
+    queue.ifPresent(output -> output.countDroppedIn(dropped));
+  }
+
+  /** Waits at most a second for the queued lines to be written. Call it before the process ends. */
+  public static void flush() {
+    Optional<QueuedOutput> output = queue;
+    try {
+      boolean _ = output.isEmpty() || output.get().awaitEmpty(FLUSH_TIMEOUT);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
