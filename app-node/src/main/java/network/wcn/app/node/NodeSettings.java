@@ -1,7 +1,5 @@
 package network.wcn.app.node;
 
-import java.net.Inet4Address;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.PeerListFile;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.Host;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.domain.api.Api;
@@ -37,19 +36,19 @@ public record NodeSettings(
     ClusterKey encryptionKey,
     Optional<OperatorId> operator,
     Clients clients,
-    Optional<Inet4Address> publicAddress,
+    Optional<Host> publicAddress,
     int outgoingConnections,
     Duration viewPollInterval,
     Duration viewMaxAge,
     Duration isolationGrace,
     boolean isStatusPageOpen) {
 
-  public record Database(Inet4Address address, PeerId peerId, int primaryPort, int secondaryPort) {
+  public record Database(Host address, PeerId peerId, int primaryPort, int secondaryPort) {
     private static Database from(Environment in) {
       return new Database(
           in.required(
               "DATABASE_RPC_SERVER_ADDRESS",
-              SettingType.HOST,
+              SettingType.SERVER_HOST,
               "address of the operator's database"),
           in.required("DATABASE_PEER_ID", SettingType.PEER_ID, "identity of the database"),
           in.required(
@@ -59,11 +58,11 @@ public record NodeSettings(
     }
 
     public LinkTarget primary(Api api) {
-      return new LinkTarget(peerId, new InetSocketAddress(address, primaryPort), api);
+      return new LinkTarget(peerId, address.at(primaryPort), api);
     }
 
     public LinkTarget secondary(Api api) {
-      return new LinkTarget(peerId, new InetSocketAddress(address, secondaryPort), api);
+      return new LinkTarget(peerId, address.at(secondaryPort), api);
     }
   }
 
@@ -134,7 +133,7 @@ public record NodeSettings(
         Clients.from(in),
         in.optional(
             "PUBLIC_ADDRESS",
-            SettingType.HOST,
+            SettingType.SERVER_HOST,
             "address of this machine; nodes that have it are called at 127.0.0.1, unless one address is bound"),
         in.optional(
             "OUTGOING_CONNECTIONS",
@@ -175,7 +174,7 @@ public record NodeSettings(
    * Returns the address of this machine whose nodes are called at 127.0.0.1. There is none if this
    * node is bound to one address: it does not answer there.
    */
-  public Optional<Inet4Address> addressCalledAtLoopback() {
+  public Optional<Host> addressCalledAtLoopback() {
     return publicAddress.filter(_ -> common.onlyAddress().isEmpty());
   }
 

@@ -1,10 +1,10 @@
 package network.wcn.app.node;
 
-import java.net.Inet4Address;
 import java.time.Duration;
 import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.Host;
 import network.wcn.app.base.lifecycle.Lockdown;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
@@ -20,7 +20,7 @@ public record ProbeSettings(
     SecretKey secretKey,
     OperatorId cluster,
     ClusterKey encryptionKey,
-    Optional<Inet4Address> publicAddress,
+    Optional<Host> publicAddress,
     Duration timeout,
     int httpPort,
     boolean followsChainClock) {
@@ -43,7 +43,7 @@ public record ProbeSettings(
             "decrypts the addresses of nodes"),
         in.optional(
             "PUBLIC_ADDRESS",
-            SettingType.HOST,
+            SettingType.SERVER_HOST,
             "address of this machine; nodes that have it are called at 127.0.0.1"),
         Duration.ofMillis(
             in.optional(

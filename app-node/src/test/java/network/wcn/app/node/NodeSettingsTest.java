@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.metrics.PeerLabels;
+import network.wcn.domain.api.Api;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -169,8 +170,12 @@ class NodeSettingsTest {
 
   @Tag("own-database")
   @Test
-  void theDatabaseIsNoHostName() {
-    assertEquals(1, problemsWith("DATABASE_RPC_SERVER_ADDRESS", "db.internal").size());
+  void aNameThatDoesNotResolveIsNoWrongSettingButAMalformedOneIs() {
+    NodeSettings named =
+        with("DATABASE_RPC_SERVER_ADDRESS", "db.invalid", "PUBLIC_ADDRESS", "node.invalid");
+
+    assertEquals("db.invalid", named.database().primary(Api.DATABASE).address().getHostString());
+    assertEquals(1, problemsWith("DATABASE_RPC_SERVER_ADDRESS", "db.internal:3000").size());
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.wcn.app.base.input.Host;
 import network.wcn.app.base.input.HostName;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
@@ -63,7 +64,11 @@ public record SettingType<T>(
   public static final SettingType<Inet4Address> IPV4_ADDRESS =
       open("an IPv4 address such as 10.0.0.1", LOOPBACK, HostName::literal);
 
-  /** An address, or a name that is looked up once, when the settings are read. */
+  /** An address, or a name that a server looks up whenever it needs it. */
+  public static final SettingType<Host> SERVER_HOST =
+      open("an IPv4 address or a host name", Host.parse("127.0.0.1"), Host::parse);
+
+  /** For commands: an address, or a name that is looked up once, when it is read. */
   public static final SettingType<Inet4Address> HOST =
       open("an IPv4 address or a host name", LOOPBACK, HostName::resolve);
 

@@ -4,6 +4,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Finds the IPv4 address that a user means by four numbers or by a name. */
@@ -19,18 +20,28 @@ public final class HostName {
    * @throws IllegalArgumentException if it is neither, or the name has no IPv4 address
    */
   public static Inet4Address resolve(String text) {
-    if (!NAME.matcher(text).matches()) {
+    if (!isName(text)) {
       return literal(text);
     }
     try {
-      return Arrays.stream(InetAddress.getAllByName(text))
-          .filter(Inet4Address.class::isInstance)
-          .map(address -> literal(address.getHostAddress()))
+      return lookUp(text).stream()
           .findFirst()
           .orElseThrow(() -> new WrongValueException("names " + text + ", which has only IPv6"));
     } catch (UnknownHostException _) {
       throw new WrongValueException("names " + text + ", for which no address is found");
     }
+  }
+
+  static boolean isName(String text) {
+    return NAME.matcher(text).matches();
+  }
+
+  /** Asks the system's resolver for the IPv4 addresses of a name. */
+  static List<Inet4Address> lookUp(String name) throws UnknownHostException {
+    return Arrays.stream(InetAddress.getAllByName(name))
+        .filter(Inet4Address.class::isInstance)
+        .map(address -> literal(address.getHostAddress()))
+        .toList();
   }
 
   /**

@@ -5,6 +5,7 @@ import dagger.Provides;
 import jakarta.inject.Singleton;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
+import network.wcn.app.base.dns.ResolvingTransport;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.metrics.PeerLabels;
 import network.wcn.app.base.metrics.PrivateMetrics;
@@ -39,7 +40,7 @@ public final class ServerModule {
 
   @Provides
   @Singleton
-  static RpcTransport transport(CommonSettings settings, PrometheusMetrics metrics) {
+  static RpcTransport transport(CommonSettings settings, PrometheusMetrics metrics, Ticker ticker) {
     PeerLabels shown = settings.peerLabels();
     QuicLibrary library = QuicLibrary.chosen(settings.quicLibrary());
     int loops = settings.eventLoopsFor(Runtime.getRuntime().availableProcessors());
@@ -47,9 +48,11 @@ public final class ServerModule {
         .atInfo()
         .addKeyValue("event_loops", loops)
         .log("QUIC runs with {}", library);
-    return library.open(
-        QuicSettings.of(settings.secretKey())
-            .withMetrics(new PrivateMetrics(metrics, shown), shown != PeerLabels.NONE),
-        loops);
+    return new ResolvingTransport(
+        library.open(
+            QuicSettings.of(settings.secretKey())
+                .withMetrics(new PrivateMetrics(metrics, shown), shown != PeerLabels.NONE),
+            loops),
+        ticker);
   }
 }

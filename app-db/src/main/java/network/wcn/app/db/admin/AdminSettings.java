@@ -1,9 +1,9 @@
 package network.wcn.app.db.admin;
 
-import java.net.InetAddress;
 import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.Host;
 
 /**
  * The settings of the admin port, where operators make and restore backups over HTTP.
@@ -13,7 +13,7 @@ import network.wcn.app.base.environment.SettingType;
 public record AdminSettings(
     int port,
     boolean isPortChosen,
-    InetAddress bind,
+    Host bind,
     Optional<AdminPassword> password,
     boolean listRequiresPassword) {
   private static final int STANDARD_PORT = 4201;
@@ -35,7 +35,7 @@ public record AdminSettings(
         port.orElse(STANDARD_PORT),
         port.isPresent(),
         in.optional(
-            "ADMIN_SERVER_BIND", SettingType.HOST, "127.0.0.1", "address of the admin port"),
+            "ADMIN_SERVER_BIND", SettingType.SERVER_HOST, "127.0.0.1", "address of the admin port"),
         passwordIn(in),
         in.optional(
             "ADMIN_LIST_REQUIRES_PASSWORD",

@@ -1,8 +1,6 @@
 package network.wcn.app.db.admin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -30,12 +28,10 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts backups, clean-up and the admin port of a database server. */
 public final class Administration {
-  private static final Logger log = LoggerFactory.getLogger(Administration.class);
+
   private static final List<String> DUMP_PREFIXES = List.of("/db_dump/v1", "/pg_dump/v1");
   private static final String OLD_CODE_PREFIX = "PG_";
 
@@ -76,12 +72,12 @@ public final class Administration {
     GarbageCollection garbage = new GarbageCollection(store, database, ticker);
     Housekeeping housekeeping = new Housekeeping(store, backups, garbage, settings.gc(), ticker);
     lifecycle.onClose("housekeeping", housekeeping);
-    listen(health, backups, garbage).ifPresent(open -> lifecycle.onClose("admin", open));
+    lifecycle.onClose("admin", listen(health, backups, garbage));
     housekeeping.start();
   }
 
-  /** Opens the admin port, unless the standard one is taken. */
-  Optional<AdminServer> listen(
+  /** Opens the admin port, as soon as that is possible. */
+  AdminPort listen(
       Map<String, Supplier<HttpReply>> health,
       Optional<Backups> backups,
       GarbageCollection garbage) {
@@ -98,7 +94,7 @@ public final class Administration {
               Map.of("POST", ask -> DumpRoutes.authorized(ask, password, _ -> collect(garbage))));
           backups.ifPresent(known -> addDumps(routes, known, password));
         });
-    return listen(routes);
+    return new AdminPort(settings.admin(), address -> new AdminServer(address, routes, ticker));
   }
 
   /** Returns the backups, if there is a directory for them. */
@@ -133,28 +129,6 @@ public final class Administration {
               prefix.startsWith("/pg") ? OLD_CODE_PREFIX : "");
       routes.put(prefix, Map.of("GET", dumps::list, "POST", dumps::create));
       routes.put(prefix + "/restore", Map.of("POST", dumps::restore));
-    }
-  }
-
-  private Optional<AdminServer> listen(
-      Map<String, Map<String, Function<AdminRequest, HttpReply>>> routes) {
-    InetSocketAddress address =
-        new InetSocketAddress(settings.admin().bind(), settings.admin().port());
-    try {
-      AdminServer open = new AdminServer(address, routes, ticker);
-      log.atInfo()
-          .addKeyValue("port", open.port())
-          .addKeyValue("server_name", "admin")
-          .log("Serving");
-      return Optional.of(open);
-    } catch (IOException e) {
-      if (settings.admin().isPortChosen()) {
-        throw new StartException("Failed to bind admin server socket " + address, e);
-      }
-      log.atWarn()
-          .addKeyValue("port", address.getPort())
-          .log("The standard admin port is taken; set ADMIN_SERVER_PORT to have one");
-      return Optional.empty();
     }
   }
 

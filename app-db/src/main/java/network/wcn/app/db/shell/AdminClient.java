@@ -66,8 +66,12 @@ final class AdminClient {
   }
 
   private URI uri(String path) {
-    InetAddress host =
-        admin.bind().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : admin.bind();
+    InetAddress bind =
+        admin.bind().lookUp().stream()
+            .findFirst()
+            .orElseThrow(
+                () -> busy("no address is found for ADMIN_SERVER_BIND " + admin.bind(), null));
+    InetAddress host = bind.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bind;
     return URI.create("http://" + host.getHostAddress() + ":" + admin.port() + path);
   }
 

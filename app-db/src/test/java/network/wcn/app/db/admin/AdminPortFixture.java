@@ -84,11 +84,10 @@ abstract class AdminPortFixture {
             () -> TestDatabase.NOON * 1_000_000,
             ticker);
     GarbageCollection garbage = new GarbageCollection(shop.store, shop.database, ticker);
-    AdminServer server =
-        administration.listen(health, administration.backups(), garbage).orElseThrow();
+    AdminPort server = administration.listen(health, administration.backups(), garbage);
     lifecycle.onClose("admin", server);
     lifecycle.serving();
-    boundPort = server.port();
+    boundPort = server.port().orElseThrow();
     return shop;
   }
 

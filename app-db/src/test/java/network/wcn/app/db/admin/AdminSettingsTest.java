@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.input.Host;
 import network.wcn.app.db.backup.BackupSettings;
 import network.wcn.app.db.backup.DumpSecret;
 import network.wcn.domain.ops.BackupPolicy;
@@ -50,7 +50,7 @@ class AdminSettingsTest {
             true),
         settings.backup());
     assertEquals(
-        new AdminSettings(4201, false, InetAddress.getLoopbackAddress(), Optional.empty(), false),
+        new AdminSettings(4201, false, Host.parse("127.0.0.1"), Optional.empty(), false),
         settings.admin());
     assertEquals(new GcPolicy(Duration.ofDays(1), false), settings.gc());
   }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.input.Host;
 import network.wcn.app.db.admin.AdminPassword;
 import network.wcn.app.db.admin.AdminSettings;
 import network.wcn.domain.Bytes;
@@ -55,7 +56,8 @@ class AdminClientTest {
     int port = server.getAddress().getPort();
     Optional<AdminPassword> password = Optional.of(AdminPassword.of("password", true));
     return new AdminClient(
-        new AdminSettings(port, true, HERE, password, false), Optional.of(expected));
+        new AdminSettings(port, true, Host.parse(HERE.getHostAddress()), password, false),
+        Optional.of(expected));
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import network.wcn.app.base.input.Host;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.LinkTarget;
@@ -13,7 +14,7 @@ import network.wcn.port.rpc.LinkTarget;
  *
  * @param publicAddress of this machine; nodes listed there are called at 127.0.0.1
  */
-public record NodeAddresses(Optional<Inet4Address> publicAddress) {
+public record NodeAddresses(Optional<Host> publicAddress) {
   /** Returns where {@code node} serves {@code api} for operations. */
   public LinkTarget primary(NodeEndpoint node, Api api) {
     return target(node, node.primaryPort(), api);
@@ -30,7 +31,7 @@ public record NodeAddresses(Optional<Inet4Address> publicAddress) {
 
   private InetAddress address(NodeEndpoint node) {
     Inet4Address listed = Inet4Address.ofLiteral(node.address().toString());
-    return publicAddress.filter(listed::equals).isPresent()
+    return publicAddress.filter(own -> own.has(listed)).isPresent()
         ? InetAddress.getLoopbackAddress()
         : listed;
   }

@@ -92,7 +92,12 @@ public final class NodeDoctor {
     checkup.require(
         "database",
         isReached,
-        database.address().getHostAddress() + (isReached ? " answers" : " does not answer"),
+        database.address()
+            + (isReached
+                ? " answers"
+                : database.address().lookUp().isEmpty()
+                    ? " has no IPv4 address"
+                    : " does not answer"),
         "start it, open its ports to this machine, let DATABASE_* name it, and its"
             + " ALLOWED_PEER_IDS this node: "
             + self);

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import network.wcn.app.base.input.Host;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
@@ -153,7 +153,7 @@ class ClusterLinksTest {
   void nodesListedAtOurPublicAddressAreDialledOnThisMachine() {
     Ipv4Address here = TestNetwork.node(0, 0).address();
 
-    linksWith(new NodeAddresses(Optional.of(Inet4Address.ofLiteral(here.toString()))))
+    linksWith(new NodeAddresses(Optional.of(Host.parse(here.toString()))))
         .onView(network.view(), Optional.empty());
 
     assertEquals(

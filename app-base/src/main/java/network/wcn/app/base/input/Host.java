@@ -1,0 +1,122 @@
+package network.wcn.app.base.input;
+
+import java.net.Inet4Address;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An IPv4 address or a host name in a server's settings. A name is looked up whenever it is needed,
+ * because it may not resolve yet, and may move. While it does not resolve, its last addresses
+ * count. Safe for use by many threads.
+ *
+ * <p>Java keeps an answer for 30 s, and a failure for 10 s.
+ */
+public final class Host {
+  private static final Logger log = LoggerFactory.getLogger(Host.class);
+
+  private final String text;
+  private final Resolver resolver;
+  private final AtomicBoolean isRefreshing = new AtomicBoolean();
+  private final AtomicBoolean isFailing = new AtomicBoolean();
+
+  /** Empty until the first look-up has ended. */
+  private volatile Optional<List<Inet4Address>> known;
+
+  /** Finds the IPv4 addresses of a name; may block. */
+  @FunctionalInterface
+  public interface Resolver {
+    List<Inet4Address> addressesOf(String name) throws UnknownHostException;
+  }
+
+  /**
+   * Checks the form of {@code text}, and looks nothing up.
+   *
+   * @throws IllegalArgumentException if it is neither four numbers nor a name
+   */
+  public Host(String text, Resolver resolver) {
+    this.text = text;
+    this.resolver = resolver;
+    this.known =
+        HostName.isName(text) ? Optional.empty() : Optional.of(List.of(HostName.literal(text)));
+  }
+
+  /** Returns the host, with the system's resolver. */
+  public static Host parse(String text) {
+    return new Host(text, HostName::lookUp);
+  }
+
+  /** Returns a port of this host; an unresolved one for a name. */
+  public InetSocketAddress at(int port) {
+    return HostName.isName(text)
+        ? InetSocketAddress.createUnresolved(text, port)
+        : new InetSocketAddress(HostName.literal(text), port);
+  }
+
+  /** Returns the addresses; none if the name has never resolved. Blocks in native code. */
+  public List<Inet4Address> lookUp() {
+    List<Inet4Address> before = known.orElse(List.of());
+    if (!HostName.isName(text)) {
+      return before;
+    }
+    List<Inet4Address> found = ask();
+    boolean wasFailing = isFailing.getAndSet(found.isEmpty());
+    if (found.isEmpty() && !wasFailing) {
+      log.atWarn().addKeyValue("host", text).log("A host name has no IPv4 address now");
+    } else if (!found.isEmpty() && (wasFailing || !Set.copyOf(found).equals(Set.copyOf(before)))) {
+      log.atInfo().addKeyValue("host", text).addKeyValue("addresses", found).log("Found a host");
+    }
+    List<Inet4Address> current = found.isEmpty() ? before : found;
+    known = Optional.of(current);
+    return current;
+  }
+
+  private List<Inet4Address> ask() {
+    try {
+      return resolver.addressesOf(text);
+    } catch (UnknownHostException _) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Returns whether the host had this address at the last look-up, and starts another in the
+   * background. Only the first call waits for the resolver.
+   */
+  public boolean has(Inet4Address address) {
+    Optional<List<Inet4Address>> last = known;
+    if (last.isPresent() && HostName.isName(text) && isRefreshing.compareAndSet(false, true)) {
+      Thread.ofPlatform().name("look-up").daemon().start(this::refresh);
+    }
+    return last.orElseGet(this::lookUp).contains(address);
+  }
+
+  private void refresh() {
+    try {
+      List<Inet4Address> _ = lookUp();
+    } finally {
+      isRefreshing.set(false);
+    }
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Host host && text.equals(host.text);
+  }
+
+  @Override
+  public int hashCode() {
+    return text.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

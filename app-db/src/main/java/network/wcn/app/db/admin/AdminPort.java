@@ -1,0 +1,151 @@
+package network.wcn.app.db.admin;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.port.thread.FatalErrors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the admin port open at {@code ADMIN_SERVER_BIND}. The database serves without it while that
+ * name does not resolve or the machine does not have that address, and it follows a name that
+ * moves.
+ */
+final class AdminPort implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(AdminPort.class);
+  private static final long CHECK_SECONDS = 5;
+
+  private final AdminSettings settings;
+  private final Opener opener;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("admin-port").daemon().factory());
+
+  @GuardedBy("this")
+  private Optional<Bound> bound = Optional.empty();
+
+  @GuardedBy("this")
+  private String lastProblem = "";
+
+  private record Bound(InetAddress address, AdminServer server) {}
+
+  /** Starts the server at an address. */
+  interface Opener {
+    AdminServer open(InetSocketAddress address) throws IOException;
+  }
+
+  /**
+   * Opens the port if its address is there.
+   *
+   * @throws StartException if the operator has chosen a port that is taken
+   */
+  AdminPort(AdminSettings settings, Opener opener) {
+    this.settings = settings;
+    this.opener = opener;
+    try {
+      check();
+    } catch (IOException e) {
+      throw new StartException(
+          "Failed to bind admin server socket " + settings.bind() + ":" + settings.port(), e);
+    }
+    if (!thread.isShutdown()) {
+      Future<?> _ =
+          thread.scheduleWithFixedDelay(
+              FatalErrors.reporting(this::checkAgain),
+              CHECK_SECONDS,
+              CHECK_SECONDS,
+              TimeUnit.SECONDS);
+    }
+  }
+
+  synchronized OptionalInt port() {
+    return bound.stream().mapToInt(open -> open.server().port()).findFirst();
+  }
+
+  void checkAgain() {
+    try {
+      check();
+    } catch (IOException e) {
+      warn(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void check() throws IOException {
+    moveTo(settings.bind().lookUp());
+  }
+
+  private synchronized void moveTo(List<Inet4Address> addresses) throws IOException {
+    if (thread.isShutdown()
+        || bound.filter(open -> addresses.contains(open.address())).isPresent()) {
+      return;
+    }
+    for (Inet4Address address : addresses) {
+      try {
+        use(address, opener.open(new InetSocketAddress(address, settings.port())));
+        return;
+      } catch (IOException e) {
+        if (isOfThisMachine(address)) {
+          giveUp(e);
+          return;
+        }
+      }
+    }
+    warn("this machine has no address " + settings.bind());
+  }
+
+  private static boolean isOfThisMachine(InetAddress address) throws SocketException {
+    return address.isAnyLocalAddress()
+        || address.isLoopbackAddress()
+        || NetworkInterface.getByInetAddress(address) != null;
+  }
+
+  /** The standard port is another database's: taking it during its restart would confuse both. */
+  private void giveUp(IOException taken) throws IOException {
+    if (settings.isPortChosen()) {
+      throw taken;
+    }
+    log.atWarn()
+        .addKeyValue("port", settings.port())
+        .log("The standard admin port is taken; set ADMIN_SERVER_PORT to have one");
+    thread.shutdown();
+  }
+
+  @GuardedBy("this")
+  private void use(InetAddress address, AdminServer server) {
+    bound.ifPresent(former -> former.server().close());
+    bound = Optional.of(new Bound(address, server));
+    lastProblem = "";
+    log.atInfo()
+        .addKeyValue("port", server.port())
+        .addKeyValue("server_name", "admin")
+        .log("Serving");
+  }
+
+  private synchronized void warn(String problem) {
+    if (!problem.equals(lastProblem)) {
+      lastProblem = problem;
+      log.atWarn()
+          .addKeyValue("reason", problem)
+          .log("The admin port cannot be opened at ADMIN_SERVER_BIND yet, and is tried again");
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    thread.shutdown();
+    bound.ifPresent(open -> open.server().close());
+  }
+}
