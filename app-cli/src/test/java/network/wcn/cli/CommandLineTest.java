@@ -167,10 +167,8 @@ class CommandLineTest {
             "1 second to 30 days",
             "get key --timeout 0",
             "a timeout is",
-            "hscan key --cursor field",
-            "--cursor needs --count",
-            "hscan key --count 0",
-            "--count is 1 to",
+            "hscan key --count -1",
+            "--count is 0 to",
             "set key @" + full,
             "the size of a record")
         .forEach((words, cause) -> {

@@ -143,7 +143,8 @@ public final class ClientCommand extends CommandGroup {
       @Option(
               names = "--count",
               paramLabel = "N",
-              description = "Print one page of at most this many fields, not the whole map.")
+              description =
+                  "Print one page of at most this many fields, not the whole map; 0 counts as 1.")
           @Nullable Integer count,
       @Option(
               names = "--cursor",
@@ -152,9 +153,9 @@ public final class ClientCommand extends CommandGroup {
               description = "Begin after this field (with --count).")
           @Nullable Bytes cursor) {
     if (count != null) {
-      client.requireRange("--count", count, 1, Integer.MAX_VALUE);
-    } else if (cursor != null) {
-      throw client.wrongUsage("--cursor needs --count");
+      client.requireRange("--count", count, 0, Integer.MAX_VALUE);
+    } else {
+      client.warnUnused("--cursor", "without --count");
     }
     return client.run(records -> {
       if (count == null) {

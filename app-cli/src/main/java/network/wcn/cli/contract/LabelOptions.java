@@ -1,5 +1,6 @@
 package network.wcn.cli.contract;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.keyspace.Labels;
@@ -25,25 +26,36 @@ public final class LabelOptions {
 
   /** Returns {@code old} with what is given. */
   public Labels applyTo(Labels old, ContractOptions contract) {
-    return contract.checked(
-        () -> new Labels(region.orElse(old.region()), organization.orElse(old.organization())));
+    return contract.checked(() ->
+        new Labels(
+            region.map(LabelOptions::lowerCase).orElse(old.region()),
+            organization.orElse(old.organization())));
   }
 
-  /** Returns the labels in a node's settings, {@code REGION} and {@code ORGANIZATION}. */
-  public static Labels ofNode(ContractOptions contract) {
+  private static String lowerCase(String region) {
+    return region.toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns the labels in a node's settings, {@code REGION} and {@code ORGANIZATION}. Where a
+   * variable holds no valid label, that of {@code old} stays.
+   */
+  public static Labels ofNode(ContractOptions contract, Labels old) {
     return new Labels(
-        variable(contract, "REGION", text -> new Labels(text, "")).region(),
-        variable(contract, "ORGANIZATION", text -> new Labels("", text)).organization());
+        variable(contract, "REGION", text -> new Labels(lowerCase(text), "")).orElse(old).region(),
+        variable(contract, "ORGANIZATION", text -> new Labels("", text))
+            .orElse(old)
+            .organization());
   }
 
   /** A node takes any text as its organization, so one that is no label must not stop a command. */
-  private static Labels variable(
+  private static Optional<Labels> variable(
       ContractOptions contract, String name, Function<String, Labels> parser) {
     try {
-      return contract.variable(name).map(parser).orElse(Labels.NONE);
+      return Optional.of(contract.variable(name).map(parser).orElse(Labels.NONE));
     } catch (IllegalArgumentException e) {
       contract.note("Warning: " + name + " is left out: " + e.getMessage());
-      return Labels.NONE;
+      return Optional.empty();
     }
   }
 }

@@ -114,7 +114,9 @@ public final class OperatorCommand extends ContractCommandGroup {
     contract.change(session -> {
       NodeOperator old = session.readableSelf();
       Labels labels =
-          given.isGiven() ? given.applyTo(old.labels(), contract) : LabelOptions.ofNode(contract);
+          given.isGiven()
+              ? given.applyTo(old.labels(), contract)
+              : LabelOptions.ofNode(contract, old.labels());
       if (!given.isGiven() && labels.equals(Labels.NONE)) {
         throw wrongUsage("nothing to change: give --region, --organization or both");
       }
@@ -164,7 +166,7 @@ public final class OperatorCommand extends ContractCommandGroup {
                           name,
                           nodes,
                           List.of(),
-                          labels.applyTo(LabelOptions.ofNode(contract), contract))
+                          labels.applyTo(LabelOptions.ofNode(contract, Labels.NONE), contract))
                       .requireWritable())
               : session.readableSelf();
       JsonObject info =

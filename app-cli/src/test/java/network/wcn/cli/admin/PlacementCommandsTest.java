@@ -185,6 +185,25 @@ class PlacementCommandsTest {
   }
 
   @Test
+  void aRegionInCapitalsIsTheSameRegion() {
+    network.set("REGION", "AP");
+
+    assertDone(2, "operator label --yes");
+
+    assertEquals("ap", network.readable(2).labels().region());
+  }
+
+  @Test
+  void aSettingThatIsNoLabelDoesNotRemoveTheLabel() {
+    network.set("REGION", "north america");
+    network.set("ORGANIZATION", "Acme");
+
+    assertDone(2, "operator label --yes");
+
+    assertEquals(new Labels("us", "Acme"), network.readable(2).labels());
+  }
+
+  @Test
   void weightsFollowCapacityOrPerformance() throws IOException {
     String database =
         "{\"id\": \"%s\", \"database\": {\"stored_bytes\": 100, \"free_bytes\": %d, \"median_millis\": %s}}";
@@ -256,7 +275,7 @@ class PlacementCommandsTest {
     assertRefused("a weight is 1 to 1000, got 0", "admin migration plan --weight 1=0");
     assertRefused("which will hold no data", "admin migration plan --weight 5=100");
     assertRefused("give --metrics-url", "admin migration plan --weights-by capacity");
-    assertRefused("lower-case letters", "admin operator update --id 1 --region EU --yes");
+    assertRefused("lower-case letters", "admin operator update --id 1 --region e_u --yes");
     assertRefused("InsufficientOperators", "admin migration start --replicas 3 --remove 4 --yes");
 
     network.update(network.readable(2).withLabels(Labels.NONE));

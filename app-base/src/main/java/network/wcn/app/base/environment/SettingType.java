@@ -51,12 +51,12 @@ public record SettingType<T>(
 
   public static final SettingType<String> TEXT = open("a string", "", text -> text);
 
-  /** The label of an operator's region. */
+  /** The label of an operator's region, in any letter case. */
   public static final SettingType<String> REGION =
       open(
-          "up to 16 lower-case letters, digits and hyphens, like eu",
+          "up to 16 letters, digits and hyphens, like eu",
           "",
-          text -> new Labels(text, "").region());
+          text -> new Labels(text.toLowerCase(Locale.ROOT), "").region());
 
   /** A UDP or TCP port; 0 lets the system choose. */
   public static final SettingType<Integer> PORT = integer(0, 65_535);
