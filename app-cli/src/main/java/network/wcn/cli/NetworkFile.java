@@ -11,6 +11,7 @@ import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.JsonFile;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.client.ClientNode;
 import network.wcn.domain.identity.Namespace;
@@ -81,7 +82,8 @@ public final class NetworkFile {
     return json.has(list)
         ? json.elements(list).stream()
             .findFirst()
-            .map(first -> json.value(first, "<operator address>/<0 to 255>", Namespace::parse))
+            .map(first ->
+                json.value(first, "<operator address>/<0 to 255>", TypedAddress::parseNamespace))
         : Optional.empty();
   }
 

@@ -35,6 +35,7 @@ import network.wcn.port.time.WallClock;
 import network.wcn.tck.cluster.FakeCluster;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.CommandRun;
+import network.wcn.wire.identity.AddressChecksum;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.OperatorDataCodec;
@@ -100,6 +101,11 @@ public final class ContractFixture implements IFactory {
   /** Returns the address of account {@code number}, 0 to 6. */
   public OperatorId account(int number) {
     return TestAccount.ALL.get(number).id();
+  }
+
+  /** Returns account {@code number} as commands print it for people. */
+  public String shown(int number) {
+    return AddressChecksum.format(account(number));
   }
 
   /** Returns the private key of account {@code number}, as options take it. */

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.NetworkFile;
 import network.wcn.cli.key.KeyText;
 import network.wcn.client.Records;
@@ -54,7 +55,7 @@ final class NamespaceOptions {
     }
     if (namespace != null) {
       String text = namespace;
-      return ofOperator(output.checked(() -> Namespace.parse(text)));
+      return ofOperator(output.checked(() -> TypedAddress.parseNamespace(text)));
     }
     if (keyFile != null) {
       return encrypted(KeyText.inFile(keyFile));

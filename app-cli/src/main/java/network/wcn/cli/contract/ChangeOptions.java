@@ -26,7 +26,6 @@ import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ContractRefusedException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -241,15 +240,5 @@ public final class ChangeOptions extends ContractOptions {
               + " a question, or --dry-run to look only");
     }
     return answer != null && (answer.strip().equals("y") || answer.strip().equals("yes"));
-  }
-
-  /** Called so, commands ask only where the reference asks: its scripts have to go on working. */
-  private boolean isCalledAsReference() {
-    for (CommandSpec at = command(); at != null; at = at.parent()) {
-      if (at.userObject() instanceof ContractCommandGroup group && group.isDropIn()) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -26,6 +26,7 @@ import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.SecretFiles;
 import network.wcn.app.base.input.UserPath;
+import network.wcn.app.base.input.WrongValueException;
 import network.wcn.cli.NetworkFile;
 import network.wcn.domain.identity.AccountKey;
 import network.wcn.domain.identity.ClusterKey;
@@ -35,7 +36,9 @@ import network.wcn.port.cluster.ChainProvider;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.cluster.ContractDeployment;
 import network.wcn.port.metrics.Metrics;
+import network.wcn.wire.identity.AddressChecksum;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -142,6 +145,22 @@ public class ContractOptions extends Output {
   public ContractOptions(Function<String, @Nullable String> environment, Connector connector) {
     this.environment = environment;
     this.connector = connector;
+  }
+
+  /** People copy addresses from here. Scripts compare them as text, so they keep lower case. */
+  @Override
+  protected final String forPeople(String text) {
+    return isCalledAsReference() ? text : AddressChecksum.addTo(text);
+  }
+
+  /** Called so, commands ask and print as the reference does: its scripts have to go on working. */
+  final boolean isCalledAsReference() {
+    for (CommandSpec at = command(); at != null; at = at.parent()) {
+      if (at.userObject() instanceof ContractCommandGroup group && group.isDropIn()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Connects to the contract and runs {@code task}. */
@@ -367,6 +386,8 @@ public class ContractOptions extends Output {
   public final <T> T read(String text, SettingType<T> type, String name) {
     try {
       return type.parser().apply(text);
+    } catch (WrongValueException e) {
+      throw wrongUsage(name + ": " + e.getMessage());
     } catch (IllegalArgumentException _) {
       String given = type.secret() ? "" : ", got \"" + text + "\"";
       throw wrongUsage(name + " is " + type.expected() + given);

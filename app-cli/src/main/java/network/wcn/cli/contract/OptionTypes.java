@@ -3,6 +3,7 @@ package network.wcn.cli.contract;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -21,7 +22,7 @@ public final class OptionTypes {
     return command
         .registerConverter(Path.class, reader(UserPath::parse))
         .registerConverter(PeerId.class, reader(PeerId::parse))
-        .registerConverter(OperatorId.class, reader(OperatorId::parse))
+        .registerConverter(OperatorId.class, reader(TypedAddress::parse))
         .registerConverter(OperatorRef.class, reader(OperatorRef::parse))
         .registerConverter(Ipv4Address.class, reader(Ipv4Address::parse))
         .registerConverter(NodeEndpoint.class, reader(OptionTypes::node));

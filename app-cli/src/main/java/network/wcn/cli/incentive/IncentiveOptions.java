@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.identity.OperatorId;
@@ -106,6 +107,6 @@ final class IncentiveOptions {
   }
 
   private static OperatorId address(ContractOptions options, String text) {
-    return options.checked(() -> OperatorId.parse(text));
+    return options.checked(() -> TypedAddress.parse(text));
   }
 }

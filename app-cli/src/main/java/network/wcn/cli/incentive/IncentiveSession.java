@@ -5,6 +5,7 @@ import java.util.Optional;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveContract;
@@ -70,7 +71,7 @@ final class IncentiveSession {
             options
                 .variable("STAKING_ACCOUNT_ADDRESS")
                 .or(() -> options.variable("OPERATOR_ADDRESS"))
-                .map(text -> options.checked(() -> OperatorId.parse(text))))
+                .map(text -> options.checked(() -> TypedAddress.parse(text))))
         .or(options::nodeAccount)
         .orElseGet(this::account);
   }

@@ -49,15 +49,15 @@ class AdminCommandTest extends WithContract {
   void theContractIsPrintedAsTheReferencePrintsIt() {
     assertDone("admin", "view");
     List<String> lines = network.out().lines().toList();
-    assertEquals("owner: " + account(OWNER), lines.getFirst());
+    assertEquals("owner: " + network.shown(OWNER), lines.getFirst());
     assertTrue(lines.contains("\tmigration_rx_bandwidth: 10000000"), network.out());
-    int first = lines.indexOf("operator[0]: operator-1 " + account(1));
+    int first = lines.indexOf("operator[0]: operator-1 " + network.shown(1));
     assertEquals(
         List.of(
             "\tnode[0]: " + ContractFixture.peer(10) + " 10.0.0.10 None 3010 3011",
             "\tnode[1]: " + ContractFixture.peer(11) + " 10.0.0.11 None 3010 3011",
             "\tclient[0]: " + ContractFixture.peer(200) + " [0, 1]",
-            "operator[1]: operator-2 " + account(2)),
+            "operator[1]: operator-2 " + network.shown(2)),
         lines.subList(first + 1, first + 5));
     assertEquals("keyspace: [0, 1, 2, 3, 4]", lines.getLast());
   }
@@ -74,7 +74,8 @@ class AdminCommandTest extends WithContract {
     assertTrue(
         network
             .out()
-            .endsWith("pulling_operators: [0, 2, 3, 4, 5]\nmaintenance: " + account(3) + "\n"),
+            .endsWith(
+                "pulling_operators: [0, 2, 3, 4, 5]\nmaintenance: " + network.shown(3) + "\n"),
         network.out());
     assertDone("admin", "view", "--json");
     assertEquals(5, network.json().get("pulling_operators").get(4).asInt());
@@ -90,7 +91,8 @@ class AdminCommandTest extends WithContract {
     assertEquals(ExitStatus.FAILED, network.answering("no\n", OWNER, add));
     assertUnchanged();
     assertEquals(ExitStatus.DONE, network.answering("yes\n", OWNER, add));
-    assertTrue(network.out().startsWith("Adding operator:\nID: " + account(6)), network.out());
+    assertTrue(
+        network.out().startsWith("Adding operator:\nID: " + network.shown(6)), network.out());
     assertEquals("sixth", network.readable(6).name());
     assertEquals(5, network.view().slotOf(network.account(6)).orElseThrow());
 
@@ -139,7 +141,7 @@ class AdminCommandTest extends WithContract {
     network.submit(OWNER, new ContractCall.AddNodeOperator(network.entry(6)));
     assertRefused("OperatorInKeyspace", "admin", "operator", "remove", "--id", "0", "--json");
     assertDone("admin", "operator", "remove", "--id", account(6), "--yes");
-    assertEquals("Removing operator[5]: operator-6 " + account(6) + "\n", network.out());
+    assertEquals("Removing operator[5]: operator-6 " + network.shown(6) + "\n", network.out());
     assertEquals(
         ExitStatus.FAILED, network.as(OWNER, "admin", "operator", "remove", "--id", account(6)));
     assertTrue(network.err().contains("wcn admin view lists the operators"), network.err());
@@ -151,7 +153,8 @@ class AdminCommandTest extends WithContract {
   void theOwnerRepairsAnOperatorWhoseDataCannotBeRead() {
     network.submit(2, new ContractCall.UpdateNodeOperatorData(network.account(2), Bytes.utf8("?")));
     assertDone("admin", "view");
-    assertTrue(network.out().contains("operator[1]: (corrupted) " + account(2)), network.out());
+    assertTrue(
+        network.out().contains("operator[1]: (corrupted) " + network.shown(2)), network.out());
     assertTrue(network.out().contains("\tcorrupted: "), network.out());
     assertDone("admin", "view", "--json");
     assertTrue(network.json().get("operators").get(1).has("corrupted"), network.out());
@@ -283,11 +286,11 @@ class AdminCommandTest extends WithContract {
     assertEquals(ExitStatus.DONE, network.as(6, "admin", "ownership", "accept", "--yes"));
     assertEquals(
         "Current owner: "
-            + account(OWNER)
+            + network.shown(OWNER)
             + "\nNew owner: "
-            + account(6)
+            + network.shown(6)
             + "\nOK. "
-            + account(6)
+            + network.shown(6)
             + " is the new owner\n",
         network.out());
     assertEquals(network.account(6), network.view().owner());

@@ -23,6 +23,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.CommandRun;
+import network.wcn.wire.identity.AddressChecksum;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,7 +122,8 @@ class DeployCommandIT {
   void aContractIsDeployedOnceThatIsConfirmed() {
     CommandRun declined = run("n\n", OWNER, deploy());
     assertEquals(ExitStatus.FAILED, declined.status(), declined.err());
-    assertTrue(declined.out().startsWith("chain_id: 31337\nowner: " + OWNER.id()));
+    assertTrue(
+        declined.out().startsWith("chain_id: 31337\nowner: " + AddressChecksum.format(OWNER.id())));
     assertTrue(declined.err().contains("Declined"), declined.err());
     CommandRun unanswered = run("", OWNER, deploy());
     assertEquals(ExitStatus.FAILED, unanswered.status());

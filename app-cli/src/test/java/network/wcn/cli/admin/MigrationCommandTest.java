@@ -50,7 +50,7 @@ class MigrationCommandTest extends WithContract {
             .out()
             .startsWith(
                 "adding:\n  - slot: 5\n    id: "
-                    + network.account(6)
+                    + network.shown(6)
                     + "\n    name: operator-6\nremoving: []\n"),
         network.out());
 

@@ -2,6 +2,7 @@ package network.wcn.cli.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -11,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.WithContract;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,22 @@ class ContractOptionsTest extends WithContract {
         network.run("", "operator", "view", "--config", file, "--as", "1", "--json"),
         network::err);
     assertEquals("operator-1", network.json().get("name").asText());
+  }
+
+  @Test
+  void anAddressWithOneWrongDigitIsRefusedWhereverItIsTyped() throws IOException {
+    String mistyped = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee";
+    String file = config(network.providerUrl(), mistyped, "00".repeat(32));
+    for (String words :
+        List.of(
+            "admin ownership transfer --new-owner " + mistyped,
+            "admin operator remove --id " + mistyped,
+            "admin incentives deploy --admin " + mistyped,
+            "admin view --contract-address " + mistyped,
+            "admin view --config " + file)) {
+      assertNotEquals(ExitStatus.DONE, network.run("", words.split(" ", -1)), words);
+      assertTrue(network.err().contains("wrong checksum"), words + ": " + network.err());
+    }
   }
 
   @Test
@@ -199,6 +217,6 @@ class ContractOptionsTest extends WithContract {
   void whatIsBeingSentIsNotYetSaidToBeSent() {
     assertEquals(ExitStatus.DONE, network.as(2, "operator", "rename", "-n", "fresh", "-y"));
     assertTrue(
-        network.err().startsWith("Sending as " + network.account(2) + ", waiting"), network.err());
+        network.err().startsWith("Sending as " + network.shown(2) + ", waiting"), network.err());
   }
 }

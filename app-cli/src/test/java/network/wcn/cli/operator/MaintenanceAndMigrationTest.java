@@ -39,12 +39,12 @@ class MaintenanceAndMigrationTest extends WithContract {
   void thePermitIsTakenAndGivenBack() {
     assertDone("operator", "maintenance", "start", "--yes");
     assertTrue(
-        network.out().startsWith("Starting maintenance of " + network.account(2) + ": nobody"),
+        network.out().startsWith("Starting maintenance of " + network.shown(2) + ": nobody"),
         network.out());
     assertEquals(Optional.of(network.account(2)), network.view().maintenance());
     assertDone("operator", "maintenance", "status");
     assertEquals(
-        "Maintenance: In progress\noperator[1]: operator-2 " + network.account(2) + "\n",
+        "Maintenance: In progress\noperator[1]: operator-2 " + network.shown(2) + "\n",
         network.out());
     assertDone("operator", "maintenance", "start", "--json");
     assertEquals("unchanged", network.json().get("result").asText());
@@ -147,7 +147,7 @@ class MaintenanceAndMigrationTest extends WithContract {
   @Test
   void onboardingInfoWorksForMembersAndNewOperators() {
     assertDone("operator", "onboarding-info");
-    assertTrue(network.out().startsWith("id: " + network.account(2)), network.out());
+    assertTrue(network.out().startsWith("id: " + network.shown(2)), network.out());
     String first = ContractText.line(ContractFixture.node(1));
     String second = ContractText.line(ContractFixture.node(2));
     assertEquals(
@@ -167,7 +167,7 @@ class MaintenanceAndMigrationTest extends WithContract {
             .out()
             .endsWith(
                 "wcn admin operator add --id "
-                    + network.account(6)
+                    + network.shown(6)
                     + " --name 'it'\\''s new' --node '"
                     + first
                     + "' --node '"

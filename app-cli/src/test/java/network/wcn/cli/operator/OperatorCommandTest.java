@@ -60,7 +60,7 @@ class OperatorCommandTest extends WithContract {
         \tSecondary port: 3011
         """
             .formatted(
-                network.account(2),
+                network.shown(2),
                 ContractFixture.peer(200),
                 ContractFixture.peer(20),
                 ContractFixture.peer(21)),

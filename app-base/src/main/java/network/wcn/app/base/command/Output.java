@@ -93,9 +93,14 @@ public class Output {
    * @throws CommandException if it does not arrive: the disk is full, or the reader has gone
    */
   public final void line(String text) {
-    if (!arrives(text)) {
+    if (!arrives(json ? text : forPeople(text))) {
       throw new CommandException(LOST);
     }
+  }
+
+  /** Returns a line of text as people should see it. JSON does not pass here. */
+  protected String forPeople(String text) {
+    return text;
   }
 
   private boolean arrives(String line) {
@@ -120,7 +125,7 @@ public class Output {
 
   /** Writes one line to standard error, for people. */
   public final void note(String text) {
-    command.commandLine().getErr().println(text);
+    command.commandLine().getErr().println(forPeople(text));
   }
 
   /** Tells that an option was given where it does no harm, but nothing else either. */

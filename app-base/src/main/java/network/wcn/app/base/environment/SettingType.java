@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.app.base.input.Host;
 import network.wcn.app.base.input.HostName;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
 import network.wcn.domain.Bytes;
@@ -84,7 +85,7 @@ public record SettingType<T>(
       open("a peer ID such as 12D3KooW...", ANY_PEER, SettingType::peer);
 
   public static final SettingType<OperatorId> ADDRESS =
-      open("an address: 0x and 40 hex digits", OperatorId.ZERO, OperatorId::parse);
+      open("an address: 0x and 40 hex digits", OperatorId.ZERO, TypedAddress::parse);
 
   public static final SettingType<Path> PATH = open("a path", Path.of("."), UserPath::parse);
 
