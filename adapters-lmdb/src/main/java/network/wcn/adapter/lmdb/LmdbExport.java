@@ -42,6 +42,7 @@ final class LmdbExport implements ExportCursor {
     transaction = tables.env().txnRead();
     try {
       openNext();
+      tables.freePages().longReadBegun(this);
     } catch (RuntimeException e) {
       transaction.close();
       throw e;
@@ -108,6 +109,7 @@ final class LmdbExport implements ExportCursor {
 
   @Override
   public void close() {
+    tables.freePages().longReadEnded(this);
     if (cursor != null) {
       cursor.close();
       cursor = null;

@@ -30,6 +30,7 @@ import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.StoreMetric;
 import network.wcn.port.storage.engine.OpenGate;
@@ -82,6 +83,7 @@ public final class LmdbRecordStore implements CopyableStore {
   private final AtomicBoolean isReadOnlyTold = new AtomicBoolean();
   private volatile boolean isMapFull;
   private volatile long committed;
+  private long sweepLimitRows = Integer.MAX_VALUE;
 
   private LmdbRecordStore(OpenDatabase open) {
     this.open = open;
@@ -305,7 +307,9 @@ public final class LmdbRecordStore implements CopyableStore {
         });
   }
 
-  private void sweep(int rows) {
+  /** A transaction needs pages before it frees any, so on a full disk the next one is smaller. */
+  private void sweep(int maxRows) {
+    int rows = (int) Math.min(maxRows, sweepLimitRows);
     try {
       changing(
               "sweeping",
@@ -314,7 +318,9 @@ public final class LmdbRecordStore implements CopyableStore {
                 return sweep.takeDamage();
               })
           .ifPresent(this::met);
+      sweepLimitRows = 2L * rows;
     } catch (StoreException fault) {
+      sweepLimitRows = Math.max(1, rows / 8);
       met(fault); // The sweep is tried again in the next second.
     }
   }
@@ -340,11 +346,19 @@ public final class LmdbRecordStore implements CopyableStore {
   }
 
   private void copyData(Path data) {
+    tables.freePages().longReadBegun(data);
     try {
       tables.env().copy(Files.createDirectory(data).toFile(), CopyFlags.MDB_CP_COMPACT);
     } catch (IOException e) {
       throw StoreDirectory.failed("copying to " + data, e);
+    } finally {
+      tables.freePages().longReadEnded(data);
     }
+  }
+
+  @Override
+  public SpaceUse spaceUse() {
+    return new SpaceUse(reading("counting free pages", tables.freePages()::reusableBytes), 0);
   }
 
   /** {@inheritDoc} Unused pages are counted, though they are not copied. */

@@ -43,6 +43,8 @@ final class LmdbTables implements AutoCloseable {
   private final ThreadLocal<ByteBuffer> keys =
       ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(MAX_KEY_BYTES));
 
+  private final FreePages freePages = new FreePages(this);
+
   private LmdbTables(Env<ByteBuffer> env, DbiFlags... flags) {
     this.env = env;
     try {
@@ -104,6 +106,10 @@ final class LmdbTables implements AutoCloseable {
 
   Env<ByteBuffer> env() {
     return env;
+  }
+
+  FreePages freePages() {
+    return freePages;
   }
 
   /** Returns the size of the file, unused pages included. */

@@ -36,7 +36,7 @@ final class RocksMetrics {
   List<StoreMetric> read() throws RocksDBException {
     List<StoreMetric> metrics = new ArrayList<>();
     for (Map.Entry<String, String> property : PROPERTIES.entrySet()) {
-      metrics.add(new StoreMetric(property.getValue(), sum(property.getKey())));
+      metrics.add(new StoreMetric(property.getValue(), (double) sum(property.getKey())));
     }
     metrics.add(new StoreMetric("wcn_rocksdb_background_errors", backgroundErrors()));
     metrics.add(new StoreMetric("wcn_rocksdb_cache_total", open.options().cache().getUsage()));
@@ -54,8 +54,12 @@ final class RocksMetrics {
     return open.rocks().getLongProperty("rocksdb.background-errors");
   }
 
-  private double sum(String property) throws RocksDBException {
-    double sum = 0;
+  long memtableBytes() throws RocksDBException {
+    return sum("rocksdb.cur-size-all-mem-tables");
+  }
+
+  private long sum(String property) throws RocksDBException {
+    long sum = 0;
     for (RowTable table : RowTable.values()) {
       sum += open.rocks().getLongProperty(rows.handle(table), property);
     }

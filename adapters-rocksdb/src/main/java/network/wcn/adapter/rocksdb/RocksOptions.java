@@ -130,6 +130,8 @@ final class RocksOptions implements AutoCloseable {
             .setMaxSubcompactions(settings.subcompactions())
             .setWriteBufferManager(owned(new WriteBufferManager(settings.memtableBytes(), cache)))
             .setMaxTotalWalSize(maxLogBytes())
+            // Each new log would take the size of a memtable at once, also out of the reserve.
+            .setAllowFAllocate(false)
             .setBytesPerSync(1 << 20)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setMaxLogFileSize(16 << 20)
@@ -216,6 +218,10 @@ final class RocksOptions implements AutoCloseable {
    */
   static ReadOptions walk() {
     return new ReadOptions().setTotalOrderSeek(true).setFillCache(false);
+  }
+
+  boolean keepsHistory() {
+    return settings.keepHistory();
   }
 
   Cache cache() {

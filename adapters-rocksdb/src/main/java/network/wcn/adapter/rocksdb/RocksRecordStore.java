@@ -24,6 +24,7 @@ import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.NotCachedException;
 import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.StoreMetric;
 import network.wcn.port.storage.engine.OpenGate;
@@ -33,6 +34,7 @@ import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -269,18 +271,49 @@ public final class RocksRecordStore implements CopyableStore {
   /** Rewrites all files once, at the rate of the settings. */
   @Override
   public void purge() {
-    changing(
+    compacting(
         "purging",
+        () -> {
+          restartCompactions();
+          compactAll();
+          return rows;
+        });
+  }
+
+  /** {@inheritDoc} While history is kept, this only frees the write-ahead logs. */
+  @Override
+  public void reclaim() {
+    TableFiles files = new TableFiles(database, rows);
+    List<LiveFileMetaData> all = compacting("flushing", files::flush);
+    if (options.keepsHistory()) {
+      return;
+    }
+    for (LiveFileMetaData file : all) {
+      compacting(
+          "rewriting a file",
+          () -> {
+            files.rewrite(file);
+            return file;
+          });
+    }
+  }
+
+  private <T> T compacting(String doing, Inside<T> work) {
+    return changing(
+        doing,
         () -> {
           purging.lock();
           try {
-            restartCompactions();
-            compactAll();
+            return work.call();
           } finally {
             purging.unlock();
           }
-          return rows;
         });
+  }
+
+  @Override
+  public SpaceUse spaceUse() {
+    return new SpaceUse(0, inside("measuring memtables", metrics::memtableBytes));
   }
 
   /** A compaction that runs already judges by an earlier time, and a purge would skip its files. */

@@ -2,6 +2,7 @@ package network.wcn.port.backup;
 
 import java.nio.file.Path;
 import network.wcn.port.storage.RecordStore;
+import network.wcn.port.storage.SpaceUse;
 
 /** An open database that can be copied while it is in use, for backups. */
 public interface CopyableStore extends RecordStore {
@@ -33,6 +34,17 @@ public interface CopyableStore extends RecordStore {
   default long commitPosition() {
     return 0;
   }
+
+  /** Returns how the room for writes differs from the disk's free space. Called every second. */
+  default SpaceUse spaceUse() {
+    return SpaceUse.NONE;
+  }
+
+  /**
+   * Frees the space of expired records on a disk that is nearly full, and may take hours; closing
+   * ends it. An engine that soon frees such space anyway does nothing, which is the default.
+   */
+  default void reclaim() {}
 
   /** Returns how many records this store has forgotten since it was opened, in whatever way. */
   long forgotten();

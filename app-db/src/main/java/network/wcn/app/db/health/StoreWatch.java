@@ -4,13 +4,13 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,6 +22,7 @@ import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
@@ -33,27 +34,30 @@ import org.slf4j.LoggerFactory;
  * is not ready and says why, but still answers reads if it can.
  *
  * <p>Writes are refused before the disk is full, because engines need some space to clean up and to
- * open. A thread checks the free space once a second. While there is a problem, it tests every five
- * seconds whether it is gone: it writes a file, then a {@linkplain Watched#probe probe} through the
- * engine. If only the engine fails, it is opened again. The thread also asks the engine for errors
- * of its background work, so that damage is reported before a client reads it. Damage lasts until
- * the store is replaced, because no test can show that it is gone. Calls that do not return are
- * reported by a {@link DiskWatchdog}.
+ * open. A thread checks the free space once a second, with the engine's {@link SpaceUse}. While the
+ * disk is full, the {@link Reclaimer} frees what has expired. While there is a problem, it tests
+ * every five seconds whether it is gone: it writes a file, then a {@linkplain Watched#probe probe}
+ * through the engine. If only the engine fails, it is opened again. The thread also asks the engine
+ * for errors of its background work, so that damage is reported before a client reads it. Damage
+ * lasts until the store is replaced, because no test can show that it is gone. Calls that do not
+ * return are reported by a {@link DiskWatchdog}.
  */
 public final class StoreWatch implements StoreListener, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StoreWatch.class);
   private static final long POLL_INTERVAL_SECONDS = 1;
   private static final long TEST_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
-  private static final Duration DRAIN = Duration.ofSeconds(10);
 
   /** With less free space the disk would be full again at once. */
   private static final long MIN_FREE_BYTES_TO_RESUME = 8L << 20;
+
+  private static final long UNKNOWN_FREE_BYTES = Long.MAX_VALUE / 2;
 
   private final Disk disk;
   private final long reserveBytes;
   private final Readiness readiness;
   private final Ticker ticker;
   private final DiskWatchdog watchdog;
+  private final Reclaimer reclaimer;
   private final Map<Unready, Metrics.Counter> faults = new EnumMap<>(Unready.class);
   private final Metrics.Counter reopenings;
   private final ScheduledExecutorService thread =
@@ -70,19 +74,27 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
   @GuardedBy("this")
   private long lastTestNanos;
 
-  /**
-   * What the watch asks of a store: faults of background work, a test write, and to open it again.
-   */
-  record Watched(Runnable checkBackground, Runnable probe, Runnable reopen) {}
-
   /** Makes a watch; writes leave {@code reserveBytes} of the disk alone. */
   public StoreWatch(
       Path directory, long reserveBytes, Readiness readiness, Metrics metrics, Ticker ticker) {
-    this(Disk.of(directory), reserveBytes, readiness, metrics, ticker);
+    this(
+        Disk.of(directory),
+        reserveBytes,
+        readiness,
+        metrics,
+        ticker,
+        run -> Thread.ofPlatform().name("store-reclaim").daemon().start(run));
   }
 
-  StoreWatch(Disk disk, long reserveBytes, Readiness readiness, Metrics metrics, Ticker ticker) {
+  StoreWatch(
+      Disk disk,
+      long reserveBytes,
+      Readiness readiness,
+      Metrics metrics,
+      Ticker ticker,
+      Executor reclaiming) {
     this.disk = disk;
+    this.reclaimer = new Reclaimer(reclaiming, ticker, metrics);
     this.reserveBytes = reserveBytes;
     this.readiness = readiness;
     this.ticker = ticker;
@@ -122,7 +134,7 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
 
   /** Begins to watch {@code store}. Problems from its opening are known when this returns. */
   public void start(RestorableStore store) {
-    Watched watched = new Watched(store::checkBackground, store::probe, () -> store.reopen(DRAIN));
+    Watched watched = Watched.of(store);
     checkBackground(watched);
     Future<?> _ =
         thread.scheduleWithFixedDelay(
@@ -153,15 +165,38 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
   /** Checks the disk and the store once, and runs a test if one is due. */
   void look(Watched store) {
     checkBackground(store);
-    long usable = usableBytes().orElse(Long.MAX_VALUE);
-    isReserveTouched = usable < reserveBytes;
+    long usable = usableBytes().orElse(UNKNOWN_FREE_BYTES);
+    SpaceUse use = spaceUse(store);
+    long room = use.roomBytes(usable);
+    isReserveTouched = room < reserveBytes;
     if (isReserveTouched) {
       met(Unready.DISK_FULL, reserveTouched());
     }
-    boolean isFull = usable < Math.max(reserveBytes, MIN_FREE_BYTES_TO_RESUME);
-    if (begin(isFull)) {
-      finish(diskWrites() && (works(store) || worksOnceReopened(store)));
+    boolean isFull = room < Math.max(reserveBytes, MIN_FREE_BYTES_TO_RESUME);
+    if (isFull && stands(Unready.DISK_FULL) && usable > use.unflushedBytes()) {
+      reclaim(store);
     }
+    if (begin(isFull)) {
+      // With all its room inside its own files, the engine can write although a test file cannot.
+      boolean isRoomInside = !isFull && usable < MIN_FREE_BYTES_TO_RESUME;
+      finish((isRoomInside || diskWrites()) && (works(store) || worksOnceReopened(store)));
+    }
+  }
+
+  private static SpaceUse spaceUse(Watched store) {
+    try {
+      return store.spaceUse().get();
+    } catch (StoreException _) {
+      return SpaceUse.NONE; // The store is closed, or has reported the fault.
+    }
+  }
+
+  /** An engine that ran out of space may refuse all further work until it is opened again. */
+  private void reclaim(Watched store) {
+    if (reclaimer.takeFailure() && diskWrites() && !works(store)) {
+      boolean _ = worksOnceReopened(store);
+    }
+    reclaimer.startIfDue(store.reclaim());
   }
 
   private static void checkBackground(Watched store) {

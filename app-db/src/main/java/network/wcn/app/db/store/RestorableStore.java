@@ -25,6 +25,7 @@ import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.StoreMetric;
 import network.wcn.port.storage.engine.FileTree;
@@ -350,6 +351,25 @@ public final class RestorableStore implements CopyableStore {
       current.purge();
       return this;
     });
+  }
+
+  /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
+  @Override
+  public void reclaim() {
+    heard(() -> {
+      current.reclaim();
+      return this;
+    });
+  }
+
+  @Override
+  public SpaceUse spaceUse() {
+    return using(() -> current.spaceUse());
+  }
+
+  @Override
+  public long commitPosition() {
+    return current.commitPosition();
   }
 
   @Override

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.adapter.lmdb.LmdbSettings;
@@ -61,9 +60,7 @@ class FullMapTest {
           });
       assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
 
-      watch.look(
-          new StoreWatch.Watched(
-              store::checkBackground, store::probe, () -> store.reopen(Duration.ofSeconds(10))));
+      watch.look(Watched.of(store));
 
       assertEquals(List.of(), readiness.reasons());
       store.apply(List.of(merge(written[0])));

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,8 @@ class StoreWatchTest {
   private final Readiness readiness = new Readiness();
   private final FakeDisk disk = new FakeDisk();
   private final FakeStore store = new FakeStore();
-  private final StoreWatch watch = new StoreWatch(disk, RESERVE, readiness, metrics, nanos::get);
+  private final StoreWatch watch =
+      new StoreWatch(disk, RESERVE, readiness, metrics, nanos::get, Runnable::run);
 
   StoreWatchTest() {
     readiness.set(Unready.STARTING, false);
@@ -60,9 +62,11 @@ class StoreWatchTest {
     private boolean refuses;
     private boolean isInUse;
     private boolean isDamaged;
+    private SpaceUse use = SpaceUse.NONE;
+    private Runnable reclaim = () -> {};
 
-    StoreWatch.Watched watched() {
-      return new StoreWatch.Watched(this::checkBackground, this::probe, this::reopen);
+    Watched watched() {
+      return new Watched(this::checkBackground, this::probe, this::reopen, () -> use, reclaim);
     }
 
     void checkBackground() {
@@ -190,6 +194,54 @@ class StoreWatchTest {
   }
 
   @Test
+  void whatTheEngineHasYetToFlushCountsAsWritten() {
+    store.use = new SpaceUse(0, 1);
+
+    secondsPass(1);
+
+    assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
+  }
+
+  @Test
+  void freeSpaceInsideTheEnginesFilesIsEnoughOnADiskWithoutAFreeByte() {
+    disk.usable = 0;
+    disk.writes = false;
+    secondsPass(1);
+    assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
+
+    store.use = new SpaceUse(RESERVE, 0);
+    secondsPass(1);
+
+    assertEquals(List.of(), readiness.reasons());
+  }
+
+  @Test
+  void aFullDiskIsReclaimedOnceAMinuteAndLessOftenIfThatTakesLong() {
+    disk.usable = RESERVE - 1;
+    secondsPass(121);
+    assertTrue(metrics.text().contains("wcn_db_store_reclaims 3\n"));
+
+    store.reclaim = () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(100));
+    secondsPass(60 + 399);
+    assertTrue(metrics.text().contains("wcn_db_store_reclaims 4\n"));
+  }
+
+  @Test
+  void anEngineThatRanOutOfSpaceWhileItReclaimedIsOpenedAnew() {
+    disk.usable = RESERVE - 1;
+    store.reclaim =
+        () -> {
+          store.refuses = true;
+          throw fail(StoreException.Kind.DISK_FULL);
+        };
+
+    secondsPass(30);
+
+    assertEquals(List.of("probe", "reopen", "probe"), store.tried);
+    assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
+  }
+
+  @Test
   void trialsAreFiveSecondsApart() {
     store.refuses = true;
     store.isInUse = true;
@@ -240,13 +292,15 @@ class StoreWatchTest {
   @Test
   void aFaultThatComesDuringATrialIsNotForgotten() {
     fail(StoreException.Kind.IO);
-    StoreWatch.Watched failsMeanwhile =
-        new StoreWatch.Watched(
+    Watched failsMeanwhile =
+        new Watched(
             () -> {},
             () -> fail(StoreException.Kind.IO),
             () -> {
               throw new AssertionError("a probe that succeeds needs no reopening");
-            });
+            },
+            () -> SpaceUse.NONE,
+            () -> {});
 
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
     watch.look(failsMeanwhile);

@@ -1,0 +1,62 @@
+package network.wcn.adapter.rocksdb;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import network.wcn.wire.stored.RowTable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/**
+ * Frees space on a disk that is nearly full, by rewriting RocksDB's files one at a time. That needs
+ * room for the live records of one file, while a usual compaction may write gigabytes before it
+ * removes anything.
+ */
+final class TableFiles {
+  private final RocksDB database;
+  private final Rows rows;
+
+  TableFiles(RocksDB database, Rows rows) {
+    this.database = database;
+    this.rows = rows;
+  }
+
+  /** Writes the memtables to files, which frees the write-ahead logs, and returns all files. */
+  List<LiveFileMetaData> flush() throws RocksDBException {
+    try (FlushOptions options = new FlushOptions().setAllowWriteStall(true)) {
+      database.flush(options, Arrays.stream(RowTable.values()).map(rows::handle).toList());
+    }
+    // Small files first: they may make room for the large ones.
+    return database.getLiveFilesMetaData().stream()
+        .sorted(Comparator.comparingLong(LiveFileMetaData::size))
+        .toList();
+  }
+
+  /** Rewrites a file at its level, unless a compaction has taken it meanwhile. */
+  void rewrite(LiveFileMetaData file) throws RocksDBException {
+    try (CompactionOptions options =
+        new CompactionOptions().setCompression(CompressionType.DISABLE_COMPRESSION_OPTION)) {
+      database.compactFiles(
+          options, familyOf(file), List.of(file.fileName()), file.level(), 0, null);
+    } catch (RocksDBException e) {
+      Status.Code code = e.getStatus() == null ? Status.Code.Undefined : e.getStatus().getCode();
+      if (code != Status.Code.InvalidArgument && code != Status.Code.Aborted) {
+        throw e;
+      }
+    }
+  }
+
+  private ColumnFamilyHandle familyOf(LiveFileMetaData file) {
+    return Arrays.stream(RowTable.values())
+        .filter(table -> Arrays.equals(table.bytes(), file.columnFamilyName()))
+        .map(rows::handle)
+        .findFirst()
+        .orElseGet(database::getDefaultColumnFamily);
+  }
+}

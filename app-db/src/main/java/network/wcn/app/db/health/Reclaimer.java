@@ -1,0 +1,82 @@
+package network.wcn.app.db.health;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.StoreException;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the engine free the space of expired records while the disk is full: at once, and then again
+ * and again, because more records expire. Safe for use by several threads.
+ *
+ * <p>A run may rewrite all data and free nothing. So the pause after it is four times as long as
+ * the run, and at least a minute.
+ */
+final class Reclaimer {
+  private static final Logger log = LoggerFactory.getLogger(Reclaimer.class);
+  private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
+  private static final int PAUSE_FACTOR = 4;
+
+  private final Executor executor;
+  private final Ticker ticker;
+  private final Metrics.Counter runs;
+
+  @GuardedBy("this")
+  private boolean isRunning;
+
+  @GuardedBy("this")
+  private boolean hasFailed;
+
+  @GuardedBy("this")
+  private Deadline next;
+
+  Reclaimer(Executor executor, Ticker ticker, Metrics metrics) {
+    this.executor = executor;
+    this.ticker = ticker;
+    this.runs = metrics.counter("wcn_db_store_reclaims");
+    this.next = Deadline.after(ticker, Duration.ZERO);
+  }
+
+  /** Starts {@code reclaim}, unless it runs or has ended too recently. */
+  synchronized void startIfDue(Runnable reclaim) {
+    if (!isRunning && next.hasPassed(ticker)) {
+      isRunning = true;
+      executor.execute(() -> run(reclaim));
+    }
+  }
+
+  /** Returns whether a run has failed since the last call. */
+  synchronized boolean takeFailure() {
+    boolean failed = hasFailed;
+    hasFailed = false;
+    return failed;
+  }
+
+  private void run(Runnable reclaim) {
+    long begunNanos = ticker.nanos();
+    boolean failed = false;
+    try {
+      reclaim.run();
+    } catch (StoreException fault) {
+      failed = fault.kind() != StoreException.Kind.CLOSED;
+      log.atWarn()
+          .addKeyValue("reason", fault.getMessage())
+          .log("The space of expired records was not freed, which will be tried again");
+    } finally {
+      ended(Duration.ofNanos(ticker.nanos() - begunNanos), failed);
+    }
+  }
+
+  private synchronized void ended(Duration took, boolean failed) {
+    Duration pause = took.multipliedBy(PAUSE_FACTOR);
+    next = Deadline.after(ticker, pause.compareTo(MIN_PAUSE) > 0 ? pause : MIN_PAUSE);
+    isRunning = false;
+    hasFailed = failed;
+    runs.increment();
+  }
+}

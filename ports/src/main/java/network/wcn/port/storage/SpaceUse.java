@@ -1,0 +1,17 @@
+package network.wcn.port.storage;
+
+/**
+ * How the room for an engine's writes differs from the free space of its disk.
+ *
+ * @param reusableBytes free space inside the engine's files, which it fills before they grow
+ * @param unflushedBytes what the engine still has to write before it can free any space
+ */
+public record SpaceUse(long reusableBytes, long unflushedBytes) {
+  /** Of an engine that has as much room as its disk. */
+  public static final SpaceUse NONE = new SpaceUse(0, 0);
+
+  /** Returns the room for writes on a disk with {@code usableBytes} free; never negative. */
+  public long roomBytes(long usableBytes) {
+    return Math.max(0, usableBytes + reusableBytes - unflushedBytes);
+  }
+}
