@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * @see "docs/runbooks.md#full-or-failing-disks"
  */
-public final class DiskWatchdog implements AutoCloseable {
+public final class DiskWatchdog implements DiskCalls, AutoCloseable {
   /** A server is not ready while a call has been running for this long. */
   public static final Duration NOT_READY_AFTER = Duration.ofSeconds(15);
 
@@ -87,11 +87,7 @@ public final class DiskWatchdog implements AutoCloseable {
             FatalErrors.reporting(task), seconds, seconds, TimeUnit.SECONDS);
   }
 
-  /**
-   * Runs a call that takes far less than {@link #NOT_READY_AFTER} on a healthy disk.
-   *
-   * @param what names the call in the log, such as "a write"
-   */
+  @Override
   public <T> T timed(String what, Supplier<T> call) {
     Call timed = new Call(Thread.currentThread(), what, ticker.nanos());
     running.add(timed);

@@ -2,6 +2,7 @@ package network.wcn.app.node.oracle;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,13 +19,21 @@ final class OraclePages {
       Pattern.compile(OracleClient.REPORTS + "(?:0x)?(\\p{XDigit}{64})");
 
   private final SampleStore store;
+  private final BooleanSupplier isDiskStalled;
 
-  OraclePages(SampleStore store) {
+  OraclePages(SampleStore store, BooleanSupplier isDiskStalled) {
     this.store = store;
+    this.isDiskStalled = isDiskStalled;
   }
 
   /** Returns the page at {@code path}, if it is one of these. */
   Optional<Supplier<HttpReply>> route(String path) {
+    // Each visitor would leave one more thread waiting for the disk.
+    Supplier<HttpReply> refusal = () -> HttpReply.text(503, "this oracle's disk does not answer\n");
+    return pageAt(path).map(page -> isDiskStalled.getAsBoolean() ? refusal : page);
+  }
+
+  private Optional<Supplier<HttpReply>> pageAt(String path) {
     Matcher samples = SAMPLES.matcher(path);
     if (samples.matches()) {
       Epoch epoch = new Epoch(Long.parseLong(samples.group(1)));

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import network.wcn.app.base.disk.DiskWatchdog;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.Readiness;
@@ -92,7 +93,10 @@ public final class OracleServer {
    */
   public void start(Lifecycle lifecycle, Readiness readiness) {
     lifecycle.onClose("directory", lockDirectory());
-    SampleStore store = new SampleStore(settings.directory());
+    DiskWatchdog disk = new DiskWatchdog(readiness, metrics, ticker);
+    lifecycle.onClose("disk watchdog", disk);
+    disk.start(settings.directory());
+    SampleStore store = new SampleStore(settings.directory(), disk);
     IncentiveContracts contracts;
     ClusterContract cluster = OracleAdapters.cluster(settings, probeSettings);
     lifecycle.onClose("cluster", cluster);
@@ -113,7 +117,7 @@ public final class OracleServer {
             systemClock,
             ticker);
     lifecycle.onClose("probe", probe);
-    lifecycle.onClose("http", openHttp(store, readiness));
+    lifecycle.onClose("http", openHttp(store, disk, readiness));
 
     // Parts close in reverse order. So the sampler ends before its links, whose end would look like
     // downtime.
@@ -141,7 +145,7 @@ public final class OracleServer {
     }
   }
 
-  private HttpPort openHttp(SampleStore store, Readiness readiness) {
+  private HttpPort openHttp(SampleStore store, DiskWatchdog disk, Readiness readiness) {
     metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpoch - 1);
     metrics.gauge(
         "wcn_oracle_report_overdue_seconds", () -> Math.max(0, now() - new Epoch(nextEpoch).end()));
@@ -149,10 +153,13 @@ public final class OracleServer {
         HealthRoutes.of(
             metrics,
             readiness,
-            () -> ticker.nanos() - sampledNanos < MAX_SAMPLER_SILENCE.toNanos());
+            () -> disk.isLive() && ticker.nanos() - sampledNanos < MAX_SAMPLER_SILENCE.toNanos());
     try {
       return HttpPort.open(
-          probeSettings.httpPort(), health, Set.of(), new OraclePages(store)::route);
+          probeSettings.httpPort(),
+          health,
+          Set.of(),
+          new OraclePages(store, disk::isStalled)::route);
     } catch (IOException e) {
       throw new StartException("Failed to bind METRICS_SERVER_PORT", e);
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import network.wcn.app.base.disk.DiskCalls;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.Epoch;
@@ -27,13 +28,20 @@ import network.wcn.wire.incentive.SamplesCodec;
  * holds the samples of all oracles from which the report with that hash was computed.
  *
  * <p>One thread records; any thread or process may read. Methods throw {@link UncheckedIOException}
- * if the disk fails or a file is damaged.
+ * if the disk fails or a file is damaged, or if an hour has fewer rounds than its {@link
+ * RoundCount}.
  */
 public final class SampleStore {
   private final Path directory;
+  private final DiskCalls disk;
 
   public SampleStore(Path directory) {
+    this(directory, DiskCalls.UNTIMED);
+  }
+
+  SampleStore(Path directory, DiskCalls disk) {
     this.directory = directory;
+    this.disk = disk;
   }
 
   /**
@@ -53,25 +61,53 @@ public final class SampleStore {
   void record(long time, Map<Long, OptionalLong> latencyMicros) {
     Epoch epoch = Epoch.at(time);
     int unit = epoch.unitsBefore(time);
-    Path file = hourFile(epoch, unit / Epoch.UNITS_PER_HOUR);
-    write(file, List.of(readHour(epoch, file).with(unit, latencyMicros)));
+    int hour = unit / Epoch.UNITS_PER_HOUR;
+    Path file = hourFile(epoch, hour);
+    writing(() -> {
+      EpochSamples before = readHour(epoch, file);
+      EpochSamples after = before.with(unit, latencyMicros);
+      write(file, List.of(after));
+      RoundCount.read(directory, epoch, hour).add(before, after);
+    });
   }
 
   public EpochSamples samples(Epoch epoch) {
     Map<EpochSamples.Key, HourSamples> hours = new HashMap<>();
     for (int hour = 0; hour < Epoch.HOURS; hour++) {
-      hours.putAll(readHour(epoch, hourFile(epoch, hour)).hours());
+      hours.putAll(checkedHour(epoch, hour).hours());
     }
     return new EpochSamples(epoch, hours);
   }
 
+  private EpochSamples checkedHour(Epoch epoch, int hour) {
+    return disk.timed(
+        "a read",
+        () -> {
+          // The count first: a round that is recorded meanwhile then only adds to the samples.
+          RoundCount count = RoundCount.read(directory, epoch, hour);
+          Path file = hourFile(epoch, hour);
+          EpochSamples samples = readHour(epoch, file);
+          count.check(samples, file);
+          return samples;
+        });
+  }
+
+  private void writing(Runnable write) {
+    disk.timed(
+        "a write",
+        () -> {
+          write.run();
+          return this;
+        });
+  }
+
   void keepEvidence(Bytes reportHash, List<EpochSamples> oracles) {
-    write(evidenceFile(reportHash), oracles);
+    writing(() -> write(evidenceFile(reportHash), oracles));
   }
 
   /** Returns the text of the samples behind a report, if this oracle computed it. */
   public Optional<String> evidence(Bytes reportHash) {
-    return read(evidenceFile(reportHash));
+    return disk.timed("a read", () -> read(evidenceFile(reportHash)));
   }
 
   private Path hourFile(Epoch epoch, int hour) {
@@ -92,7 +128,7 @@ public final class SampleStore {
           file
               + " is damaged ("
               + e.getMessage()
-              + "); restore it, or delete it to count its hour as uptime for all",
+              + "); restore it, or delete it and its file in rounds/ to count its hour as uptime for all",
           new IOException(e));
     }
   }
