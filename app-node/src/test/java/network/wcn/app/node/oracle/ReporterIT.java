@@ -89,7 +89,7 @@ class ReporterIT {
   }
 
   private static HttpPort publish(SampleStore store) throws IOException {
-    return HttpPort.open(0, Map.of(), Set.of(), new OraclePages(store)::route);
+    return HttpPort.open(0, Map.of(), Set.of(), new OraclePages(store, () -> false)::route);
   }
 
   private static OracleClient client(int port) {
