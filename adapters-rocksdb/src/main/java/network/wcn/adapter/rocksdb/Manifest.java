@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /**
  * Reads from RocksDB's MANIFEST which write-ahead logs the database needs.
  *
- * <p>Each opening begins a new MANIFEST, whose records are edits: lists of tags and values
+ * <p>Each opening, and a failed write of the old one, begins a new MANIFEST. Its records are edits: lists of tags and values
  * (RocksDB's {@code db/version_edit.cc}). The numbers that matter here come before the lists of
  * files, so an edit is read up to its first other tag. Logs and MANIFESTs draw their numbers from
  * one counter.
@@ -30,6 +30,7 @@ final class Manifest {
   private long oldestLog;
   private long sequenceAtOpening;
   private boolean hasFlushed;
+  private boolean namesOldestLog;
 
   private Manifest(Path file, long number) {
     this.file = file;
@@ -61,7 +62,7 @@ final class Manifest {
             long _ = varint(edit);
           }
           case LOG_NUMBER -> hasFlushed |= varint(edit) > number;
-          case MIN_LOG_NUMBER_TO_KEEP -> oldestLog = Math.max(oldestLog, varint(edit));
+          case MIN_LOG_NUMBER_TO_KEEP -> keepFrom(varint(edit));
           case LAST_SEQUENCE -> {
             long sequence = varint(edit);
             sequenceAtOpening = Math.max(sequenceAtOpening, hasFlushed ? 0 : sequence);
@@ -71,6 +72,13 @@ final class Manifest {
       }
     } catch (BufferUnderflowException _) {
       throw RocksFaults.damaged(file + " has a record that is no edit");
+    }
+  }
+
+  private void keepFrom(long log) {
+    if (log > oldestLog) {
+      oldestLog = log;
+      namesOldestLog = hasFlushed;
     }
   }
 
@@ -98,10 +106,10 @@ final class Manifest {
    * Returns whether {@link #oldestLog} names a file. An opening sets a mere bound, a flush a log.
    */
   boolean namesOldestLog() {
-    return oldestLog > number;
+    return namesOldestLog;
   }
 
-  /** Returns the sequence number of the last write before the opening that began this MANIFEST. */
+  /** Returns the sequence number of the last write that was in a table when this MANIFEST began. */
   long sequenceAtOpening() {
     return sequenceAtOpening;
   }

@@ -48,6 +48,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(DiskWatchdog.class);
   private static final long CHECK_INTERVAL_SECONDS = 1;
+  private static final Duration MAX_CHECK_GAP = Duration.ofSeconds(5);
   private static final long PROBE_INTERVAL_SECONDS = 5;
   private static final int PROBE_BYTES = 512;
 
@@ -62,6 +63,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
           2, Thread.ofPlatform().name("disk-watchdog-", 0).daemon().factory());
 
   private volatile boolean isStalled;
+  private long checkedNanos;
 
   private record Call(Thread caller, String what, long begunNanos) {}
 
@@ -71,6 +73,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
   public DiskWatchdog(Readiness readiness, Metrics metrics, Ticker ticker) {
     this.readiness = readiness;
     this.ticker = ticker;
+    this.checkedNanos = ticker.nanos();
     this.stalls = metrics.counter("wcn_disk_stalls");
     metrics.gauge("wcn_disk_oldest_call_seconds", () -> oldestAge().toMillis() / 1000.0);
   }
@@ -123,6 +126,11 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
 
   /** Brings readiness up to date. That comes before the log, which may be on the same disk. */
   void check() {
+    long sinceLastNanos = ticker.nanos() - checkedNanos;
+    checkedNanos += sinceLastNanos;
+    if (sinceLastNanos > MAX_CHECK_GAP.toNanos()) {
+      return; // The whole process was paused, so its calls have had no time to return.
+    }
     Optional<Call> stalled = oldest().filter(call -> ageOf(call).compareTo(NOT_READY_AFTER) >= 0);
     if (stalled.isPresent() == isStalled) {
       return;

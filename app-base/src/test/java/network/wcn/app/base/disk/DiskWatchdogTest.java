@@ -31,8 +31,10 @@ class DiskWatchdogTest {
 
   /** Lets time pass, and returns why the server is not ready then. */
   private List<Unready> reasonsAfter(int seconds) {
-    nanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
-    watchdog.check();
+    for (int i = 0; i < seconds; i++) {
+      nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+      watchdog.check();
+    }
     return readiness.reasons();
   }
 
@@ -67,6 +69,20 @@ class DiskWatchdogTest {
             });
 
     assertEquals(List.of(Unready.DISK_STALLED), reasons);
+  }
+
+  @Test
+  void aPauseOfTheWholeProcessIsNoStall() {
+    List<Unready> reasons =
+        watchdog.timed(
+            "a write",
+            () -> {
+              nanos.addAndGet(Duration.ofMinutes(5).toNanos());
+              watchdog.check();
+              return readiness.reasons();
+            });
+
+    assertEquals(List.of(), reasons);
   }
 
   @Test

@@ -225,6 +225,7 @@ class LostFilesTest {
           case 0 -> database.restart();
           case 1 -> database.store().purge();
           case 2 -> database.store().probe();
+          case 6 -> database.store().reclaim();
           case 3, 4, 5 -> database.writeField(random.nextInt(3) == 0 ? FILLS_MEMTABLE : 10);
           default -> database.writeRecord(random.nextBoolean() ? FILLS_MEMTABLE : 10);
         }
