@@ -10,10 +10,10 @@ import java.nio.file.Path;
 /**
  * Reads from RocksDB's MANIFEST which write-ahead logs the database needs.
  *
- * <p>Each opening, and a failed write of the old one, begins a new MANIFEST. Its records are edits: lists of tags and values
- * (RocksDB's {@code db/version_edit.cc}). The numbers that matter here come before the lists of
- * files, so an edit is read up to its first other tag. Logs and MANIFESTs draw their numbers from
- * one counter.
+ * <p>Each opening, and a failed write of the old one, begins a new MANIFEST. Its records are edits:
+ * lists of tags and values (RocksDB's {@code db/version_edit.cc}). The numbers that matter here
+ * come before the lists of files, so an edit is read up to its first other tag. Logs and MANIFESTs
+ * draw their numbers from one counter.
  */
 final class Manifest {
   private static final int COMPARATOR = 1;

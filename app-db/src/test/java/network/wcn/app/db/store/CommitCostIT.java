@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Measures what {@link CommitFile} adds to a commit of one small record, and prints the medians. */
+/**
+ * Measures what {@link CommitFile} adds to a commit of one small record, and prints the medians.
+ */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class CommitCostIT {
   private static final int ROUNDS = 40;
