@@ -89,8 +89,13 @@ final class BadNetwork implements AutoCloseable {
 
   /** Gives the client a new source port, as a router does that forgot the old one. */
   void changeSourcePort() throws SocketException {
+    changeSource(InetAddress.getLoopbackAddress());
+  }
+
+  /** Gives the client a new source port at an address of this machine. */
+  void changeSource(InetAddress address) throws SocketException {
     DatagramSocket old = back;
-    DatagramSocket next = new DatagramSocket();
+    DatagramSocket next = new DatagramSocket(0, address);
     back = next;
     Thread.ofVirtual().start(() -> forwardToClient(next));
     old.close();

@@ -9,14 +9,15 @@ import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import network.wcn.adapter.quic.QuicStack;
 import network.wcn.adapter.quic.udp.BlackHoleGuard;
+import network.wcn.adapter.quic.udp.LostPathDetector;
 import network.wcn.adapter.quic.udp.QuicEngine;
 import network.wcn.adapter.quic.udp.Route;
 import network.wcn.domain.Bytes;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkException.Kind;
 import network.wcn.port.time.Ticker;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs one QUIC connection with quiche, the native library inside Netty. Netty's own channels would
@@ -24,52 +25,26 @@ import network.wcn.port.time.Ticker;
  *
  * <p>It is in Netty's package because the native functions can only be called there.
  */
+@NullMarked
 public final class QuicheConnection implements QuicEngine {
   /** The error that means: nothing to do now. */
   private static final int DONE = Quiche.QUICHE_ERR_DONE;
 
-  /**
-   * Quiche raises a connection's flow control limit only once half of the window has been read. So
-   * a stream that is not read blocks all others if it holds the other half. This leaves room for
-   * quiche to double a stream's window twice.
-   */
-  private static final int STREAM_WINDOWS_PER_CONNECTION = 9;
-
-  private static final long MIN_WINDOW_BYTES = 1 << 20;
-
-  /** The family, port and address of a target: what is used of {@code sockaddr_in6}. */
-  private static final int TARGET_BYTES = 24;
-
   /** Quiche tells of losses only in its statistics, which are too slow to read for each packet. */
   private static final long LOSS_CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+  /** Quiche wants a valid pointer also for a reason without bytes. */
+  private static final ByteBuffer NO_REASON = ByteBuffer.allocateDirect(1);
+
   private final QuicSslEngine tls;
   private final QuicheQuicConnection handle;
-  private final InetSocketAddress own;
-
-  /** Where the last packet came from, and where the next has to go. */
-  private InetSocketAddress sender;
-
-  private InetSocketAddress peer;
+  private final boolean isServer;
   private boolean isEstablished;
 
   /** The error that has ended the connection, or 0. */
   private int error;
 
-  /** {@link #sender}, for quiche to read. */
-  private final ByteBuffer origin;
-
-  private final long originAddress;
-
-  /** {@link #peer}, as quiche writes it. */
-  private final ByteBuffer target;
-
-  private final long targetAddress;
-  private final ByteBuffer targetBytes;
-
-  /** The last target's bytes, so that its address is read only when it changes. */
-  private final ByteBuffer knownTarget = ByteBuffer.allocate(TARGET_BYTES);
-
+  private final QuichePaths paths;
   private final QuicheStreams streams;
   private final Ticker ticker = Ticker.system();
 
@@ -86,28 +61,20 @@ public final class QuicheConnection implements QuicEngine {
   private boolean isProbing;
 
   private QuicheConnection(QuicSslEngine tls, QuicheQuicConnection handle, Route route) {
-    this.streams = new QuicheStreams(handle.address(), ticker::nanos);
     this.tls = tls;
     this.handle = handle;
-    this.own = route.own();
-    this.sender = route.peer();
-    this.peer = route.peer();
-    handle.init(own, peer, _ -> {});
-    origin = handle.nextRecvInfo();
-    originAddress = Quiche.memoryAddressWithPosition(origin);
-    target = handle.nextSendInfo();
-    targetAddress = Quiche.memoryAddressWithPosition(target);
-    targetBytes = target.slice(Quiche.QUICHE_SEND_INFO_OFFSETOF_TO, TARGET_BYTES);
-    knownTarget.put(0, targetBytes, 0, TARGET_BYTES);
+    this.isServer = !route.isClient();
+    this.paths = new QuichePaths(handle, route.peer(), ticker::nanos);
+    this.streams = new QuicheStreams(handle, ticker::nanos);
   }
 
   /**
    * Begins a connection.
    *
    * @param tls our half of the handshake
-   * @param config made by {@link #config}
    */
-  public static QuicheConnection open(QuicSslEngine tls, long config, Route route) {
+  public static QuicheConnection open(QuicSslEngine tls, QuicheSettings settings, Route route) {
+    long config = settings.pointer();
     int idSize = route.ownId().size();
     int firstIdSize = route.isClient() ? -1 : route.firstId().size();
     ByteBuf ids =
@@ -128,9 +95,9 @@ public final class QuicheConnection implements QuicEngine {
                       route.isClient() ? -1 : Quiche.readerMemoryAddress(ids) + idSize,
                       firstIdSize,
                       Quiche.memoryAddressWithPosition(from),
-                      SockaddrIn.setAddress(from, route.own()),
+                      SockaddrIn.setAddress(from, QuichePaths.OWN_ALIAS),
                       Quiche.memoryAddressWithPosition(to),
-                      SockaddrIn.setAddress(to, route.peer()),
+                      SockaddrIn.setAddress(to, QuichePaths.FIRST_ALIAS),
                       config,
                       ssl,
                       !route.isClient()));
@@ -144,43 +111,12 @@ public final class QuicheConnection implements QuicEngine {
     }
   }
 
-  /**
-   * Makes the settings of connections; slow, as it reads the system's certificates.
-   *
-   * @param isLocal whether both ends are on one machine
-   */
-  public static long config(QuicStack.Parameters parameters, boolean isLocal) {
-    long config = Quiche.quiche_config_new(Quiche.QUICHE_PROTOCOL_VERSION);
-    long window = Math.max(parameters.windowBytes(), MIN_WINDOW_BYTES);
-    long streamWindow = window / STREAM_WINDOWS_PER_CONNECTION;
-    Quiche.quiche_config_set_max_idle_timeout(config, parameters.idleTimeout().toMillis());
-    Quiche.quiche_config_set_initial_max_data(config, window);
-    Quiche.quiche_config_set_initial_max_stream_data_bidi_local(config, streamWindow);
-    Quiche.quiche_config_set_initial_max_stream_data_bidi_remote(config, streamWindow);
-    Quiche.quiche_config_set_initial_max_stream_data_uni(config, streamWindow);
-    Quiche.quiche_config_set_initial_max_streams_bidi(config, parameters.streams());
-    Quiche.quiche_config_set_initial_max_streams_uni(config, 1);
-    Quiche.quiche_config_set_max_recv_udp_payload_size(
-        config, isLocal ? LOCAL_PACKET_BYTES : RECEIVED_PACKET_BYTES);
-    Quiche.quiche_config_set_max_send_udp_payload_size(
-        config, isLocal ? LOCAL_PACKET_BYTES : MAX_PACKET_BYTES);
-    Quiche.quiche_config_discover_pmtu(config, true);
-    Quiche.quiche_config_set_active_connection_id_limit(config, 5);
-    Quiche.quiche_config_set_disable_active_migration(config, true);
-    Quiche.quiche_config_set_cc_algorithm(config, Quiche.QUICHE_CC_CUBIC);
-    Quiche.quiche_config_set_initial_congestion_window_packets(config, FIRST_WINDOW_PACKETS);
-    return config;
-  }
-
   @Override
   public boolean receive(ByteBuffer packet, InetSocketAddress from) {
-    if (!from.equals(sender)) {
-      sender = from;
-      QuicheRecvInfo.setRecvInfo(origin, from, own);
+    note(paths.receive(packet, from, isServer && isEstablished()));
+    if (paths.isLost()) {
+      close(/* isByApplication= */ false, LostPathDetector.ERROR_CODE);
     }
-    int result =
-        Quiche.quiche_conn_recv(handle.address(), address(packet), packet.limit(), originAddress);
-    note(result);
     streams.packetReceived();
     mayHaveLost = true;
     // Sending makes the keys, which the next packet may need.
@@ -210,9 +146,10 @@ public final class QuicheConnection implements QuicEngine {
     while (size == DONE && !isEstablished && runTlsTasks()) {
       size = next(packet);
     }
-    if (size < 0 && size != DONE && !isEstablished && error == 0) {
+    boolean isFatal = size < 0 && size != DONE && (!isEstablished || Quiche.shouldClose(size));
+    if (isFatal && error == 0) {
       note(size);
-      size = next(packet); // Says what is wrong with the peer's certificate.
+      size = next(packet); // Says what is wrong, such as with the peer's certificate.
     }
     return Math.max(0, size);
   }
@@ -223,8 +160,7 @@ public final class QuicheConnection implements QuicEngine {
       noteLosses(now);
     }
     boolean mayBeLarge = isEstablished && !isProbing && blackHoles.allowsLargePackets(now);
-    int room = mayBeLarge ? packet.capacity() : MIN_PACKET_BYTES;
-    int size = Quiche.quiche_conn_send(handle.address(), address(packet), room, targetAddress);
+    int size = paths.send(packet, mayBeLarge ? packet.capacity() : MIN_PACKET_BYTES);
     if (size > MIN_PACKET_BYTES && !blackHoles.hasSentLargePackets()) {
       noteLosses(now); // Those of the pause must not be blamed on this packet.
     }
@@ -240,7 +176,7 @@ public final class QuicheConnection implements QuicEngine {
 
   private void noteLosses(long now) {
     long before = lostPackets;
-    lostPackets = stats().lost();
+    lostPackets = paths.stats().lost();
     lostPacketsReadNanos = now;
     mayHaveLost = false;
     if (lostPackets > before) {
@@ -250,35 +186,17 @@ public final class QuicheConnection implements QuicEngine {
 
   @Override
   public InetSocketAddress peer() {
-    if (!targetBytes.equals(knownTarget)) {
-      knownTarget.put(0, targetBytes, 0, TARGET_BYTES);
-      InetSocketAddress moved = QuicheSendInfo.getToAddress(target);
-      peer = moved == null ? peer : moved;
-    }
-    return peer;
+    return paths.destination();
   }
 
   @Override
   public long roundTripNanos() {
-    long paths = stats().pathsCount();
-    for (int i = 0; i < paths; i++) {
-      Object[] values = Quiche.quiche_conn_path_stats(handle.address(), i);
-      QuicheQuicConnectionPathStats path =
-          values == null ? null : new QuicheQuicConnectionPathStats(values);
-      if (path != null && path.active()) {
-        return path.rtt();
-      }
-    }
-    return 0;
-  }
-
-  private QuicheQuicConnectionStats stats() {
-    return new QuicheQuicConnectionStats(Quiche.quiche_conn_stats(handle.address()));
+    return paths.roundTripNanos();
   }
 
   @Override
   public boolean isEstablished() {
-    isEstablished = isEstablished || Quiche.quiche_conn_is_established(handle.address());
+    isEstablished = isEstablished || Quiche.quiche_conn_is_established(pointer());
     return isEstablished;
   }
 
@@ -294,30 +212,34 @@ public final class QuicheConnection implements QuicEngine {
 
   @Override
   public Optional<LinkException> end() {
-    QuicConnectionCloseEvent close = Quiche.quiche_conn_peer_error(handle.address());
+    QuicConnectionCloseEvent close = Quiche.quiche_conn_peer_error(pointer());
     if (close != null) {
       return Optional.of(QuicEngine.closedByPeer(close.error(), close.isApplicationClose()));
+    }
+    if (paths.isLost()) {
+      return Optional.of(LostPathDetector.cause());
     }
     if (error != 0) {
       return Optional.of(
           new LinkException(Kind.QUIC, "the peer breaks the protocol, quiche error " + error));
     }
-    return Quiche.quiche_conn_is_closed(handle.address())
+    return Quiche.quiche_conn_is_closed(pointer())
         ? Optional.of(new LinkException(Kind.CONNECTION, "the peer is silent"))
         : Optional.empty();
   }
 
   @Override
   public long timeoutNanos() {
-    long timeout = Quiche.quiche_conn_timeout_as_nanos(handle.address());
+    long timeout = Quiche.quiche_conn_timeout_as_nanos(pointer());
     long sweep = streams.timeoutNanos();
     return timeout < 0 || sweep < 0 ? Math.max(timeout, sweep) : Math.min(timeout, sweep);
   }
 
   @Override
   public void onTimeout() {
-    if (Quiche.quiche_conn_timeout_as_nanos(handle.address()) == 0) {
-      Quiche.quiche_conn_on_timeout(handle.address());
+    if (Quiche.quiche_conn_timeout_as_nanos(pointer()) == 0) {
+      Quiche.quiche_conn_on_timeout(pointer());
+      paths.takeEvents();
       isProbing = true;
       mayHaveLost = true;
     }
@@ -325,14 +247,19 @@ public final class QuicheConnection implements QuicEngine {
 
   @Override
   public void close() {
-    // The reason is empty, but quiche wants a valid address for it.
-    Quiche.quiche_conn_close(handle.address(), true, 0, targetAddress, 0);
+    close(/* isByApplication= */ true, 0);
+  }
+
+  private void close(boolean isByApplication, long code) {
+    Quiche.quiche_conn_close(pointer(), isByApplication, code, QuichePointers.of(NO_REASON), 0);
   }
 
   @Override
   public void free() {
-    handle.free();
-    streams.free();
+    if (!handle.isFreed()) {
+      handle.free();
+      streams.free();
+    }
   }
 
   @Override
@@ -385,7 +312,7 @@ public final class QuicheConnection implements QuicEngine {
     streams.reset(stream);
   }
 
-  static long address(ByteBuffer buffer) {
-    return Quiche.memoryAddressWithPosition(buffer) - buffer.position();
+  long pointer() {
+    return QuichePointers.of(handle);
   }
 }

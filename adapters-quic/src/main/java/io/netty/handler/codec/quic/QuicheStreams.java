@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import network.wcn.adapter.quic.udp.QuicEngine;
 import network.wcn.adapter.quic.udp.StreamIds;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The streams of a quiche connection. Makes sure that quiche frees each one, however it ends.
@@ -35,6 +36,7 @@ import network.wcn.adapter.quic.udp.StreamIds;
  *
  * @see "RFC 9000 sections 3 and 4.6"
  */
+@NullMarked
 final class QuicheStreams {
   /** A sweep costs time for each open stream, so a busy connection does not sweep per packet. */
   private static final long MIN_SWEEP_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -77,7 +79,7 @@ final class QuicheStreams {
     long resetNanos;
   }
 
-  private final long connection;
+  private final QuicheQuicConnection connection;
   private final LongSupplier nanos;
 
   /** Each stream until our caller has seen both of its ends, and quiche is sure to free it. */
@@ -98,10 +100,14 @@ final class QuicheStreams {
   private long lastSweepNanos;
   private long nextSweepNanos = NEVER;
 
-  QuicheStreams(long connection, LongSupplier nanos) {
+  QuicheStreams(QuicheQuicConnection connection, LongSupplier nanos) {
     this.connection = connection;
     this.nanos = nanos;
     this.lastSweepNanos = nanos.getAsLong() - MIN_SWEEP_INTERVAL_NANOS;
+  }
+
+  private long pointer() {
+    return QuichePointers.of(connection);
   }
 
   void free() {
@@ -109,15 +115,15 @@ final class QuicheStreams {
   }
 
   boolean mayOpen() {
-    return Quiche.quiche_conn_peer_streams_left_bidi(connection) > 0;
+    return Quiche.quiche_conn_peer_streams_left_bidi(pointer()) > 0;
   }
 
   long[] readable() {
-    return ids(Quiche.quiche_conn_readable(connection));
+    return ids(Quiche.quiche_conn_readable(pointer()));
   }
 
   long[] writable() {
-    return ids(Quiche.quiche_conn_writable(connection));
+    return ids(Quiche.quiche_conn_writable(pointer()));
   }
 
   private long[] ids(long iterator) {
@@ -144,7 +150,7 @@ final class QuicheStreams {
     long result = readResult.setByte(0, 0).memoryAddress();
     int size =
         Quiche.quiche_conn_stream_recv(
-            connection, id, QuicheConnection.address(bytes), bytes.capacity(), result, result + 1);
+            pointer(), id, QuichePointers.of(bytes), bytes.capacity(), result, result + 1);
     if (size == Quiche.QUICHE_ERR_DONE) {
       if (!isInputFinished(id)) {
         return 0;
@@ -165,10 +171,10 @@ final class QuicheStreams {
 
   boolean write(long id, ByteBuffer bytes, boolean isLast) {
     Stream stream = stream(id);
-    long from = QuicheConnection.address(bytes) + bytes.position();
+    long from = QuichePointers.of(bytes) + bytes.position();
     int offered = roomFor(id, bytes.remaining());
     boolean isFin = isLast && offered == bytes.remaining();
-    int size = Quiche.quiche_conn_stream_send(connection, id, from, offered, isFin);
+    int size = Quiche.quiche_conn_stream_send(pointer(), id, from, offered, isFin);
     bytes.position(bytes.position() + Math.max(0, size));
     backlogSentBytes -= Math.max(0, size);
     boolean isWanted = size >= 0 || (size == Quiche.QUICHE_ERR_DONE && capacity(id) >= 0);
@@ -201,7 +207,7 @@ final class QuicheStreams {
   }
 
   void stopReading(long id) {
-    Quiche.quiche_conn_stream_shutdown(connection, id, Quiche.QUICHE_SHUTDOWN_READ, 0);
+    Quiche.quiche_conn_stream_shutdown(pointer(), id, Quiche.QUICHE_SHUTDOWN_READ, 0);
     if (StreamIds.isBidirectional(id)) {
       Stream stream = stream(id);
       stream.input = Input.DISCARDED;
@@ -221,7 +227,7 @@ final class QuicheStreams {
   }
 
   private void sendReset(long id, Stream stream) {
-    Quiche.quiche_conn_stream_shutdown(connection, id, Quiche.QUICHE_SHUTDOWN_WRITE, 0);
+    Quiche.quiche_conn_stream_shutdown(pointer(), id, Quiche.QUICHE_SHUTDOWN_WRITE, 0);
     stream.output = Output.RESET;
     stream.resetNanos = nanos.getAsLong();
   }
@@ -349,13 +355,13 @@ final class QuicheStreams {
 
   /** Quiche frees the stream when the FIN is acknowledged, or at once if it is stopped. */
   private void sendFinAndForget(long id) {
-    Quiche.quiche_conn_stream_send(connection, id, readResult.memoryAddress(), 0, true);
+    Quiche.quiche_conn_stream_send(pointer(), id, readResult.memoryAddress(), 0, true);
     streams.remove(id);
   }
 
   /** Returns whether all input has come and none waits to be read; true for a freed stream. */
   private boolean isInputFinished(long id) {
-    return Quiche.quiche_conn_stream_finished(connection, id);
+    return Quiche.quiche_conn_stream_finished(pointer(), id);
   }
 
   private boolean isFreed(long id) {
@@ -364,6 +370,6 @@ final class QuicheStreams {
 
   /** Returns how many bytes the stream takes now, or a negative error code. */
   private long capacity(long id) {
-    return Quiche.quiche_conn_stream_capacity(connection, id);
+    return Quiche.quiche_conn_stream_capacity(pointer(), id);
   }
 }

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import network.wcn.adapter.quic.QuicStack.Parameters;
+import network.wcn.adapter.quic.udp.LostPathDetector;
 import network.wcn.adapter.quic.udp.QuicEngine;
 import network.wcn.adapter.quic.udp.Route;
 import network.wcn.domain.Bytes;
@@ -47,6 +48,7 @@ final class KwikConnection implements QuicEngine {
   private final Streams streams;
   private final Handshake handshake;
   private final FrameHandler frames;
+  private final LostPathDetector lostPath = new LostPathDetector();
   private InetSocketAddress peer;
   private @Nullable LinkException end;
 
@@ -78,6 +80,9 @@ final class KwikConnection implements QuicEngine {
 
   @Override
   public boolean receive(ByteBuffer datagram, InetSocketAddress from) {
+    if (from.getAddress().equals(peer.getAddress())) {
+      lostPath.packetOnKnownPath();
+    }
     for (CoalescedPackets.Packet packet : CoalescedPackets.of(datagram)) {
       switch (packet.type()) {
         case INITIAL -> receive(packet.bytes(), EncryptionLevel.Initial, from);
@@ -102,11 +107,23 @@ final class KwikConnection implements QuicEngine {
     if (level == EncryptionLevel.Initial) {
       ids.onInitialPacket(packet.sourceId());
     }
-    boolean isNewest = level == EncryptionLevel.App && packet.number() == received.largest();
-    if (isNewest && from.getAddress().equals(peer.getAddress())) {
-      peer = from; // NAT rebinding to another port (RFC 9000 section 9.3).
+    if (level == EncryptionLevel.App && packet.number() == received.largest()) {
+      follow(from, now);
     }
     receiveFrames(ByteBuffer.wrap(packet.payload().unsafeArray()), space, now);
+  }
+
+  /** Follows a client to another port (section 9.3). Another IP address would need validation. */
+  private void follow(InetSocketAddress from, long now) {
+    if (from.getAddress().equals(peer.getAddress())) {
+      peer = from;
+    } else if (!route.isClient() && lostPath.isLostAfterPacketElsewhere(now)) {
+      peer = from;
+      closeImmediately(
+          LostPathDetector.cause(),
+          new ConnectionCloseFrame(
+              Kwik.VERSION, LostPathDetector.ERROR_CODE, /* quicError= */ true, ""));
+    }
   }
 
   /** Handles the frames of an authenticated packet; a fault in them ends the connection. */

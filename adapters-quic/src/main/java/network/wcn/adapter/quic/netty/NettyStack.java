@@ -2,6 +2,7 @@ package network.wcn.adapter.quic.netty;
 
 import io.netty.handler.codec.quic.Quic;
 import io.netty.handler.codec.quic.QuicheConnection;
+import io.netty.handler.codec.quic.QuicheSettings;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,9 +15,9 @@ import network.wcn.wire.handshake.IssuedCertificate;
 /** Runs QUIC connections with Netty's native library, faster than in pure Java. */
 public final class NettyStack extends UdpStack {
   private final Libp2pTls tls;
-  private final Map<Settings, Long> configs = new HashMap<>();
+  private final Map<Kind, QuicheSettings> settings = new HashMap<>();
 
-  private record Settings(Parameters parameters, boolean isLocal) {}
+  private record Kind(Parameters parameters, boolean isLocal) {}
 
   /** Starts the thread; {@code own} is what all connections present. */
   public NettyStack(IssuedCertificate own) {
@@ -42,9 +43,14 @@ public final class NettyStack extends UdpStack {
   protected QuicEngine newEngine(Route route, Parameters parameters) {
     return QuicheConnection.open(
         route.isClient() ? tls.clientEngine() : tls.serverEngine(),
-        configs.computeIfAbsent(
-            new Settings(parameters, route.isLocal()),
-            key -> QuicheConnection.config(key.parameters, key.isLocal)),
+        settings.computeIfAbsent(
+            new Kind(parameters, route.isLocal()),
+            key -> new QuicheSettings(key.parameters, key.isLocal)),
         route);
+  }
+
+  @Override
+  protected void free() {
+    settings.values().forEach(QuicheSettings::free);
   }
 }

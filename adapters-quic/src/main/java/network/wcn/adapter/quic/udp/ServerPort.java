@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerPort implements UdpSocket.Reader {
   private static final int VERSION = 1;
+  private static final int VERSION_NEGOTIATION = 0;
+  private static final int MAX_ID_BYTES = 20;
   private static final int LONG_HEADER = 0x80;
   private static final int TYPE = 0x30;
   private static final int RETRY = 0xf0;
@@ -88,12 +90,16 @@ final class ServerPort implements UdpSocket.Reader {
     if (known != null || packet.limit() < QuicEngine.MIN_PACKET_BYTES) {
       return known;
     }
+    if (version == VERSION_NEGOTIATION) {
+      return null;
+    }
     if (version != VERSION) {
       reply(offerVersion(clientId, id), from);
       return null;
     }
     boolean isInitial = (packet.get(0) & TYPE) == 0;
-    return isInitial && !acceptor.ignores(from.getAddress())
+    boolean haveIdsLegalSizes = Math.max(id.size(), clientId.size()) <= MAX_ID_BYTES;
+    return isInitial && haveIdsLegalSizes && !acceptor.ignores(from.getAddress())
         ? admit(clientId, id, from, packet)
         : null;
   }

@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.net.SocketException;
-import java.net.SocketOption;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -18,6 +17,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
@@ -53,6 +53,7 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
   private final Queue<Packet> unsent = new ArrayDeque<>();
   private Reader reader;
   private @Nullable SelectionKey key;
+  private boolean isMtuModeSet;
 
   /**
    * @param channel not blocking, and bound
@@ -66,6 +67,30 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
         descriptor.isPresent() && address.getAddress().isAnyLocalAddress()
             ? new PacketInfoDatagrams(channel, descriptor.getAsInt(), address.getAddress())
             : new Datagrams.Portable(channel, address.getAddress());
+    descriptor.ifPresent(this::ignoreIcmp);
+  }
+
+  private void ignoreIcmp(int descriptor) {
+    isMtuModeSet = true;
+    if (!MtuDiscovery.ignoreIcmp(descriptor, address.getAddress())) {
+      LOG.log(Level.WARNING, "ICMP messages can limit the size of packets from {0}", address);
+    }
+  }
+
+  /**
+   * A socket that dials does this only once a packet of the minimum size has been refused. Finding
+   * the descriptor takes long, and calls native code, which most clients never need.
+   */
+  private void ignoreIcmpFromNowOn() {
+    if (isMtuModeSet || !SocketDescriptors.isSupported()) {
+      return;
+    }
+    isMtuModeSet = true;
+    try {
+      ignoreIcmp(SocketDescriptors.find(address, List.of()));
+    } catch (IOException | LinkageError e) {
+      LOG.log(Level.WARNING, "ICMP messages can limit the size of packets from " + address, e);
+    }
   }
 
   /** Opens a socket that talks only to {@code peer}. */
@@ -91,7 +116,7 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
       channel.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
       channel.setOption(StandardSocketOptions.SO_SNDBUF, BUFFER_BYTES);
       channel.setOption(StandardSocketOptions.IP_TOS, typeOfService(priority));
-      forbidFragmentation(channel);
+      MtuDiscovery.forbidFragmentation(channel);
       return channel;
     } catch (IOException | RuntimeException e) {
       channel.close();
@@ -116,19 +141,6 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
         return DatagramChannel.open(StandardProtocolFamily.INET);
       }
       throw new SocketException("this machine has no IPv6", e);
-    }
-  }
-
-  /**
-   * Lets a packet that is too large be lost, which path MTU discovery needs (RFC 9000 section 14).
-   * The option is found by name because a program may run without the module {@code jdk.net}.
-   */
-  @SuppressWarnings("unchecked")
-  private static void forbidFragmentation(DatagramChannel channel) throws IOException {
-    for (SocketOption<?> option : channel.supportedOptions()) {
-      if (option.name().equals("IP_DONTFRAGMENT")) {
-        channel.setOption((SocketOption<Boolean>) option, true);
-      }
     }
   }
 
@@ -206,16 +218,31 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
 
   private boolean trySend(ByteBuffer packet, InetAddress from, InetSocketAddress to) {
     int size = packet.remaining();
+    ByteBuffer direct =
+        packet.isDirect() ? packet : stack.packetCopy.clear().put(packet.duplicate()).flip();
     try {
-      ByteBuffer direct =
-          packet.isDirect() ? packet : stack.packetCopy.clear().put(packet.duplicate()).flip();
-      return datagrams.send(direct, from, to);
+      return sendOrRepeat(direct, from, to);
     } catch (IOException e) {
-      // A large packet may only be too large for the path.
+      // A large packet may only be too large for the network interface.
       if (size <= QuicEngine.MIN_PACKET_BYTES || e instanceof PortUnreachableException) {
         reader.refused(e);
       }
       return true;
+    }
+  }
+
+  /** Tries twice, because an error may be that of an ICMP message about an earlier packet. */
+  private boolean sendOrRepeat(ByteBuffer packet, InetAddress from, InetSocketAddress to)
+      throws IOException {
+    try {
+      return datagrams.send(packet, from, to);
+    } catch (PortUnreachableException | ConnectException | NoRouteToHostException e) {
+      throw e;
+    } catch (IOException _) {
+      if (packet.remaining() <= QuicEngine.MIN_PACKET_BYTES) {
+        ignoreIcmpFromNowOn();
+      }
+      return datagrams.send(packet, from, to);
     }
   }
 

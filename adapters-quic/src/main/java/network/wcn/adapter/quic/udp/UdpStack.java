@@ -108,12 +108,16 @@ public abstract class UdpStack implements QuicStack {
         run(task);
       }
     }
+    run(this::free);
     try {
       selector.close();
     } catch (IOException e) {
       LOG.log(Level.WARNING, "closing failed", e);
     }
   }
+
+  /** Frees what the library keeps for all connections; the event thread's last task. */
+  protected void free() {}
 
   private void waitForPackets() {
     mayWait = true;

@@ -1,0 +1,222 @@
+package io.netty.handler.codec.quic;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.LongSupplier;
+import network.wcn.adapter.quic.udp.LostPathDetector;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the packets of a quiche connection in and out, and follows a client whose address changes.
+ *
+ * <p>Quiche makes a path for each IP address and port that it sees, never forgets one, and drops
+ * the packets of any beyond {@link #MAX_PATHS}. So it is shown one alias for each IP address:
+ *
+ * <ul>
+ *   <li><b>Another port</b> (NAT rebinding) stays on the path. Answers go to the port of the last
+ *       packet that was authentic and no duplicate.
+ *   <li><b>Another IP address</b> gets a new path, which quiche validates. One whose validation has
+ *       failed gets a new path when it comes again.
+ *   <li><b>When no path is left</b>, packets are still read, but nothing is sent to their address.
+ *       Once the client {@link #isLost}, the connection has to be closed.
+ * </ul>
+ *
+ * @see "RFC 9000 sections 8.2 and 9.3"
+ */
+@NullMarked
+final class QuichePaths {
+  static final int MAX_PATHS = 5;
+
+  /** Our own end of all paths. */
+  static final InetSocketAddress OWN_ALIAS = alias(MAX_PATHS);
+
+  static final InetSocketAddress FIRST_ALIAS = alias(0);
+
+  private static final int NO_PATH = -1;
+
+  /** The last byte of an alias's IP address is the number of its path. */
+  private static final int PATH_OFFSET = 3;
+
+  private static final int TARGET_PATH_OFFSET =
+      Quiche.QUICHE_SEND_INFO_OFFSETOF_TO + Quiche.SOCKADDR_IN_OFFSETOF_SIN_ADDR + PATH_OFFSET;
+
+  private final QuicheQuicConnection connection;
+  private final LongSupplier nanos;
+
+  /** The peer's real address on each path. */
+  private final List<InetSocketAddress> addresses = new ArrayList<>();
+
+  private final BitSet failedPaths = new BitSet();
+  private final LostPathDetector detector = new LostPathDetector();
+
+  /** The path that the peer has used last. */
+  private int currentPath;
+
+  private @Nullable InetSocketAddress lostAt;
+
+  /** Where quiche reads the path of a packet that has come: a {@code quiche_recv_info}. */
+  private final ByteBuffer origin;
+
+  private int originPath;
+
+  /** Where quiche writes the path of a packet to send: a {@code quiche_send_info}. */
+  private final ByteBuffer target;
+
+  QuichePaths(QuicheQuicConnection connection, InetSocketAddress peer, LongSupplier nanos) {
+    this.connection = connection;
+    this.nanos = nanos;
+    addresses.add(peer);
+    connection.init(OWN_ALIAS, FIRST_ALIAS, _ -> {});
+    origin = connection.nextRecvInfo();
+    target = connection.nextSendInfo();
+  }
+
+  private static InetSocketAddress alias(int path) {
+    return new InetSocketAddress(InetAddress.ofLiteral("127.0.0." + path), 1);
+  }
+
+  /**
+   * Hands a packet to quiche, and returns its result.
+   *
+   * @param mayMove whether the peer is a client that has completed the handshake
+   */
+  int receive(ByteBuffer packet, InetSocketAddress from, boolean mayMove) {
+    int result;
+    if (!mayMove || from.equals(addresses.get(currentPath))) {
+      detector.packetOnKnownPath();
+      result = receiveOn(currentPath, packet);
+    } else {
+      result = receiveFromOtherAddress(packet, from);
+    }
+    takeEvents();
+    return result;
+  }
+
+  private int receiveFromOtherAddress(ByteBuffer packet, InetSocketAddress from) {
+    int path = pathOf(from.getAddress());
+    if (path != NO_PATH) {
+      detector.packetOnKnownPath();
+    }
+    long acceptedBefore = stats().recv();
+    int result = receiveOn(path == NO_PATH ? currentPath : path, packet);
+    if (stats().recv() == acceptedBefore) {
+      return result; // Anybody can forge or repeat a packet.
+    }
+    if (path != NO_PATH) {
+      follow(path, from);
+    } else if (detector.isLostAfterPacketElsewhere(nanos.getAsLong())) {
+      lostAt = from;
+    }
+    return result;
+  }
+
+  /** Returns the path of an IP address, or else the next free one, or else {@link #NO_PATH}. */
+  private int pathOf(InetAddress address) {
+    for (int path = 0; path < addresses.size(); path++) {
+      if (!failedPaths.get(path) && addresses.get(path).getAddress().equals(address)) {
+        return path;
+      }
+    }
+    return addresses.size() < MAX_PATHS ? addresses.size() : NO_PATH;
+  }
+
+  private void follow(int path, InetSocketAddress address) {
+    if (path == addresses.size()) {
+      addresses.add(address);
+    } else {
+      addresses.set(path, address);
+    }
+    currentPath = path;
+  }
+
+  private int receiveOn(int path, ByteBuffer packet) {
+    long pointer = QuichePointers.of(connection);
+    if (path != originPath) {
+      originPath = path;
+      QuicheRecvInfo.setRecvInfo(origin, alias(path), OWN_ALIAS);
+    }
+    return Quiche.quiche_conn_recv(
+        pointer, QuichePointers.of(packet), packet.limit(), QuichePointers.of(origin));
+  }
+
+  /** Empties quiche's queue of path events, which has no limit; due after packets and timeouts. */
+  void takeEvents() {
+    if (addresses.size() == 1) {
+      return; // The first path has no events.
+    }
+    for (long event = nextEvent(); event > 0; event = nextEvent()) {
+      try {
+        if (Quiche.quiche_path_event_type(event) == Quiche.QUICHE_PATH_EVENT_FAILED_VALIDATION) {
+          Object[] ownAndPeer = Quiche.quiche_path_event_failed_validation(event);
+          failed(((InetSocketAddress) ownAndPeer[1]).getAddress().getAddress()[PATH_OFFSET]);
+        }
+      } finally {
+        Quiche.quiche_path_event_free(event);
+      }
+    }
+  }
+
+  private long nextEvent() {
+    return Quiche.quiche_conn_path_event_next(QuichePointers.of(connection));
+  }
+
+  private void failed(int path) {
+    failedPaths.set(path);
+    if (path == currentPath) {
+      currentPath = 0; // The handshake has validated it.
+    }
+  }
+
+  /** Lets quiche write a packet of at most so many bytes, and returns its result. */
+  int send(ByteBuffer packet, int maxBytes) {
+    return Quiche.quiche_conn_send(
+        QuichePointers.of(connection),
+        QuichePointers.of(packet),
+        Math.min(maxBytes, packet.capacity()),
+        QuichePointers.of(target));
+  }
+
+  /** Returns where the packet that was written last has to go. */
+  InetSocketAddress destination() {
+    if (lostAt != null) {
+      return lostAt;
+    }
+    long _ = QuichePointers.of(connection); // The target is freed with it.
+    int path = target.get(TARGET_PATH_OFFSET);
+    // A packet that breaks the protocol can make a path in quiche without being accepted.
+    return addresses.get(path < addresses.size() ? path : currentPath);
+  }
+
+  /** Returns whether the client has moved to an address for which no path is left. */
+  boolean isLost() {
+    return lostAt != null;
+  }
+
+  /** Returns the smoothed round-trip time of the active path, or 0 if there is none. */
+  long roundTripNanos() {
+    long paths = stats().pathsCount();
+    for (int i = 0; i < paths; i++) {
+      Object[] values = Quiche.quiche_conn_path_stats(QuichePointers.of(connection), i);
+      QuicheQuicConnectionPathStats path =
+          values == null ? null : new QuicheQuicConnectionPathStats(values);
+      if (path != null && path.active()) {
+        return path.rtt();
+      }
+    }
+    return 0;
+  }
+
+  /** Returns the counts of all paths together; too slow for each packet. */
+  QuicheQuicConnectionStats stats() {
+    long[] values = Quiche.quiche_conn_stats(QuichePointers.of(connection));
+    if (values == null) {
+      throw new IllegalStateException("there is no memory for quiche's statistics");
+    }
+    return new QuicheQuicConnectionStats(values);
+  }
+}

@@ -1,0 +1,57 @@
+package network.wcn.adapter.quic.udp;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.SocketOption;
+import java.nio.channels.DatagramChannel;
+
+/**
+ * The socket options that leave path MTU discovery to QUIC.
+ *
+ * @see "RFC 9000 sections 14 and 14.2.1, ip(7)"
+ */
+final class MtuDiscovery {
+  static final int IP_MTU_DISCOVER = 10;
+  static final int IPV6_MTU_DISCOVER = 23;
+
+  /** {@code IP_PMTUDISC_PROBE} and {@code IPV6_PMTUDISC_PROBE}. */
+  static final int PROBE = 3;
+
+  private MtuDiscovery() {}
+
+  /**
+   * Lets a packet that is too large be lost. The option is found by name because a program may run
+   * without the module {@code jdk.net}.
+   */
+  @SuppressWarnings("unchecked")
+  static void forbidFragmentation(DatagramChannel channel) throws IOException {
+    for (SocketOption<?> option : channel.supportedOptions()) {
+      if (option.name().equals("IP_DONTFRAGMENT")) {
+        channel.setOption((SocketOption<Boolean>) option, true);
+      }
+    }
+  }
+
+  /**
+   * Makes Linux ignore the path MTU that ICMP messages have told it. Anybody can forge one, and for
+   * ten minutes Linux would refuse even packets of the minimum size to that peer.
+   *
+   * @param own the address that the socket is bound to
+   * @return whether the socket has taken the options
+   */
+  static boolean ignoreIcmp(int descriptor, InetAddress own) {
+    try (Arena memory = Arena.ofConfined()) {
+      MemorySegment mode = memory.allocateFrom(JAVA_INT, PROBE);
+      // An IPv6 socket needs both, since it also carries IPv4.
+      return LinuxSockets.setOption(descriptor, SocketAddresses.IPV4.level(), IP_MTU_DISCOVER, mode)
+          && (!(own instanceof Inet6Address)
+              || LinuxSockets.setOption(
+                  descriptor, SocketAddresses.IPV6.level(), IPV6_MTU_DISCOVER, mode));
+    }
+  }
+}
