@@ -36,6 +36,7 @@ final class JsonRpcException extends RuntimeException {
           "unknown block",
           "block not found",
           "blockoutofrange",
+          "block is out of range",
           "beyond current head");
   private static final List<String> RANGE_TOO_LARGE =
       List.of("range", "more than", "too large", "too many", "response size", "max results");

@@ -195,6 +195,18 @@ class HostedProvidersIT extends EvmFaultFixture {
     assertEquals(logsThrough(healthy), logsThrough(provider.url()));
   }
 
+  @Test
+  void logsOfABlockThatIsOutOfRangeAreAskedForAgainInOnePiece() {
+    chain.rpc("anvil_mine", "0x14");
+    AtomicInteger asked = new AtomicInteger();
+    provider.refuseIf("eth_getLogs", _ -> asked.incrementAndGet() <= 2, "block is out of range");
+
+    assertEquals(logsThrough(healthy), logsThrough(provider.url()));
+
+    assertEquals(3, asked.get());
+    assertEquals(0, errorsOf(provider.url()));
+  }
+
   private List<EventLog> logsThrough(URI url) {
     return opened(new EvmConnection(settings(url), Optional.empty(), Metrics.none()))
         .logs(contract, 0, head());
