@@ -24,9 +24,6 @@ final class ProviderUrl {
   /** Shorter parts of a path or query, like {@code v2} or {@code optimism}, are no API keys. */
   private static final int MIN_KEY_LENGTH = 12;
 
-  /** Lists what the JDK will not send to a proxy for HTTPS; by default {@code Basic}. */
-  private static final String DISABLED_TUNNEL_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
-
   private final URI url;
   private final Optional<URI> proxy;
 
@@ -39,8 +36,7 @@ final class ProviderUrl {
     this.url = url;
     this.proxy = proxies.proxyFor(url);
     if (proxy.map(URI::getUserInfo).isPresent()) {
-      // The JDK reads this once, when the process makes its first request.
-      System.getProperties().putIfAbsent(DISABLED_TUNNEL_SCHEMES, "");
+      ProxyVariables.allowPasswordsInTunnels();
     }
   }
 

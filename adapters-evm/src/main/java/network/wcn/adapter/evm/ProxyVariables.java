@@ -23,6 +23,9 @@ public final class ProxyVariables {
   private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;
 
+  /** Lists what the JDK will not send to a proxy for HTTPS; by default {@code Basic}. */
+  private static final String DISABLED_TUNNEL_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
+
   private final Function<String, @Nullable String> environment;
 
   /** Reads variables through {@code environment}, which returns null for one that is not set. */
@@ -36,7 +39,7 @@ public final class ProxyVariables {
    * @throws IllegalArgumentException if the variable names no HTTP proxy; the message does not
    *     repeat it
    */
-  Optional<URI> proxyFor(URI url) {
+  public Optional<URI> proxyFor(URI url) {
     boolean isSecure = url.getScheme().equals("https") || url.getScheme().equals("wss");
     String host = url.getHost().toLowerCase(Locale.ROOT);
     int defaultPort = isSecure ? HTTPS_PORT : HTTP_PORT;
@@ -45,6 +48,11 @@ public final class ProxyVariables {
     }
     String name = isSecure ? "HTTPS_PROXY" : "HTTP_PROXY";
     return variable(name).map(value -> parse(name, value));
+  }
+
+  /** Lets the JDK send a proxy's password. It reads this once, at the process's first request. */
+  public static void allowPasswordsInTunnels() {
+    System.getProperties().putIfAbsent(DISABLED_TUNNEL_SCHEMES, "");
   }
 
   private Optional<String> variable(String name) {

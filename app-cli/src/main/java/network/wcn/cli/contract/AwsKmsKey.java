@@ -1,13 +1,13 @@
 package network.wcn.cli.contract;
 
-import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.adapter.evm.ExternalKey;
 import network.wcn.domain.Bytes;
 import network.wcn.port.cluster.ChainException;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.kms.KmsClient;
 import software.amazon.awssdk.services.kms.model.GetPublicKeyResponse;
@@ -19,31 +19,24 @@ import software.amazon.awssdk.services.kms.model.SignRequest;
 import software.amazon.awssdk.services.kms.model.SigningAlgorithmSpec;
 
 /**
- * A key in AWS KMS. The AWS SDK finds credentials, endpoint and proxy as it does for other tools;
- * the region is that of the key's ARN. Only commands that use such a key load the SDK.
+ * A key in AWS KMS. The AWS SDK finds credentials and endpoint as it does for other tools; the
+ * region is that of the key's ARN. Only commands that use such a key load the SDK.
  */
 final class AwsKmsKey implements ExternalKey {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
   private final KmsKeyArn arn;
   private final KmsClient kms;
 
   /**
    * Prepares a client; nothing is sent yet.
    *
+   * @param environment names the proxy
    * @throws ChainException if the settings of AWS are malformed
    */
-  AwsKmsKey(KmsKeyArn arn) {
+  AwsKmsKey(KmsKeyArn arn, Function<String, @Nullable String> environment) {
     this.arn = arn;
+    AwsHttp.install(environment);
     try {
-      this.kms =
-          KmsClient.builder()
-              .region(Region.of(arn.region()))
-              .httpClientBuilder(
-                  UrlConnectionHttpClient.builder()
-                      .connectionTimeout(TIMEOUT)
-                      .socketTimeout(TIMEOUT))
-              .build();
+      this.kms = KmsClient.builder().region(Region.of(arn.region())).build();
     } catch (SdkException | IllegalArgumentException e) {
       throw new ChainException("the settings of AWS cannot be used: " + e.getMessage(), e);
     }
@@ -86,7 +79,7 @@ final class AwsKmsKey implements ExternalKey {
                   refused.awsErrorDetails().errorCode(),
                   refused.awsErrorDetails().errorMessage()),
           refused);
-    } catch (SdkException e) {
+    } catch (SdkException | IllegalArgumentException e) {
       throw new ChainException(
           "%s of %s failed; check the network and the credentials (aws sts get-caller-identity): %s"
               .formatted(action, arn.text(), e.getMessage()),

@@ -413,7 +413,7 @@ public class ContractOptions extends Output {
             ? kmsKeyOfOwner()
             : Optional.ofNullable(kmsKeyArn).map(arn -> read(arn, KmsKeyArn.TYPE, "--kms-key-arn"));
     if (kmsKey.isPresent()) {
-      return Optional.of(ChainSigner.external(new AwsKmsKey(kmsKey.get())));
+      return Optional.of(ChainSigner.external(new AwsKmsKey(kmsKey.get(), environment)));
     }
     if (signerUrl != null) {
       return Optional.of(remote(signerUrl, "--signer-url"));

@@ -17,7 +17,7 @@ record KmsKeyArn(String text, String region) {
   private static final Pattern FORM =
       Pattern.compile("arn:aws[a-z-]*:kms:([a-z0-9-]+):[0-9]+:(?:key|alias)/\\S+");
 
-  private static KmsKeyArn parse(String text) {
+  static KmsKeyArn parse(String text) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException("not the ARN of a KMS key");

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,7 +26,8 @@ import org.web3j.utils.Numeric;
 
 /**
  * Answers {@code GetPublicKey} and {@code Sign} on loopback as the HTTP API of AWS KMS does. Like
- * KMS it does not normalise signatures: every second one has the high s that chains refuse.
+ * KMS it does not normalise signatures: every second one has the high s that chains refuse. It also
+ * lets anybody assume a role.
  */
 final class KmsStandIn implements AutoCloseable {
   static final String KEY = "arn:aws:kms:eu-central-1:111122223333:key/owner";
@@ -60,6 +62,10 @@ final class KmsStandIn implements AutoCloseable {
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       authorizations.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+      if (!exchange.getRequestHeaders().containsKey("X-Amz-Target")) {
+        assumeRole(exchange);
+        return;
+      }
       Map<String, Object> answer =
           answer(
               String.valueOf(exchange.getRequestHeaders().getFirst("X-Amz-Target")),
@@ -69,6 +75,20 @@ final class KmsStandIn implements AutoCloseable {
       exchange.sendResponseHeaders(answer.containsKey("__type") ? 400 : 200, body.length);
       exchange.getResponseBody().write(body);
     }
+  }
+
+  /** Answers as STS does, in XML. */
+  private static void assumeRole(HttpExchange exchange) throws IOException {
+    byte[] body =
+        """
+        <AssumeRoleResponse><AssumeRoleResult><Credentials>
+          <AccessKeyId>FROMROLE</AccessKeyId><SecretAccessKey>secret</SecretAccessKey>
+          <SessionToken>token</SessionToken><Expiration>2999-01-01T00:00:00Z</Expiration>
+        </Credentials></AssumeRoleResult></AssumeRoleResponse>
+        """
+            .getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(200, body.length);
+    exchange.getResponseBody().write(body);
   }
 
   private Map<String, Object> answer(String target, JsonNode request) throws IOException {

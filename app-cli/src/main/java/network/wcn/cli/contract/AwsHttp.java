@@ -1,0 +1,104 @@
+package network.wcn.cli.contract;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.adapter.evm.ProxyVariables;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.SdkSystemSetting;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpService;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.utils.AttributeMap;
+
+/**
+ * Connects all clients of the AWS SDK through the proxy that {@link ProxyVariables} chooses.
+ *
+ * <p>The SDK makes clients of its own to assume a role or to sign on, and those take no settings.
+ * So this class is the process's default, which the SDK makes by its name.
+ */
+public final class AwsHttp implements SdkHttpService {
+  private static final int HTTPS_PORT = 443;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static volatile ProxyVariables proxies = new ProxyVariables(System::getenv);
+
+  /** Makes this the SDK's HTTP client, with the proxies of {@code environment}. */
+  static void install(Function<String, @Nullable String> environment) {
+    proxies = new ProxyVariables(environment);
+    ProxyVariables.allowPasswordsInTunnels();
+    System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), AwsHttp.class.getName());
+  }
+
+  @Override
+  public SdkHttpClient.Builder<?> createHttpClientBuilder() {
+    return new Builder();
+  }
+
+  private static final class Builder implements SdkHttpClient.Builder<Builder> {
+    @Override
+    public SdkHttpClient buildWithDefaults(AttributeMap serviceDefaults) {
+      return UrlConnectionHttpClient.create(AwsHttp::open);
+    }
+  }
+
+  private static HttpURLConnection open(URI url) {
+    try {
+      Optional<URI> proxy = proxyFor(url);
+      HttpURLConnection connection =
+          proxy.isPresent()
+              ? openThrough(proxy.get(), url)
+              : (HttpURLConnection) url.toURL().openConnection();
+      connection.setConnectTimeout((int) TIMEOUT.toMillis());
+      connection.setReadTimeout((int) TIMEOUT.toMillis());
+      return connection;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Without {@code HTTPS_PROXY}, {@code HTTP_PROXY} counts, as it does in the SDK itself. */
+  private static Optional<URI> proxyFor(URI url) {
+    int port = url.getPort() < 0 && url.getScheme().equals("https") ? HTTPS_PORT : url.getPort();
+    URI plain = URI.create("http://" + url.getHost() + (port < 0 ? "" : ":" + port));
+    return proxies.proxyFor(url).or(() -> proxies.proxyFor(plain));
+  }
+
+  private static HttpURLConnection openThrough(URI proxy, URI url) throws IOException {
+    InetSocketAddress address =
+        InetSocketAddress.createUnresolved(proxy.getHost(), proxy.getPort());
+    HttpURLConnection connection =
+        (HttpURLConnection) url.toURL().openConnection(new Proxy(Proxy.Type.HTTP, address));
+    if (proxy.getUserInfo() != null) {
+      connection.setAuthenticator(new ProxyPassword(proxy.getUserInfo()));
+    }
+    return connection;
+  }
+
+  /** Answers the proxy once, so that a wrong password is not tried twenty times. */
+  private static final class ProxyPassword extends Authenticator {
+    private final String[] userAndPassword;
+    private boolean hasAnswered;
+
+    ProxyPassword(String userInfo) {
+      this.userAndPassword = (userInfo.contains(":") ? userInfo : userInfo + ":").split(":", 2);
+    }
+
+    @Override
+    protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+      if (getRequestorType() != RequestorType.PROXY || hasAnswered) {
+        return null;
+      }
+      hasAnswered = true;
+      return new PasswordAuthentication(userAndPassword[0], userAndPassword[1].toCharArray());
+    }
+  }
+}
