@@ -22,6 +22,7 @@ const wanted = {
   'src/incentive/OperatorRegistry.sol': ['OperatorRegistry'],
   'src/incentive/PerformanceManager.sol': ['PerformanceManager'],
   'src/incentive/StakeWeight.sol': ['StakeWeight'],
+  'src/incentive/StakingLens.sol': ['StakingLens'],
   'src/incentive/StakingRewardDistributor.sol': ['StakingRewardDistributor'],
   'src/incentive/TestToken.sol': ['TestToken'],
 };

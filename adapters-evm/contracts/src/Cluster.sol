@@ -324,6 +324,7 @@ contract Cluster is Ownable2StepUpgradeable, UUPSUpgradeable {
 
     // ---- inside
 
+    // solhint-disable-next-line no-empty-blocks
     function _authorizeUpgrade(address) internal override onlyOwner {}
 
     function _nextVersion() private returns (uint128) {
@@ -335,6 +336,7 @@ contract Cluster is Ownable2StepUpgradeable, UUPSUpgradeable {
     }
 
     /// Counts the ones of a mask, side by side in ever wider fields; 256 of them would not fit the last sum of bytes.
+    // slither-disable-next-line divide-before-multiply
     function _count(uint256 mask) private pure returns (uint16) {
         unchecked {
             if (mask == type(uint256).max) return MAX_OPERATORS;

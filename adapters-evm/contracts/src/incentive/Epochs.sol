@@ -16,7 +16,7 @@ library Epochs {
         return start(epoch + 1);
     }
 
-    /// From then on an accepted report cannot change, and its rewards can be claimed.
+    /// From then on the oracle cannot replace its report, and the rewards of a timely one can be claimed.
     function finalAt(uint256 epoch) internal pure returns (uint256) {
         return end(epoch) + 1 days;
     }

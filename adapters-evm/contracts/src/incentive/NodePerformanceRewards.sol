@@ -44,9 +44,13 @@ contract NodePerformanceRewards is Governed {
     mapping(address owner => address) public recipient;
     mapping(uint64 epoch => BitMaps.BitMap) private paid;
 
+    /// The payments that were made outside this contract.
+    mapping(uint64 epoch => BitMaps.BitMap) private paidByHand;
+
     event PerformanceRewardClaimed(
         uint64 indexed id, uint64 indexed epoch, address indexed owner, address recipient, uint16 score, uint256 amount
     );
+    event PaymentRecorded(uint64 indexed id, uint64 indexed epoch, address indexed owner, uint256 amount);
     event RecipientSet(address indexed owner, address recipient);
     event RewardsFunded(address indexed from, uint256 amount);
     event EmergencyWithdraw(address indexed to, uint256 amount);
@@ -61,6 +65,7 @@ contract NodePerformanceRewards is Governed {
     error RewardsPaused();
     error TooManyEpochs(uint256 count);
 
+    // slither-disable-next-line missing-zero-check
     function initialize(address admin, address token_, address stakeWeight_, address distributor_, address manager_)
         external
         initializer
@@ -75,15 +80,7 @@ contract NodePerformanceRewards is Governed {
     function claim(uint64 epoch) public returns (uint256 amount) {
         if (paused) revert RewardsPaused();
         Claim memory c = claimOf(msg.sender, epoch);
-        if (c.claimableAt == 0) revert NoReport(epoch);
-        if (block.timestamp < c.claimableAt) revert EpochNotFinalized(epoch, c.claimableAt);
-        if (c.operatorId == 0) revert NotOperator(msg.sender, epoch);
-        if (c.isPaid) revert AlreadyClaimed(c.operatorId, epoch);
-        if (c.stakeWeight < c.parameters.minStakeWeight) {
-            revert InsufficientStakeWeight(c.stakeWeight, c.parameters.minStakeWeight);
-        }
-        amount = reward(c.parameters.maxReward, c.score);
-        if (amount == 0) revert NothingToClaim(c.operatorId, epoch);
+        amount = _due(c, msg.sender, epoch);
         uint256 balance = token.balanceOf(address(this));
         if (balance < amount) revert InsufficientRewardBalance(balance, amount);
 
@@ -102,6 +99,17 @@ contract NodePerformanceRewards is Governed {
         }
     }
 
+    /// Marks rewards that are due as paid, without moving tokens: the admin pays them by hand. Works during a pause.
+    function recordPayments(uint64 epoch, address[] calldata owners) external onlyRole(DEFAULT_ADMIN_ROLE) {
+        for (uint256 i = 0; i < owners.length; i++) {
+            Claim memory c = claimOf(owners[i], epoch);
+            uint256 amount = _due(c, owners[i], epoch);
+            paid[epoch].set(c.operatorId);
+            paidByHand[epoch].set(c.operatorId);
+            emit PaymentRecorded(c.operatorId, epoch, owners[i], amount);
+        }
+    }
+
     /// The zero address sends rewards to the owner again.
     function setRecipient(address to) external {
         recipient[msg.sender] = to;
@@ -116,6 +124,10 @@ contract NodePerformanceRewards is Governed {
     function emergencyWithdraw(address to, uint256 amount) external onlyRole(DEFAULT_ADMIN_ROLE) {
         token.safeTransfer(_nonZero(to), amount);
         emit EmergencyWithdraw(to, amount);
+    }
+
+    function isPaidByHand(uint64 epoch, uint64 id) external view returns (bool) {
+        return paidByHand[epoch].get(id);
     }
 
     function claimOf(address account, uint64 epoch) public view returns (Claim memory c) {
@@ -139,5 +151,18 @@ contract NodePerformanceRewards is Governed {
 
     function reward(uint256 maxReward, uint256 score) public pure returns (uint256) {
         return maxReward * score / BPS;
+    }
+
+    /// What the claim pays now; reverts with the reason if that is nothing.
+    function _due(Claim memory c, address owner, uint64 epoch) private view returns (uint256 amount) {
+        if (c.claimableAt == 0) revert NoReport(epoch);
+        if (block.timestamp < c.claimableAt) revert EpochNotFinalized(epoch, c.claimableAt);
+        if (c.operatorId == 0) revert NotOperator(owner, epoch);
+        if (c.isPaid) revert AlreadyClaimed(c.operatorId, epoch);
+        if (c.stakeWeight < c.parameters.minStakeWeight) {
+            revert InsufficientStakeWeight(c.stakeWeight, c.parameters.minStakeWeight);
+        }
+        amount = reward(c.parameters.maxReward, c.score);
+        if (amount == 0) revert NothingToClaim(c.operatorId, epoch);
     }
 }

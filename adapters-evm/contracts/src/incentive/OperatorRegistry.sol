@@ -199,6 +199,11 @@ contract OperatorRegistry is Governed, EIP712Upgradeable {
             && (operator.removedAt == 0 || operator.removedAt >= Epochs.end(epoch));
     }
 
+    function _handOver(address from, address to) internal override {
+        super._handOver(from, to);
+        _moveRole(REGISTRY_MANAGER_ROLE, from, to);
+    }
+
     function _controlled(uint64 id) private view returns (Operator storage operator) {
         operator = records[id];
         if (operator.registeredAt == 0 || operator.removedAt != 0) revert UnknownOperator(id);

@@ -32,10 +32,19 @@ struct Report {
 ///
 /// Reports come in the order of their epochs, without gaps. The newest may be replaced until its epoch is final; a
 /// first report is accepted however late it is. The order of the checks is part of the contract.
+///
+/// A report waits a day before it pays, and a guardian may void it meanwhile. A voided epoch pays nothing until the
+/// oracle sends another revision, which it may do at any time, and which waits a day again.
 contract PerformanceManager is Governed {
     using Checkpoints for Checkpoints.Trace208;
 
     bytes32 public constant ORACLE_ROLE = keccak256("ORACLE_ROLE");
+    bytes32 public constant GUARDIAN_ROLE = keccak256("GUARDIAN_ROLE");
+
+    uint256 private constant REVIEW_PERIOD = 1 days;
+
+    /// A first report within this time after its epoch is timely: its day counts from the epoch's end.
+    uint256 private constant TIMELY_PERIOD = 2 hours;
 
     uint256 private constant BPS = 10_000;
     uint256 private constant UNITS_PER_EPOCH = 40_320;
@@ -48,6 +57,11 @@ contract PerformanceManager is Governed {
         bytes32 reportHash;
         uint64[] operatorIds;
         uint16[] scores;
+    }
+
+    struct Review {
+        uint64 endsAt;
+        bool isVoided;
     }
 
     OperatorRegistry public registry;
@@ -65,7 +79,11 @@ contract PerformanceManager is Governed {
     Checkpoints.Trace208 private schedule;
     Parameters[] private parameterSets;
 
+    /// Zeros for the reports that version 1 accepted.
+    mapping(uint64 epoch => Review) private reviews;
+
     event ReportAccepted(uint64 indexed epoch, uint32 revision, bytes32 reportHash, uint256 operators, address oracle);
+    event ReportVoided(uint64 indexed epoch, uint32 revision, address guardian);
     event EpochClosedEmpty(uint64 indexed epoch);
     event ParametersScheduled(uint64 indexed effectiveFromEpoch, Parameters parameters);
 
@@ -79,6 +97,7 @@ contract PerformanceManager is Governed {
     error InvalidWeights();
     error LatencyOutOfRange(uint256 id, uint256 micros);
     error MismatchedDataLengths(uint256 ids, uint256 units, uint256 latencies, uint256 scores);
+    error NoReport(uint256 epoch);
     error OperatorsNotSorted(uint256 index);
     error ScoreMismatch(uint256 id, uint256 expected, uint256 got);
     error SubmissionsPaused();
@@ -106,18 +125,31 @@ contract PerformanceManager is Governed {
         Accepted storage record = accepted[report.epoch];
         if (revision != record.revision + 1) revert WrongRevision(record.revision + 1, revision);
 
-        _accept(report.epoch, hashOf(report));
+        bool isTimely = revision == 1 && block.timestamp <= report.end + TIMELY_PERIOD;
+        _accept(report.epoch, hashOf(report), (isTimely ? report.end : block.timestamp) + REVIEW_PERIOD);
         record.operatorIds = report.operatorIds;
         record.scores = report.scores;
         emit ReportAccepted(report.epoch, revision, record.reportHash, report.scores.length, msg.sender);
     }
 
+    /// Stops a report that cannot be claimed yet. The admin may do that too.
+    function voidReport(uint64 epoch) external {
+        if (!hasRole(DEFAULT_ADMIN_ROLE, msg.sender)) _checkRole(GUARDIAN_ROLE);
+        uint256 reviewEnd = claimableAt(epoch);
+        if (reviewEnd == 0) revert NoReport(epoch);
+        if (block.timestamp >= reviewEnd) revert EpochFinalized(epoch);
+        reviews[epoch].isVoided = true;
+        delete accepted[epoch].operatorIds;
+        delete accepted[epoch].scores;
+        emit ReportVoided(epoch, accepted[epoch].revision, msg.sender);
+    }
+
     /// Lets later reports follow an epoch for which none will come; nobody is paid for it. The oracle has the whole
-    /// finalization phase before.
+    /// finalization phase before. It also ends a voided epoch for good.
     function closeEpochWithoutReport(uint64 epoch) external onlyRole(DEFAULT_ADMIN_ROLE) {
-        if (epoch != nextEpoch) revert EpochOutOfOrder(nextEpoch, epoch);
+        if (epoch != nextEpoch && !reviews[epoch].isVoided) revert EpochOutOfOrder(nextEpoch, epoch);
         if (block.timestamp < Epochs.finalAt(epoch)) revert EpochNotFinalized(epoch, Epochs.finalAt(epoch));
-        _accept(epoch, 0);
+        _accept(epoch, 0, block.timestamp);
         emit EpochClosedEmpty(epoch);
     }
 
@@ -131,10 +163,12 @@ contract PerformanceManager is Governed {
         return parameterSets[schedule.upperLookupRecent(uint48(Math.min(epoch, type(uint48).max)))];
     }
 
-    /// From when on the epoch's rewards can be claimed; 0 while it has no report.
-    function claimableAt(uint64 epoch) external view returns (uint256) {
+    /// From when on the epoch's rewards can be claimed; 0 while it has no report, or a voided one.
+    function claimableAt(uint64 epoch) public view returns (uint256) {
         Accepted storage record = accepted[epoch];
-        return record.revision == 0 ? 0 : Math.max(Epochs.finalAt(epoch), record.acceptedAt);
+        Review storage review = reviews[epoch];
+        if (record.revision == 0 || review.isVoided) return 0;
+        return review.endsAt != 0 ? review.endsAt : Math.max(Epochs.finalAt(epoch), record.acceptedAt);
     }
 
     /// 0 for an operator that the report leaves out.
@@ -157,6 +191,7 @@ contract PerformanceManager is Governed {
     }
 
     /// The score in basis points. Every division rounds down.
+    // slither-disable-next-line divide-before-multiply
     function score(Parameters memory p, uint256 uptimeUnits, uint256 latencyMicros) public pure returns (uint256) {
         uint256 uptime = uptimeUnits * BPS / UNITS_PER_EPOCH;
         uint256 margin = latencyMicros == 0 ? 0 : Math.saturatingSub(p.maxLatencyMicros, latencyMicros);
@@ -181,7 +216,7 @@ contract PerformanceManager is Governed {
 
     function _checkOrder(uint64 epoch) private view {
         if (block.timestamp < Epochs.end(epoch)) revert EpochNotEnded(epoch, block.timestamp, Epochs.end(epoch));
-        if (epoch == nextEpoch) return;
+        if (epoch == nextEpoch || reviews[epoch].isVoided) return;
         if (epoch + 1 != nextEpoch || epoch < firstEpoch) revert EpochOutOfOrder(nextEpoch, epoch);
         if (block.timestamp >= Epochs.finalAt(epoch)) revert EpochFinalized(epoch);
     }
@@ -203,12 +238,13 @@ contract PerformanceManager is Governed {
         }
     }
 
-    function _accept(uint64 epoch, bytes32 reportHash) private {
+    function _accept(uint64 epoch, bytes32 reportHash, uint256 reviewEnd) private {
         Accepted storage record = accepted[epoch];
         record.revision++;
         record.acceptedAt = uint64(block.timestamp);
         record.reportHash = reportHash;
-        nextEpoch = epoch + 1;
+        reviews[epoch] = Review(uint64(reviewEnd), false);
+        if (epoch == nextEpoch) nextEpoch = epoch + 1;
     }
 
     function _scheduleForNextEpoch(Parameters calldata p) private returns (uint48 epoch) {

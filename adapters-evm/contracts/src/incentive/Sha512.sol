@@ -34,6 +34,7 @@ library Sha512 {
         uint64[80] memory schedule = _schedule(abi.encodePacked(first, second, third, uint8(0x80), uint248(96 * 8)));
         bytes memory constants = ROUND_CONSTANTS;
         bytes memory initial = INITIAL_STATE;
+        // slither-disable-next-line uninitialized-local
         uint64[8] memory state;
         unchecked {
             for (uint256 i = 0; i < 8; i++) {
@@ -85,6 +86,7 @@ library Sha512 {
 
     /// The big-endian word of 8 bytes with this index.
     function _word(bytes memory data, uint256 index) private pure returns (uint64 word) {
+        // solhint-disable-next-line no-inline-assembly
         assembly ("memory-safe") {
             word := shr(192, mload(add(add(data, 32), mul(index, 8))))
         }

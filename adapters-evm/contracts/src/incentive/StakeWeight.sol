@@ -14,6 +14,9 @@ contract StakeWeight is Governed {
     using SafeERC20 for IERC20;
     using WeightHistory for WeightHistory.History;
 
+    /// Locks tokens that stay in a vesting contract.
+    bytes32 public constant LOCKED_TOKEN_STAKER_ROLE = keccak256("LOCKED_TOKEN_STAKER_ROLE");
+
     IERC20 public token;
 
     /// How far ahead a lock may end, in seconds.
@@ -22,6 +25,9 @@ contract StakeWeight is Governed {
     /// The tokens in all locks.
     uint256 public supply;
     WeightHistory.History private history;
+
+    /// The part of a lock that has weight, but was never transferred here.
+    mapping(address account => uint256) private vesting;
 
     /// The account's lock after any change; all zeros once it is withdrawn.
     event LockUpdated(address indexed account, uint256 amount, uint256 end, uint256 permanentWeeks);
@@ -50,12 +56,18 @@ contract StakeWeight is Governed {
 
     /// Locks until the last start of a week up to `unlockTime`.
     function createLock(uint256 amount, uint256 unlockTime) external whenNotPaused {
-        uint256 end = Epochs.floorToWeek(unlockTime);
-        _checkAmount(amount);
-        if (_lock(msg.sender).amount != 0) revert AlreadyCreatedLock();
-        if (end <= block.timestamp) revert InvalidUnlockTime(end);
-        if (end > block.timestamp + maxLock) revert LockMaxDurationExceeded(end, block.timestamp + maxLock);
-        _update(amount, end, 0);
+        _update(amount, _firstEnd(msg.sender, amount, unlockTime), 0);
+    }
+
+    /// Gives weight to an account's vesting tokens. None of them move, now or when the lock ends.
+    function createLockFor(address account, uint256 amount, uint256 unlockTime)
+        external
+        whenNotPaused
+        onlyRole(LOCKED_TOKEN_STAKER_ROLE)
+    {
+        uint256 end = _firstEnd(account, amount, unlockTime);
+        vesting[account] = amount;
+        _record(account, Lock(_lockAmount(amount), uint48(end), 0), supply + amount);
     }
 
     /// Locks with the constant weight of `duration` seconds, until `triggerUnlock` starts the countdown.
@@ -125,7 +137,7 @@ contract StakeWeight is Governed {
     /// The answer has the shape of OP Mainnet's, where vesting tokens count without being transferred.
     function locks(address account) external view returns (int128 amount, uint256 end, uint256 transferredAmount) {
         Lock memory lock = _lock(account);
-        return (int128(lock.amount), lock.end, lock.amount);
+        return (int128(lock.amount), lock.end, lock.amount - vesting[account]);
     }
 
     function permanentBaseWeeks(address account) external view returns (uint256) {
@@ -154,14 +166,16 @@ contract StakeWeight is Governed {
     }
 
     function _update(uint256 added, uint256 end, uint8 permanentWeeks) private {
-        int128 amount = SafeCast.toInt128(SafeCast.toInt256(_lock(msg.sender).amount + added));
-        _record(msg.sender, Lock(uint128(amount), uint48(end), permanentWeeks), supply + added);
+        uint128 amount = _lockAmount(_lock(msg.sender).amount + added);
+        _record(msg.sender, Lock(amount, uint48(end), permanentWeeks), supply + added);
         if (added != 0) token.safeTransferFrom(msg.sender, address(this), added);
     }
 
     function _release(address account, uint256 amount) private {
+        uint256 transferred = amount - vesting[account];
+        delete vesting[account];
         _record(account, Lock(0, 0, 0), supply - amount);
-        token.safeTransfer(account, amount);
+        token.safeTransfer(account, transferred);
     }
 
     function _record(address account, Lock memory lock, uint256 newSupply) private {
@@ -191,11 +205,24 @@ contract StakeWeight is Governed {
         if (lock.permanentWeeks == 0) revert NotPermanent();
     }
 
+    function _firstEnd(address account, uint256 amount, uint256 unlockTime) private view returns (uint256 end) {
+        end = Epochs.floorToWeek(unlockTime);
+        _checkAmount(amount);
+        if (_lock(account).amount != 0) revert AlreadyCreatedLock();
+        if (end <= block.timestamp) revert InvalidUnlockTime(end);
+        if (end > block.timestamp + maxLock) revert LockMaxDurationExceeded(end, block.timestamp + maxLock);
+    }
+
     function _laterEnd(Lock memory lock, uint256 unlockTime) private view returns (uint256 end) {
         end = Epochs.floorToWeek(unlockTime);
         uint256 latestEnd = Epochs.floorToWeek(block.timestamp + maxLock);
         if (end <= lock.end) revert LockTimeNotIncreased(lock.end, end);
         if (end > latestEnd) revert LockMaxDurationExceeded(end, latestEnd);
+    }
+
+    /// `locks` answers with an int128.
+    function _lockAmount(uint256 amount) private pure returns (uint128) {
+        return uint128(SafeCast.toInt128(SafeCast.toInt256(amount)));
     }
 
     function _checkAmount(uint256 amount) private pure {

@@ -44,6 +44,7 @@ contract StakingRewardDistributor is Governed {
         _;
     }
 
+    // slither-disable-next-line missing-zero-check
     function initialize(address admin, address stakeWeight_) external initializer {
         _initializeRoles(admin);
         _grantRole(REWARD_MANAGER_ROLE, admin);
@@ -101,6 +102,7 @@ contract StakingRewardDistributor is Governed {
 
     /// The published emission curve, as advice to whoever funds: the yearly yield in 10^-18 percent, and the tokens of
     /// one week. The yield is that of a lock of one year, whose tokens are about four times its weight.
+    // slither-disable-next-line divide-before-multiply
     function emission(uint256 totalWeight) external pure returns (uint256 yearlyYield, uint256 weeklyTokens) {
         yearlyYield = Math.saturatingSub(12.0808 ether, (totalWeight / 1_000_000) * 0.06464 ether / 1 ether);
         weeklyTokens = totalWeight * 4 * yearlyYield / (1 ether * 100 * 52);
@@ -117,5 +119,11 @@ contract StakingRewardDistributor is Governed {
 
     function getL2wct() external view returns (address) {
         return address(token);
+    }
+
+    function _handOver(address from, address to) internal override {
+        super._handOver(from, to);
+        _moveRole(REWARD_MANAGER_ROLE, from, to);
+        if (emergencyReturn == from) emergencyReturn = to;
     }
 }

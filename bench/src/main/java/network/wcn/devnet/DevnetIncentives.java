@@ -134,7 +134,7 @@ final class DevnetIncentives {
   }
 
   /**
-   * Ends the running epoch, waits for the oracle's report, and skips the day until it is final.
+   * Ends the running epoch, waits for the oracle's report, and skips the day until it pays.
    *
    * @return the epoch that can be claimed now
    */
@@ -161,7 +161,8 @@ final class DevnetIncentives {
         }
         CommandShell.pause(POLL_INTERVAL);
       }
-      DevelopmentChain.moveTo(file.chain().port(), epoch.finalAt());
+      DevelopmentChain.moveTo(
+          file.chain().port(), owner.performance().orElseThrow().claimableAt(epoch));
       return epoch;
     }
   }

@@ -118,6 +118,8 @@ class RewardEpochIT {
     CommandRun _ = network.devnet("start", "oracle");
 
     String _ = DevelopmentChain.call(port, "evm_setAutomine", "true");
+    // A report that is mined only now would be late, and wait for another day.
+    String _ = DevelopmentChain.call(port, "evm_mine", "");
     DevelopmentChain.moveTo(port, epoch.finalAt());
   }
 

@@ -97,6 +97,16 @@ public final class EvmConnection implements AutoCloseable {
         new Queries.Call(Optional.of(sender), Optional.of(contract), data), OptionalLong.empty());
   }
 
+  /**
+   * Runs creation code without a transaction, and returns what its constructor returns.
+   *
+   * @throws RevertException if the constructor reverts
+   */
+  public Bytes callConstructor(Bytes creationCode) {
+    return call(
+        new Queries.Call(Optional.empty(), Optional.empty(), creationCode), OptionalLong.empty());
+  }
+
   private Bytes call(Queries.Call call, OptionalLong block) {
     try {
       return providers.ask(Queries.call(call, block));
@@ -119,6 +129,15 @@ public final class EvmConnection implements AutoCloseable {
    */
   public BigInteger estimateGas(Optional<OperatorId> to, Bytes data) {
     return sender().gas(to, data);
+  }
+
+  /**
+   * Returns what transactions of {@code from} would cost. No key is needed.
+   *
+   * @throws RevertException if a contract reverts
+   */
+  public TransactionCost cost(OperatorId from, List<PlannedTransaction> plan) {
+    return TransactionCost.estimate(providers, from, plan);
   }
 
   /**

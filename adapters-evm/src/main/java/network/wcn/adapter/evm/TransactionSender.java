@@ -109,8 +109,13 @@ final class TransactionSender {
    */
   BigInteger gas(Optional<OperatorId> to, Bytes data) {
     long block = Math.max(receiptBlock, providers.ask(Queries.blockNumber()));
+    return gas(providers, call(to, data), block);
+  }
+
+  /** Returns the same for any sender, on the state after a block. */
+  static BigInteger gas(Providers providers, Queries.Call call, long block) {
     try {
-      return providers.ask(Queries.estimateGas(call(to, data), block));
+      return providers.ask(Queries.estimateGas(call, block));
     } catch (JsonRpcException error) {
       throw error.isRevert()
           ? new RevertException(error)
@@ -178,7 +183,7 @@ final class TransactionSender {
     }
   }
 
-  private static BigInteger gasLimit(BigInteger estimate) {
+  static BigInteger gasLimit(BigInteger estimate) {
     if (estimate.compareTo(BigInteger.valueOf(MAX_GAS)) > 0) {
       throw new ChainException(
           "the call takes " + estimate + " gas, and a transaction may have " + MAX_GAS);
@@ -194,6 +199,11 @@ final class TransactionSender {
   }
 
   private UnsignedTransaction.Fees fees() {
+    return fees(providers);
+  }
+
+  /** Returns what a new transaction offers for a unit of gas. */
+  static UnsignedTransaction.Fees fees(Providers providers) {
     BigInteger base = providers.ask(Queries.baseFee());
     BigInteger tip = providers.ask(Queries.priorityFee()).max(BigInteger.ONE);
     return new UnsignedTransaction.Fees(tip, base.shiftLeft(1).add(tip));

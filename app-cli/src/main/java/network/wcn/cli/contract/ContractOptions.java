@@ -335,6 +335,12 @@ public class ContractOptions extends Output {
     return find(option, inFile, variable);
   }
 
+  /** Returns whether the options, the network's file or the environment name a cluster contract. */
+  public final boolean hasAddress() {
+    file = file();
+    return find(contract, "/chain/contract_address", ADDRESS_VARIABLE).isPresent();
+  }
+
   /** Returns the address of the network; call it once the command has connected. */
   public final OperatorId address() {
     return read(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
@@ -15,9 +16,9 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
-import network.wcn.domain.incentive.StakingRewards;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,6 +29,9 @@ import picocli.CommandLine.Option;
     name = "claim",
     description = "Collects all rewards that are due, for performance and for staking.")
 public final class ClaimCommand implements Runnable {
+  /** A claim of 52 weeks at the distributor of OP Mainnet. */
+  private static final long STAKING_CLAIM_GAS = 6_000_000;
+
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
@@ -66,53 +70,78 @@ public final class ClaimCommand implements Runnable {
     summary.problems().forEach(change::note);
     Transactions transactions = new Transactions(session, change);
     List<String> lines = new ArrayList<>();
-    boolean isStakingBehind = isStakingBehind(session, summary);
-    boolean claimsStaking = summary.stakingClaimable().signum() > 0 || isStakingBehind;
+    boolean claimsStaking =
+        summary.stakingRefusal().isEmpty() && summary.stakingClaimable().signum() > 0;
     if (claimsStaking) {
-      transactions.add(new IncentiveCall.ClaimStakingRewards(account));
-      lines.add(
-          "Claims "
-              + RewardText.tokens(summary.stakingClaimable())
-              + " for staking, to "
-              + session.staking().recipient(account)
-              + ".");
+      lines.addAll(claimStaking(session, summary, transactions));
     }
     List<Claim> due = payable(session, summary.due(), claimsStaking);
+    for (List<Claim> batch :
+        due.stream().gather(Gatherers.windowFixed(Claim.MAX_EPOCHS_PER_CALL)).toList()) {
+      transactions.add(call(batch));
+    }
     if (!due.isEmpty()) {
-      transactions.add(call(due));
       lines.add(text(session, due));
     }
     if (lines.isEmpty()) {
       throw nothingDue(summary);
     }
-    if (isStakingBehind || summary.due().size() > Claim.MAX_EPOCHS_PER_CALL) {
-      lines.add("One claim covers 52 weeks: claim again for the rest.");
+    transactions.send(
+        String.join("\n", lines),
+        json(due, claimsStaking ? summary.stakingClaimable() : BigInteger.ZERO));
+  }
+
+  /** Adds as many claims as it takes, and returns what to tell about them. */
+  private static List<String> claimStaking(
+      IncentiveSession session, RewardSummary summary, Transactions transactions) {
+    var call = new IncentiveCall.ClaimStakingRewards(summary.account());
+    int count = summary.unpaidWeeks().claims(summary.now()).size();
+    transactions.add(call);
+    for (int i = 1; i < count; i++) {
+      transactions.addFollowing(call, STAKING_CLAIM_GAS);
     }
-    transactions.send(String.join("\n", lines), json(due, summary.stakingClaimable()));
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Claims "
+            + RewardText.tokens(summary.stakingClaimable())
+            + " for staking, to "
+            + session.staking().recipient(summary.account())
+            + (count == 1 ? "." : ". That takes " + count + " claims, since one covers 52 weeks."));
+    if (summary.unpaidWeeks().isLastWeekUnfunded(summary.now())) {
+      lines.add(
+          "Nothing was paid in for last week. If that happens after your claim, you may get no part of it.");
+    }
+    return lines;
   }
 
-  /** Weeks without rewards also count towards a claim's limit, so a claim of 0 can be needed. */
-  private static boolean isStakingBehind(IncentiveSession session, RewardSummary summary) {
-    return summary.problems().isEmpty()
-        && summary.lock().weightAt(summary.now()).signum() > 0
-        && session
-            .staking()
-            .firstUnpaidWeek(summary.account())
-            .filter(week -> week.plus(StakingRewards.MAX_WEEKS_PER_CLAIM).end() <= summary.now())
-            .isPresent();
-  }
-
-  /** A paused or empty contract of performance rewards must not hold back those of staking. */
+  /**
+   * Returns the oldest claims that the contract can pay. If that is none, the command fails with
+   * the reason, unless it has staking rewards to collect.
+   */
   private List<Claim> payable(IncentiveSession session, List<Claim> due, boolean claimsStaking) {
-    List<Claim> batch = due.stream().limit(Claim.MAX_EPOCHS_PER_CALL).toList();
-    if (batch.isEmpty() || !claimsStaking) {
-      return batch;
+    if (due.isEmpty()) {
+      return due;
     }
     Optional<IncentiveRefusal> refusal =
-        session.contracts().refusal(session.account(), call(batch));
-    refusal.ifPresent(
-        reason -> change.note("Performance rewards have to wait: " + reason.message() + "."));
-    return refusal.isPresent() ? List.of() : batch;
+        session.contracts().refusal(session.account(), call(due.subList(0, 1)));
+    if (refusal.isPresent()) {
+      if (!claimsStaking) {
+        throw IncentiveSession.explain(refusal.get());
+      }
+      change.note("Performance rewards have to wait: " + refusal.get().message() + ".");
+      return List.of();
+    }
+    BigInteger funds = session.staking().balance(session.address(IncentiveContract.REWARDS));
+    int count = due.size();
+    while (Claim.total(due.subList(0, count)).compareTo(funds) > 0) {
+      count--;
+    }
+    if (count < due.size()) {
+      change.note(
+          RewardText.tokens(Claim.total(due.subList(count, due.size())))
+              + " for performance have to wait until the network's owner funds the contract.");
+    }
+    return due.subList(0, count);
   }
 
   private static IncentiveCall call(List<Claim> claims) {
@@ -120,6 +149,16 @@ public final class ClaimCommand implements Runnable {
   }
 
   private static CommandException nothingDue(RewardSummary summary) {
+    if (summary.stakingRefusal().isPresent() && summary.stakingClaimable().signum() > 0) {
+      IncentiveRefusal refusal = summary.stakingRefusal().get();
+      return new CommandException(
+          ExitStatus.FAILED,
+          refusal.error().solidityName(),
+          RewardText.tokens(summary.stakingClaimable())
+              + " are owed for staking, but "
+              + RewardSummary.text(refusal),
+          null);
+    }
     String cause =
         summary.claims().reversed().stream()
             .findFirst()

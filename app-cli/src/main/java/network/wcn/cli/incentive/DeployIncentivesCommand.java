@@ -1,17 +1,31 @@
 package network.wcn.cli.incentive;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.Role;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.metrics.Metrics;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +37,9 @@ import picocli.CommandLine.Option;
     name = "deploy",
     description = "Deploys the registry, the performance manager and the rewards.")
 final class DeployIncentivesCommand implements Runnable {
+  /** Grants a role or proposes an admin. */
+  private static final long ROLE_GAS = 75_000;
+
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private ParameterOptions parameterOptions = new ParameterOptions();
 
@@ -36,8 +53,23 @@ final class DeployIncentivesCommand implements Runnable {
   @Option(
       names = "--admin",
       paramLabel = "ADDRESS",
-      description = "Gets all other roles, and may be a timelock. Default: who deploys.")
+      description = "May be a timelock. Who deploys is the admin until this one runs accept-admin.")
   private @Nullable OperatorId admin;
+
+  @Option(
+      names = "--guardian",
+      paramLabel = "ADDRESS",
+      description = "May void a report in review.")
+  private List<OperatorId> guardians = List.of();
+
+  @Option(names = "--pauser", paramLabel = "ADDRESS", description = "May pause, but not resume.")
+  private List<OperatorId> pausers = List.of();
+
+  @Option(
+      names = "--registry-manager",
+      paramLabel = "ADDRESS",
+      description = "May register and remove operators.")
+  private List<OperatorId> registryManagers = List.of();
 
   @Option(
       names = "--distributor-address",
@@ -57,9 +89,11 @@ final class DeployIncentivesCommand implements Runnable {
     if (hasTestToken && distributor != null) {
       throw change.wrongUsage("one only: --test-token or --distributor-address");
     }
-    if (oracle.isZero() || OperatorId.ZERO.equals(admin)) {
-      throw change.wrongUsage("nobody has the key of the zero address");
-    }
+    IncentiveSession.requireUsable(
+        change,
+        Stream.concat(
+            Stream.of(oracle, admin).filter(Objects::nonNull),
+            holders().values().stream().flatMap(List::stream)));
     ContractOptions.ChainAccess access = change.stakingAccess();
     OperatorId sender = access.signer().orElseThrow(change::noAccount).account();
     try (EvmConnection chain =
@@ -90,6 +124,15 @@ final class DeployIncentivesCommand implements Runnable {
                     + " and the stake of the distributor "
                     + address)
             .orElse("a new test token, all of which the admin gets, with its own stake");
+    JsonObject json =
+        new JsonObject()
+            .put("chain_id", chain.chainId())
+            .put("admin", holder)
+            .put("admin_must_accept", !holder.equals(sender))
+            .put("oracle", oracle)
+            .put("parameters", ParameterOptions.json(parameters));
+    var deployment = new IncentiveDeployment(chain, sender, progress(json));
+    List<IncentiveCall> roleCalls = roleCalls(sender);
     String text =
         String.join(
             "\n",
@@ -99,41 +142,115 @@ final class DeployIncentivesCommand implements Runnable {
                 + sender
                 + ".",
             "  They use " + stake + ".",
-            "  Admin: " + holder + ". Oracle: " + oracle + ".",
-            "  From the next epoch on: " + RewardText.parameters(parameters) + ".");
-    JsonObject json =
-        new JsonObject()
-            .put("chain_id", chain.chainId())
-            .put("admin", holder)
-            .put("oracle", oracle)
-            .put("parameters", ParameterOptions.json(parameters));
+            "  " + roles(sender),
+            "  From the next epoch on: " + RewardText.parameters(parameters) + ".",
+            FeeCheck.check(chain, sender, plan(deployment, sender, roleCalls.size()), json));
     if (!Transactions.isAgreed(change, text, json)) {
       return;
     }
-    var deployment =
-        new IncentiveDeployment(
-            chain,
-            holder,
-            (contract, address, gasUsed) -> {
-              change.note(
-                  String.format(
-                      Locale.ROOT,
-                      "%s is at %s, for %,d gas.",
-                      contract.label(),
-                      address,
-                      gasUsed));
-              json.put(contract.label() + "_address", address);
-            });
     OperatorId rewards =
         change.send(
             sender,
             () ->
                 deployment.deployRewards(
-                    existing.orElseGet(deployment::deployTestStaking), oracle, parameters));
+                    existing.orElseGet(() -> deployment.deployTestStaking(holder)),
+                    oracle,
+                    parameters));
     change.tell("REWARDS_CONTRACT_ADDRESS=" + rewards);
+    giveRoles(chain, rewards, roleCalls);
     change.finish(
         json,
         "done",
-        "Next: wcn admin incentives register for each operator, then wcn admin incentives fund.");
+        "Next: wcn admin incentives register for each operator, then wcn admin incentives fund."
+            + (holder.equals(sender)
+                ? ""
+                : "\nYou are the admin until "
+                    + holder
+                    + " runs wcn admin incentives accept-admin."));
+  }
+
+  private IncentiveDeployment.Listener progress(JsonObject json) {
+    return (contract, address, gasUsed) -> {
+      change.note(
+          String.format(
+              Locale.ROOT, "%s is at %s, for %,d gas.", contract.label(), address, gasUsed));
+      json.put(contract.label() + "_address", address);
+    };
+  }
+
+  private List<IncentiveContract> contracts() {
+    return hasTestToken
+        ? List.of(IncentiveContract.values())
+        : List.of(
+            IncentiveContract.REGISTRY,
+            IncentiveContract.PERFORMANCE_MANAGER,
+            IncentiveContract.REWARDS);
+  }
+
+  private Map<Role, List<OperatorId>> holders() {
+    return new EnumMap<>(
+        Map.of(
+            Role.GUARDIAN,
+            guardians,
+            Role.PAUSER,
+            pausers,
+            Role.REGISTRY_MANAGER,
+            registryManagers));
+  }
+
+  private String roles(OperatorId sender) {
+    StringBuilder text = new StringBuilder("Admin: " + sender);
+    if (admin != null && !admin.equals(sender)) {
+      text.append(", until ").append(admin).append(" accepts");
+    }
+    text.append(". Oracle: ").append(oracle).append(".");
+    holders()
+        .forEach((role, accounts) ->
+            accounts.forEach(
+                account -> text.append("\n  Role %s: %s.".formatted(role.label(), account))));
+    return text.toString();
+  }
+
+  private List<IncentiveCall> roleCalls(OperatorId sender) {
+    List<IncentiveCall> calls = new ArrayList<>();
+    for (IncentiveContract contract : contracts()) {
+      holders()
+          .forEach((role, accounts) -> {
+            if (role.existsIn(contract)) {
+              accounts.forEach(
+                  id -> calls.add(new IncentiveCall.SetRole(contract, role, id, true)));
+            }
+          });
+      if (admin != null && !admin.equals(sender) && Role.ADMIN.existsIn(contract)) {
+        calls.add(new IncentiveCall.ProposeAdmin(contract, admin));
+      }
+    }
+    return calls;
+  }
+
+  private List<PlannedTransaction> plan(
+      IncentiveDeployment deployment, OperatorId sender, int roleCallCount) {
+    List<PlannedTransaction> plan = new ArrayList<>();
+    contracts().forEach(contract -> plan.addAll(deployment.plan(contract)));
+    plan.addAll(
+        Collections.nCopies(
+            roleCallCount, PlannedTransaction.call(sender, Bytes.empty()).assuming(ROLE_GAS)));
+    return plan;
+  }
+
+  private void giveRoles(EvmConnection chain, OperatorId rewards, List<IncentiveCall> calls) {
+    if (calls.isEmpty()) {
+      return;
+    }
+    try {
+      IncentiveContracts contracts = EvmIncentiveContracts.ofRewards(chain, rewards);
+      List<CallReceipt> _ =
+          change.during("Giving the roles", () -> calls.stream().map(contracts::submit).toList());
+    } catch (ChainException e) {
+      throw new CommandException(
+          "the contracts are deployed at %s, but roles are missing (%s). Do not deploy again: give them with wcn admin incentives role and transfer-admin"
+              .formatted(rewards, e.getMessage()),
+          e);
+    }
   }
 }

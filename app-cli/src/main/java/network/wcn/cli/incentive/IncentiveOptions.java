@@ -9,7 +9,6 @@ import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.incentive.Epoch;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
 import network.wcn.port.metrics.Metrics;
@@ -22,9 +21,6 @@ import picocli.CommandLine.Option;
 final class IncentiveOptions {
   private static final String REWARDS_VARIABLE = "REWARDS_CONTRACT_ADDRESS";
   private static final String DISTRIBUTOR_VARIABLE = "STAKING_DISTRIBUTOR_ADDRESS";
-
-  /** How long a signature for the registry holds, so that it can be passed on to somebody else. */
-  static final long SIGNATURE_SECONDS = Epoch.WEEK_SECONDS;
 
   @Option(
       names = "--rewards-address",
@@ -68,6 +64,7 @@ final class IncentiveOptions {
         new EvmConnection(access.settings(), access.signer(), Metrics.none())) {
       task.accept(
           new IncentiveSession(
+              chain,
               contracts(options, chain),
               access.signer(),
               Optional.ofNullable(account).or(() -> signer),

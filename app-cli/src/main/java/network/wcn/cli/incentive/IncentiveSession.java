@@ -2,10 +2,14 @@ package network.wcn.cli.incentive;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.incentive.Governance;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.input.TypedAddress;
+import network.wcn.app.base.command.Output;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveContract;
@@ -19,20 +23,41 @@ import org.jspecify.annotations.Nullable;
 
 /** One command's connection to the contracts, with the errors for what the user left out. */
 final class IncentiveSession {
+  private final EvmConnection chain;
   private final IncentiveContracts contracts;
   private final Optional<ChainSigner> signer;
   private final Optional<OperatorId> account;
   private final ContractOptions options;
 
   IncentiveSession(
+      EvmConnection chain,
       IncentiveContracts contracts,
       Optional<ChainSigner> signer,
       Optional<OperatorId> account,
       ContractOptions options) {
+    this.chain = chain;
     this.contracts = contracts;
     this.signer = signer;
     this.account = account;
     this.options = options;
+  }
+
+  EvmConnection chain() {
+    return chain;
+  }
+
+  Governance governance() {
+    return new Governance(chain, contracts);
+  }
+
+  /** Fails the command if a contract is too old for it. */
+  void requireCurrent(IncentiveContract contract) {
+    if (governance().isOutdated(contract)) {
+      throw new CommandException(
+          "the contract "
+              + contract.label()
+              + " is of an earlier release, which cannot do this: run wcn admin incentives upgrade");
+    }
   }
 
   IncentiveContracts contracts() {
@@ -93,6 +118,21 @@ final class IncentiveSession {
             .withClusterAddress(clusterAddress)
             .orElseThrow(() ->
                 new CommandException("the operator " + clusterAddress + " is not registered"));
+  }
+
+  /** Refuses the zero address, whose key nobody has. */
+  static void requireUsable(Output output, Stream<OperatorId> accounts) {
+    if (accounts.anyMatch(OperatorId::isZero)) {
+      throw output.wrongUsage("nobody has the key of the zero address");
+    }
+  }
+
+  /** Refuses a recipient of tokens that could never move them again. */
+  void requireRecipient(OperatorId recipient) {
+    requireUsable(options, Stream.of(recipient));
+    if (contracts.addresses().containsValue(recipient)) {
+      throw options.wrongUsage(recipient + " is a contract of stake and rewards, and no wallet");
+    }
   }
 
   /** Returns the failure for a refusal, with what to do where that is not obvious. */

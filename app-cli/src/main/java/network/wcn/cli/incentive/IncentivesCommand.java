@@ -1,10 +1,6 @@
 package network.wcn.cli.incentive;
 
 import java.math.BigInteger;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
@@ -17,10 +13,10 @@ import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.NetworkKey;
+import network.wcn.domain.incentive.ReportRules;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.UtcTime;
-import network.wcn.domain.membership.NodeOperator;
 import network.wcn.port.incentive.PerformanceReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +27,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "incentives",
     description = "Deploys, funds and administers the rewards of operators.",
-    subcommands = DeployIncentivesCommand.class,
+    subcommands = {
+      DeployIncentivesCommand.class,
+      UpgradeCommand.class,
+      RoleCommands.SetRole.class,
+      RoleCommands.ShowRoles.class,
+      RoleCommands.TransferAdmin.class,
+      RoleCommands.AcceptAdmin.class,
+      FundsCommands.Payments.class,
+      FundsCommands.RecordPayment.class,
+      FundsCommands.EmergencyWithdraw.class
+    },
     footer = {
       "",
       "If the admin is a timelock or a multi-signature wallet, --account ADDRESS",
@@ -155,8 +161,15 @@ public final class IncentivesCommand extends CommandGroup {
               required = true,
               paramLabel = "PEER_ID",
               description = "The key that signed.")
-          PeerId peer) {
+          PeerId peer,
+      @Option(
+              names = "--force",
+              description = "Also if the cluster does not list the operator yet.")
+          boolean isForced) {
     requireSeparate(operator, owner);
+    if (!isForced) {
+      requireInCluster(change, operator);
+    }
     NetworkKey key =
         new NetworkKey(
             peer.publicKey()
@@ -174,6 +187,23 @@ public final class IncentivesCommand extends CommandGroup {
             + ".\nFrom the next epoch on, its uptime is paid to "
             + owner
             + ": be sure that this is its account.");
+  }
+
+  /** The oracle finds no nodes for an address that the cluster does not list. */
+  private static void requireInCluster(ContractOptions options, OperatorId operator) {
+    if (!options.hasAddress()) {
+      options.note(
+          "Warning: without --contract-address it is not checked that the cluster lists "
+              + operator);
+      return;
+    }
+    options.run(cluster -> {
+      if (cluster.view().slotOf(operator).isEmpty()) {
+        throw new CommandException(
+            operator
+                + " is no operator of the cluster, so the oracle cannot measure it: see wcn admin view, or give --force if it joins later");
+      }
+    });
   }
 
   @Command(name = "remove", description = "Takes an operator out; it loses the running epoch.")
@@ -239,7 +269,10 @@ public final class IncentivesCommand extends CommandGroup {
   void closeEpoch(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--epoch", required = true, description = "The first without a report.")
+      @Option(
+              names = "--epoch",
+              required = true,
+              description = "The first without a report, or a voided one.")
           int number) {
     send(
         change,
@@ -248,26 +281,27 @@ public final class IncentivesCommand extends CommandGroup {
         "Closes epoch " + number + " for good. Nobody is paid for it.");
   }
 
-  @Command(
-      name = "payments",
-      description = "Prints an epoch's unclaimed rewards as CSV, to pay them by hand.")
-  void payments(
-      @Mixin ContractOptions options,
+  @Command(name = "void", description = "Stops a wrong report before it can be claimed.")
+  void voidReport(
+      @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--epoch", required = true, description = "One whose report is final.")
+      @Option(names = "--epoch", required = true, description = "One that status lists in review.")
           int number) {
-    Epoch epoch = options.checked(() -> new Epoch(number));
-    Map<OperatorId, String> names = new HashMap<>();
-    options.run(cluster ->
-        IntStream.range(0, cluster.view().operatorSlots().size())
-            .mapToObj(cluster::at)
-            .flatMap(Optional::stream)
-            .filter(NodeOperator.class::isInstance)
-            .map(NodeOperator.class::cast)
-            .forEach(operator -> names.put(operator.id(), operator.name())));
-    incentives.run(options, session -> new PaymentTable(session, epoch, names).print(options));
-    options.note(
-        "The contract does not learn of payments by hand: keep it empty or paused, or they are made twice.");
+    Epoch epoch = change.checked(() -> new Epoch(number));
+    incentives.run(
+        change,
+        session -> {
+          long claimableAt = session.performance().claimableAt(epoch);
+          session.requireCurrent(IncentiveContract.PERFORMANCE_MANAGER);
+          Transactions.check(
+              ReportRules.voidRefusal(epoch, claimableAt, session.contracts().now()));
+          new Transactions(session, change)
+              .add(new IncentiveCall.VoidReport(epoch))
+              .send(
+                  "Voids the report of epoch %s, which would pay from %s.\nThe oracle can send another at any time: if its key is stolen, pause performance_manager first."
+                      .formatted(epoch, UtcTime.text(claimableAt)),
+                  new JsonObject().put("epoch", number));
+        });
   }
 
   /** Makes one call on a network that has performance rewards. */

@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import network.wcn.adapter.evm.incentive.Governance;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.RegisteredOperator;
@@ -40,14 +43,35 @@ final class IncentivesStatus {
           lines.add(String.format(Locale.ROOT, "  %-20s %s", contract.label(), address));
           json.put(contract.label() + "_address", address);
         });
+    governance(session.governance());
     staking(session.staking(), running);
     session
         .contracts()
         .performance()
         .ifPresent(performance -> {
           reports(performance, running);
+          reviews(performance, now);
+          funds(session, performance, now);
           operators(session, performance, now);
         });
+  }
+
+  private void governance(Governance governance) {
+    List<IncentiveContract> own = governance.ownContracts();
+    List<IncentiveContract> outdated = own.stream().filter(governance::isOutdated).toList();
+    if (!outdated.isEmpty()) {
+      lines.add("Waiting for wcn admin incentives upgrade: " + RewardText.labels(outdated) + ".");
+    }
+    List<String> offered =
+        own.stream()
+            .flatMap(contract -> governance.pendingAdmin(contract).stream())
+            .map(OperatorId::toString)
+            .distinct()
+            .toList();
+    offered.forEach(
+        account -> lines.add(account + " is offered the admin's roles, and has not accepted yet."));
+    json.put("outdated", outdated.stream().map(IncentiveContract::label).toList())
+        .put("pending_admins", offered);
   }
 
   private void staking(StakingReader staking, Epoch running) {
@@ -100,17 +124,53 @@ final class IncentivesStatus {
         .put("paused", paused);
   }
 
+  private void reviews(PerformanceReader performance, long now) {
+    List<JsonObject> inReview = new ArrayList<>();
+    List<Long> voided = new ArrayList<>();
+    // Any account's claims tell the times of all epochs, in one request for each year.
+    for (Claim claim :
+        performance.claims(OperatorId.ZERO, performance.firstEpoch(), performance.nextEpoch())) {
+      Epoch epoch = claim.epoch();
+      if (claim.claimableAt() == 0) {
+        lines.add("The report of epoch " + epoch + " was voided, and none has replaced it.");
+        voided.add(epoch.number());
+      } else if (now < claim.claimableAt()) {
+        long revision = performance.accepted(epoch).orElseThrow().revision();
+        lines.add(
+            "In review until %s: revision %s of epoch %s."
+                .formatted(UtcTime.text(claim.claimableAt()), revision, epoch));
+        inReview.add(
+            new JsonObject()
+                .put("epoch", epoch.number())
+                .put("revision", revision)
+                .put("claimable_at", claim.claimableAt()));
+      }
+    }
+    json.put("reports_in_review", inReview).put("voided_epochs", voided);
+  }
+
+  private void funds(IncentiveSession session, PerformanceReader performance, long now) {
+    BigInteger balance = session.staking().balance(session.address(IncentiveContract.REWARDS));
+    RewardDebts debts = RewardDebts.read(performance, now);
+    BigInteger shortfall = debts.shortfall(balance);
+    lines.add(
+        "The rewards contract holds %s WCT and owes %s, of which %s can be claimed now.%s"
+            .formatted(
+                Tokens.rounded(balance),
+                Tokens.rounded(debts.total()),
+                Tokens.rounded(debts.due()),
+                shortfall.signum() > 0 ? " It lacks " + RewardText.tokens(shortfall) + "." : ""));
+    json.put("balance_wei", balance.toString())
+        .put("owed_wei", debts.total().toString())
+        .put("due_wei", debts.due().toString())
+        .put("shortfall_wei", shortfall.toString());
+  }
+
   private void operators(IncentiveSession session, PerformanceReader performance, long now) {
     List<RegisteredOperator> operators = performance.registry().active();
-    BigInteger balance = session.staking().balance(session.address(IncentiveContract.REWARDS));
     RewardParameters next = performance.parameters(Epoch.at(now).plus(1));
     BigInteger weekly = next.maxReward().multiply(BigInteger.valueOf(operators.size()));
-    lines.add(
-        "The rewards contract holds "
-            + Tokens.rounded(balance)
-            + " WCT, unclaimed rewards included. A week costs at most "
-            + Tokens.rounded(weekly)
-            + " WCT.");
+    lines.add("A week costs at most " + Tokens.rounded(weekly) + " WCT.");
     lines.add(
         operators.size()
             + " operators are registered, with this stake weight at the next epoch's start:");
@@ -134,9 +194,7 @@ final class IncentivesStatus {
               .put("network_key", operator.key())
               .put("next_weight_wei", weight.toString()));
     }
-    json.put("balance_wei", balance.toString())
-        .put("max_weekly_cost_wei", weekly.toString())
-        .put("operators", rows);
+    json.put("max_weekly_cost_wei", weekly.toString()).put("operators", rows);
   }
 
   void print(Output output) {

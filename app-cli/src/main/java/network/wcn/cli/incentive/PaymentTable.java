@@ -1,6 +1,5 @@
 package network.wcn.cli.incentive;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,6 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveError;
@@ -24,14 +22,15 @@ final class PaymentTable {
       "name,epoch,operator_id,cluster_address,pay_to,score_bps,tokens,note";
 
   /** One operator's line. */
-  record Row(String name, RegisteredOperator operator, OperatorId payTo, Claim claim) {
-    BigInteger owed() {
-      return claim.isPaid() ? BigInteger.ZERO : claim.amount();
-    }
-
+  record Row(
+      String name,
+      RegisteredOperator operator,
+      OperatorId payTo,
+      Claim claim,
+      boolean isPaidByHand) {
     String note() {
       if (claim.isPaid()) {
-        return "claimed on chain";
+        return isPaidByHand ? "paid by hand" : "claimed on chain";
       }
       return claim.hasEnoughStake() ? "" : "too little stake";
     }
@@ -45,32 +44,41 @@ final class PaymentTable {
    */
   PaymentTable(IncentiveSession session, Epoch epoch, Map<OperatorId, String> names) {
     PerformanceReader performance = session.performance();
-    AcceptedReport report =
-        performance
-            .accepted(epoch)
-            .orElseThrow(() -> IncentiveSession.explain(IncentiveError.NO_REPORT.with(epoch)));
-    if (session.contracts().now() < report.claimableAt()) {
-      throw IncentiveSession.explain(
-          IncentiveError.EPOCH_NOT_FINALIZED.with(epoch, report.claimableAt()));
+    long claimableAt = performance.claimableAt(epoch);
+    if (claimableAt == 0) {
+      throw IncentiveSession.explain(IncentiveError.NO_REPORT.with(epoch));
+    }
+    if (session.contracts().now() < claimableAt) {
+      throw IncentiveSession.explain(IncentiveError.EPOCH_NOT_FINALIZED.with(epoch, claimableAt));
     }
     for (RegisteredOperator operator : performance.registry().operators()) {
       if (operator.isEligible(epoch)) {
         OperatorId owner = performance.ownerAt(operator.id(), epoch);
+        Claim claim = performance.claims(owner, epoch, epoch.plus(1)).getFirst();
         rows.add(
             new Row(
                 names.getOrDefault(operator.clusterAddress(), ""),
                 operator,
                 performance.recipient(owner),
-                performance.claims(owner, epoch, epoch.plus(1)).getFirst()));
+                claim,
+                claim.isPaid() && performance.isPaidByHand(operator.id(), epoch)));
       }
     }
+  }
+
+  List<Row> rows() {
+    return List.copyOf(rows);
   }
 
   void print(Output output) {
     output.answer(
         Stream.concat(Stream.of(HEADER), rows.stream().map(PaymentTable::line))
             .collect(Collectors.joining("\n")),
-        new JsonObject().put("payments", rows.stream().map(PaymentTable::json).toList()));
+        json(rows));
+  }
+
+  static JsonObject json(List<Row> rows) {
+    return new JsonObject().put("payments", rows.stream().map(PaymentTable::json).toList());
   }
 
   private static String line(Row row) {
@@ -81,7 +89,7 @@ final class PaymentTable {
             row.operator().clusterAddress(),
             row.payTo(),
             row.claim().scoreBps(),
-            Tokens.decimal(row.owed()).toPlainString(),
+            Tokens.decimal(row.claim().owed()).toPlainString(),
             row.note())
         .map(Object::toString)
         .collect(Collectors.joining(","));
@@ -106,7 +114,7 @@ final class PaymentTable {
         .put("cluster_address", row.operator().clusterAddress())
         .put("pay_to", row.payTo())
         .put("score_bps", row.claim().scoreBps())
-        .put("amount_wei", row.owed().toString())
+        .put("amount_wei", row.claim().owed().toString())
         .put("note", row.note());
   }
 }

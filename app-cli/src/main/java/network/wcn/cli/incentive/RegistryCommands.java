@@ -49,10 +49,6 @@ public final class RegistryCommands {
     return key;
   }
 
-  private static long deadline(IncentiveSession session) {
-    return session.contracts().now() + IncentiveOptions.SIGNATURE_SECONDS;
-  }
-
   /** Prints a signature as the command that somebody else has to run. */
   private static void passOn(
       Output output, String to, String command, Bytes signature, long deadline) {
@@ -76,6 +72,7 @@ public final class RegistryCommands {
       name = "registration",
       description = "Signs the request with which the network's owner registers you for rewards.")
   public static final class Registration implements Runnable {
+    @Mixin private ValidityOptions validity = new ValidityOptions();
     @Mixin private ContractOptions options = new ContractOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
@@ -95,7 +92,9 @@ public final class RegistryCommands {
             IncentivesCommand.requireSeparate(operator, owner);
             var message =
                 new RegistryMessage.Registration(
-                    new NetworkKey(key.publicKey()), owner, deadline(session));
+                    new NetworkKey(key.publicKey()),
+                    owner,
+                    validity.deadline(options, session.contracts().now()));
             passOn(
                 options,
                 "the network's owner",
@@ -116,6 +115,7 @@ public final class RegistryCommands {
       name = "rotate-key",
       description = "Replaces the operator's network key in the registry of rewards.")
   public static final class RotateKey implements Runnable {
+    @Mixin private ValidityOptions validity = new ValidityOptions();
     @Mixin private ChangeOptions change = new ChangeOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
@@ -137,7 +137,9 @@ public final class RegistryCommands {
             RegisteredOperator operator = session.operator(null);
             var message =
                 new RegistryMessage.Rotation(
-                    operator, new NetworkKey(newKey.publicKey()), deadline(session));
+                    operator,
+                    new NetworkKey(newKey.publicKey()),
+                    validity.deadline(change, session.contracts().now()));
             Bytes digest = session.performance().digest(message);
             new Transactions(session, change)
                 .add(
@@ -166,6 +168,7 @@ public final class RegistryCommands {
       name = "accept-transfer",
       description = "Signs your consent to become the owner of an operator's rewards.")
   public static final class AcceptTransfer implements Runnable {
+    @Mixin private ValidityOptions validity = new ValidityOptions();
     @Mixin private ContractOptions options = new ContractOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
@@ -181,7 +184,9 @@ public final class RegistryCommands {
             IncentivesCommand.requireSeparate(operator, signer.account());
             var message =
                 new RegistryMessage.OwnerChange(
-                    session.operator(operator), signer.account(), deadline(session));
+                    session.operator(operator),
+                    signer.account(),
+                    validity.deadline(options, session.contracts().now()));
             Bytes digest = session.performance().digest(message);
             try {
               passOn(
@@ -262,7 +267,8 @@ public final class RegistryCommands {
                         + running.plus(1)
                         + " on.\n"
                         + "No stake moves. The new owner's: "
-                        + RewardText.lock(session.staking().lock(newOwner))
+                        + RewardText.lock(
+                            session.staking().lock(newOwner), session.staking().vesting(newOwner))
                         + ".\n"
                         + RewardText.outlook(
                             session.staking().lock(newOwner),

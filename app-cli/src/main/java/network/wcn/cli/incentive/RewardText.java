@@ -3,9 +3,11 @@ package network.wcn.cli.incentive;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import network.wcn.app.base.incentive.RewardSummary;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorUptime;
@@ -26,11 +28,25 @@ final class RewardText {
     return Tokens.exact(wei) + " WCT";
   }
 
-  static String lock(StakeLock lock) {
+  /** Returns like {@code 1 claim} or {@code 2 claims}. */
+  static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  static String labels(List<IncentiveContract> contracts) {
+    return contracts.stream().map(IncentiveContract::label).collect(Collectors.joining(", "));
+  }
+
+  /** Returns a lock, with its transferred and vesting parts if it has the latter. */
+  static String lock(StakeLock lock, BigInteger vesting) {
     if (!lock.exists()) {
       return "nothing is locked";
     }
     return tokens(lock.amount())
+        + (vesting.signum() == 0
+            ? ""
+            : " (%s transferred, %s vesting)"
+                .formatted(Tokens.exact(lock.amount().subtract(vesting)), Tokens.exact(vesting)))
         + (lock.isPermanent()
             ? ", locked permanently: free only "
                 + lock.permanentWeeks()
@@ -88,8 +104,12 @@ final class RewardText {
             + UtcTime.text(summary.epoch().end())
             + ".");
     summary.week().ifPresent(week -> lines.addAll(week(summary, week)));
+    lines.add(
+        "  Staking earns "
+            + Tokens.rounded(summary.unpaidWeeks().running(summary.now()))
+            + " WCT, by what was paid in for it so far.");
     lines.add("");
-    lines.add("Stake: " + lock(summary.lock()) + ".");
+    lines.add("Stake: " + lock(summary.lock(), summary.vesting()) + ".");
     lines.add("  Its weight is " + Tokens.rounded(summary.lock().weightAt(summary.now())) + ".");
     lines.add("  " + outlook(summary.lock(), summary.minStakeWeight(), summary.epoch()));
     lines.add("");

@@ -1,10 +1,14 @@
 package network.wcn.cli.incentive;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.domain.identity.OperatorId;
@@ -17,9 +21,15 @@ import network.wcn.port.incentive.IncentiveContracts;
 
 /** Checks a command's calls, shows what they do, asks, and sends them one after another. */
 final class Transactions {
+  /**
+   * For a call that cannot be estimated before its approval: a new lock on OP Mainnet's contract.
+   */
+  private static final long SPENDING_GAS = 550_000;
+
   private final IncentiveSession session;
   private final ChangeOptions options;
   private final List<IncentiveCall> calls = new ArrayList<>();
+  private final List<PlannedTransaction> plan = new ArrayList<>();
 
   Transactions(IncentiveSession session, ChangeOptions options) {
     this.session = session;
@@ -27,10 +37,22 @@ final class Transactions {
   }
 
   /** Adds a call, which the contract must accept as things stand. */
+  @CanIgnoreReturnValue
   Transactions add(IncentiveCall call) {
     check(session.contracts().refusal(session.account(), call));
-    calls.add(call);
+    append(call, OptionalLong.empty());
     return this;
+  }
+
+  /** Adds a call that builds on an earlier one, so that it cannot be tried or estimated yet. */
+  void addFollowing(IncentiveCall call, long assumedGas) {
+    append(call, OptionalLong.of(assumedGas));
+  }
+
+  private void append(IncentiveCall call, OptionalLong assumedGas) {
+    IncentiveContracts.EncodedCall encoded = session.contracts().encode(call);
+    calls.add(call);
+    plan.add(new PlannedTransaction(Optional.of(encoded.to()), encoded.data(), assumedGas));
   }
 
   /** Adds a call by which {@code spender} takes tokens, after an approval of just that amount. */
@@ -48,10 +70,30 @@ final class Transactions {
           IncentiveError.INSUFFICIENT_BALANCE.with(account, balance, amount));
     }
     if (session.staking().allowance(account, spender).compareTo(amount) < 0) {
-      calls.add(new IncentiveCall.Approve(spender, amount));
+      append(new IncentiveCall.Approve(spender, amount), OptionalLong.empty());
+      addFollowing(call, SPENDING_GAS);
+    } else {
+      append(call, OptionalLong.empty());
     }
-    calls.add(call);
     return this;
+  }
+
+  /** Makes one call to each of these contracts; without any, says that nothing has to change. */
+  static void sendToEach(
+      IncentiveSession session,
+      ChangeOptions options,
+      List<IncentiveContract> contracts,
+      Function<IncentiveContract, IncentiveCall> call,
+      String text,
+      JsonObject json) {
+    json.put("contracts", contracts.stream().map(IncentiveContract::label).toList());
+    if (contracts.isEmpty()) {
+      options.finish(json, "unchanged", "Nothing to change: the contracts say that already.");
+      return;
+    }
+    Transactions transactions = new Transactions(session, options);
+    contracts.stream().map(call).forEach(transactions::add);
+    transactions.send(text + "\nContracts: " + RewardText.labels(contracts) + ".", json);
   }
 
   /** Fails the command if there is a refusal. */
@@ -66,14 +108,11 @@ final class Transactions {
     IncentiveContracts contracts = session.contracts();
     OperatorId account = options.isDryRun() ? session.account() : session.signer().account();
     List<JsonObject> encoded =
-        calls.stream()
-            .map(contracts::encode)
-            .map(call ->
-                new JsonObject().put("to", call.to()).put("data", "0x" + call.data().toHex()))
-            .toList();
+        calls.stream().map(contracts::encode).map(Transactions::json).toList();
     json.put("account", account).put("chain_id", contracts.chainId()).put("calls", encoded);
-    if (!isAgreed(
-        options, text + "\nSent by " + account + " on chain " + contracts.chainId() + ".", json)) {
+    String sender = "Sent by " + account + " on chain " + contracts.chainId() + ". ";
+    String fee = FeeCheck.check(session.chain(), account, plan, json);
+    if (!isAgreed(options, text + "\n" + sender + fee, json)) {
       return;
     }
     long gasUsed = 0;
@@ -89,6 +128,11 @@ final class Transactions {
         json.put("gas_used", gasUsed),
         "done",
         String.format(Locale.ROOT, "Done for %,d gas.", gasUsed));
+  }
+
+  /** Returns a call as a wallet or a timelock takes it. */
+  static JsonObject json(IncentiveContracts.EncodedCall call) {
+    return new JsonObject().put("to", call.to()).put("data", "0x" + call.data().toHex());
   }
 
   /** Asks; with {@code --json} too the user sees before what will move. */

@@ -15,6 +15,7 @@ import network.wcn.cli.contract.MaintenanceCommand;
 import network.wcn.cli.contract.MigrationWatch;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.cli.incentive.ClaimCommand;
+import network.wcn.cli.incentive.RecipientCommand;
 import network.wcn.cli.incentive.RegistryCommands;
 import network.wcn.cli.incentive.RewardsCommand;
 import network.wcn.cli.incentive.StakeCommand;
@@ -64,6 +65,7 @@ public final class OperatorCommand extends ContractCommandGroup {
         RewardsCommand.class,
         StakeCommand.class,
         ClaimCommand.class,
+        RecipientCommand.class,
         RegistryCommands.Registration.class,
         RegistryCommands.RotateKey.class,
         RegistryCommands.AcceptTransfer.class,

@@ -63,6 +63,13 @@ final class CommandChain implements AutoCloseable {
     contracts = options;
   }
 
+  /** Takes all ether from an account. */
+  void empty(int account) {
+    String _ =
+        DevelopmentChain.call(
+            process.port(), "anvil_setBalance", "\"%s\",\"0x0\"".formatted(address(account)));
+  }
+
   void moveTo(long time) {
     DevelopmentChain.moveTo(process.port(), time);
   }

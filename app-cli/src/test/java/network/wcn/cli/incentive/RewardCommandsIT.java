@@ -9,21 +9,15 @@ import static network.wcn.cli.incentive.CommandChain.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.adapter.evm.ChainSigner;
-import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.EvmContractDeployment;
-import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.incentive.Epoch;
-import network.wcn.domain.incentive.EpochReport;
-import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.Tokens;
@@ -33,73 +27,25 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
-import network.wcn.port.cluster.CallReceipt;
-import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.PerformanceReader;
-import network.wcn.tck.process.CommandRun;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's way from its registration to its rewards, and its owner's part in it. */
 class RewardCommandsIT {
-  private static final OperatorId OPERATOR = address(11);
+  private static final OperatorId OPERATOR = RewardNetwork.OPERATOR;
 
   @AutoClose private final CommandChain chain = new CommandChain();
-  @AutoClose private final EvmConnection oracle = chain.connect(ORACLE);
-  @AutoClose private final EvmConnection admin = chain.connect(ADMIN);
-  private final OperatorId rewards =
-      OperatorId.parse(
-          chain
-              .done(
-                  ADMIN,
-                  "admin incentives deploy --test-token --max-reward 1000 --json --oracle "
-                      + address(ORACLE))
-              .json()
-              .path("rewards_address")
-              .asText());
-  private final IncentiveContracts contracts = EvmIncentiveContracts.ofRewards(admin, rewards);
+  @AutoClose private final RewardNetwork network;
+  private final Path keys;
 
-  @TempDir Path keys;
-
-  @BeforeEach
-  void aliceIsRegisteredAndHasStake() throws IOException {
-    chain.use("--rewards-address " + rewards);
-    Files.writeString(keys.resolve("first"), SecretKey.random().secretText());
-    Files.writeString(keys.resolve("second"), SecretKey.random().secretText());
-    CallReceipt _ =
-        contracts.submit(new IncentiveCall.Transfer(address(ALICE), Tokens.wei(250_000)));
-    chain.done(
-        ADMIN,
-        printed(
-            chain.done(
-                0,
-                "operator registration --operator "
-                    + OPERATOR
-                    + " --account "
-                    + address(ALICE)
-                    + key("first"))));
-    chain.done(ALICE, "operator stake lock --tokens 250000 --weeks 104 --permanent");
-  }
-
-  private String key(String name) {
-    return " --secret-key-file " + keys.resolve(name);
-  }
-
-  private static String printed(CommandRun run) {
-    return run.out().strip().substring("wcn ".length());
-  }
-
-  private void report(Epoch epoch) {
-    chain.moveTo(epoch.end());
-    var report = EpochReport.of(epoch, List.of(new EpochReport.Entry(1, 40_119, 96_000, 9_950)));
-    CallReceipt _ =
-        EvmIncentiveContracts.ofRewards(oracle, rewards)
-            .submit(new IncentiveCall.SubmitReport(report, 1));
+  RewardCommandsIT(@TempDir Path keys) throws IOException {
+    this.keys = keys;
+    this.network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys);
   }
 
   @Test
@@ -107,7 +53,7 @@ class RewardCommandsIT {
     chain.moveTo(FIRST.start());
     assertThat(chain.done(ADMIN, "admin incentives parameters --max-reward 5").out())
         .contains("From epoch 2871 on");
-    report(FIRST);
+    network.report(FIRST);
     assertThat(chain.refused(ALICE, "operator claim"))
         .contains("can be claimed from Fri 2025-01-10 00:00 UTC");
     chain.moveTo(FIRST.finalAt());
@@ -123,7 +69,7 @@ class RewardCommandsIT {
 
     chain.done(ALICE, "operator claim");
 
-    assertThat(contracts.staking().balance(address(ALICE))).isEqualTo(Tokens.wei(995));
+    assertThat(network.contracts.staking().balance(address(ALICE))).isEqualTo(Tokens.wei(995));
     assertThat(chain.refused(ALICE, "operator claim")).contains("was paid for epoch 2870 already");
     assertThat(chain.refused(ALICE, "operator claim --epoch 2870 --json"))
         .contains("AlreadyClaimed");
@@ -134,15 +80,19 @@ class RewardCommandsIT {
     chain.moveTo(FIRST.start() + 1);
     chain.done(
         ALICE,
-        "operator rotate-key --new-secret-key-file " + keys.resolve("second") + key("first"));
-    String transfer = printed(chain.done(BOB, "operator accept-transfer --operator " + OPERATOR));
-    assertThat(chain.refused(ALICE, transfer + key("first"))).contains("and the registered one is");
-    assertThat(chain.refused(BOB, transfer + key("second")))
+        "operator rotate-key --new-secret-key-file "
+            + keys.resolve("second")
+            + network.key("first"));
+    String transfer =
+        RewardNetwork.printed(chain.done(BOB, "operator accept-transfer --operator " + OPERATOR));
+    assertThat(chain.refused(ALICE, transfer + network.key("first")))
+        .contains("and the registered one is");
+    assertThat(chain.refused(BOB, transfer + network.key("second")))
         .as("the key alone moves nothing")
         .contains("neither the operator's owner");
-    chain.done(ALICE, transfer + key("second"));
-    report(FIRST);
-    report(FIRST.plus(1));
+    chain.done(ALICE, transfer + network.key("second"));
+    network.report(FIRST);
+    network.report(FIRST.plus(1));
     chain.moveTo(FIRST.plus(1).finalAt());
 
     String payments = "admin incentives payments " + cluster("=1+1") + " --epoch ";
@@ -152,6 +102,67 @@ class RewardCommandsIT {
             "\"'=1+1\",2870,1," + OPERATOR + "," + address(ALICE) + ",9950,995,");
     assertThat(chain.done(0, payments + "2871").out())
         .contains(address(BOB) + ",9950,0,too little stake");
+    assertThat(chain.done(0, "admin incentives status").out())
+        .as("the former owner's epoch")
+        .contains("owes 995.00");
+  }
+
+  @Test
+  void whatIsPaidByHandIsNoLongerOwed() {
+    network.report(FIRST);
+    String record = "admin incentives record-payment --epoch 2870 --operator " + OPERATOR;
+    assertThat(chain.refused(ADMIN, record)).contains("can be claimed from");
+    network.report(FIRST.plus(1));
+    assertThat(chain.done(0, "admin incentives status").out())
+        .contains("owes 1,990.00, of which 995.00 can be claimed now. It lacks 1,990 WCT.");
+    assertThat(chain.refused(ALICE, record)).contains("lacks the role admin");
+
+    assertThat(chain.done(ADMIN, record).out()).contains("995 WCT to " + address(ALICE));
+
+    chain.done(ADMIN, "admin incentives fund --tokens 2000");
+    assertThat(chain.refused(ALICE, "operator claim --epoch 2870")).contains("already");
+    assertThat(chain.refused(ADMIN, record)).contains("already");
+    assertThat(chain.refused(ADMIN, "admin incentives record-payment --epoch 2870 --all"))
+        .contains("nothing is owed");
+    assertThat(chain.done(0, "admin incentives payments --epoch 2870 " + cluster("a")).out())
+        .contains(",9950,0,paid by hand");
+    assertThat(chain.done(0, "admin incentives status --json").json().path("owed_wei").asText())
+        .isEqualTo(Tokens.wei(995).toString());
+  }
+
+  @Test
+  void aClaimOfManyEpochsTakesWhatTheFundsCoverToTheRecipient() {
+    chain.moveTo(FIRST.plus(54).start());
+    IntStream.range(0, 54).forEach(week -> network.report(FIRST.plus(week), 1));
+    chain.moveTo(FIRST.plus(55).start());
+    chain.done(ADMIN, "admin incentives fund --tokens 60000");
+    String withdrawal = "admin incentives emergency-withdraw --tokens 7000 --to ";
+    assertThat(chain.refused(ALICE, withdrawal + address(ALICE))).contains("lacks the role");
+    assertThat(chain.done(ADMIN, withdrawal + address(ORACLE)).out())
+        .contains("keeps 53,000 WCT and owes 53,730 WCT. Some claims will fail");
+    assertThat(network.balance(ORACLE)).isEqualTo(Tokens.wei(7_000));
+    OperatorId token = network.contracts.addresses().get(IncentiveContract.TOKEN);
+    assertThat(chain.refused(ALICE, "operator recipient " + token)).contains("no wallet");
+    chain.done(ALICE, "operator recipient " + address(BOB));
+
+    assertThat(chain.done(ALICE, "operator claim").told())
+        .contains("in 2 transactions", "995 WCT for performance have to wait");
+
+    assertThat(network.balance(BOB)).isEqualTo(Tokens.wei(53 * 995));
+    assertThat(network.contracts.staking().recipient(address(ALICE))).isEqualTo(address(BOB));
+    chain.done(ALICE, "operator recipient " + address(ALICE));
+    assertThat(network.contracts.staking().recipient(address(ALICE))).isEqualTo(address(ALICE));
+  }
+
+  @Test
+  void onlyAnOperatorOfTheClusterIsRegistered() {
+    String cluster = " " + cluster("a");
+    String stranger = network.registration(address(99), BOB, network.key("second"));
+
+    assertThat(chain.refused(ADMIN, stranger + cluster)).contains("is no operator of the cluster");
+    assertThat(chain.done(ADMIN, stranger + " --dry-run").err()).contains("is not checked");
+    chain.done(ADMIN, stranger + cluster + " --force --dry-run");
+    chain.done(ADMIN, network.registration(address(12), BOB, network.key("second")) + cluster);
   }
 
   /** Deploys a cluster whose operators have this name, and returns the options for it. */
@@ -180,7 +191,7 @@ class RewardCommandsIT {
 
   @Test
   void theOwnerReplacesTheOracleClosesAnEpochAndRemovesAnOperator() {
-    PerformanceReader performance = contracts.performance().orElseThrow();
+    PerformanceReader performance = network.contracts.performance().orElseThrow();
     chain.moveTo(FIRST.finalAt());
     assertThat(chain.refused(ALICE, "admin incentives oracle " + address(ALICE)))
         .contains("lacks the role");
@@ -191,7 +202,7 @@ class RewardCommandsIT {
                     + OPERATOR
                     + " --account "
                     + OPERATOR
-                    + key("second")))
+                    + network.key("second")))
         .contains("separate");
 
     chain.done(ADMIN, "admin incentives oracle --revoke " + address(ORACLE));

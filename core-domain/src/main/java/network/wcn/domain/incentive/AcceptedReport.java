@@ -9,8 +9,17 @@ import network.wcn.domain.Bytes;
  * @param hash Keccak-256 of the report; zeros if the epoch was closed without one
  */
 public record AcceptedReport(Epoch epoch, long revision, long acceptedAt, Bytes hash) {
-  /** Returns from when on the epoch's rewards can be claimed. */
+  /** A first report within this time after its epoch is timely. */
+  public static final long TIMELY_SECONDS = 7_200;
+
+  /**
+   * Returns from when on the epoch's rewards can be claimed, unless a guardian voids the report
+   * before. That is a day after it was accepted; for a timely report, a day after the epoch's end.
+   *
+   * <p>Contracts of version 1 wait less, so ask the chain about a report that it holds.
+   */
   public long claimableAt() {
-    return Math.max(epoch.finalAt(), acceptedAt);
+    boolean isTimely = revision == 1 && acceptedAt <= epoch.end() + TIMELY_SECONDS;
+    return isTimely ? epoch.finalAt() : acceptedAt + Epoch.FINALIZATION_SECONDS;
   }
 }

@@ -9,7 +9,7 @@ import network.wcn.domain.identity.OperatorId;
  * The facts that decide whether an account is paid for an epoch, and how much. A claim never
  * expires.
  *
- * @param claimableAt 0 while the epoch has no report
+ * @param claimableAt 0 while the epoch has no report, or a voided one
  * @param id the operator that the account owned at the epoch's start; 0 if none
  * @param stakeWeight the account's at the epoch's start
  * @param parameters the epoch's
@@ -33,6 +33,11 @@ public record Claim(
   /** Returns what the epoch earned, whether it was paid or not. */
   public BigInteger amount() {
     return hasEnoughStake() ? parameters.reward(scoreBps) : BigInteger.ZERO;
+  }
+
+  /** Returns what the epoch earned and was not paid, whether it is due yet or not. */
+  public BigInteger owed() {
+    return isPaid ? BigInteger.ZERO : amount();
   }
 
   /** Returns why the reward is not due at {@code now}. The contract's balance is not looked at. */

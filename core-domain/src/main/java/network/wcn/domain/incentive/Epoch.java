@@ -50,7 +50,7 @@ public record Epoch(long number) {
     return start() + WEEK_SECONDS;
   }
 
-  /** Returns from when on an accepted report cannot change, and its rewards can be claimed. */
+  /** Returns from when on the oracle cannot replace its report, and a timely one pays. */
   public long finalAt() {
     return end() + FINALIZATION_SECONDS;
   }

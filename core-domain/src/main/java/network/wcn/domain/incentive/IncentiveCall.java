@@ -85,4 +85,28 @@ public sealed interface IncentiveCall {
 
   record SetRole(IncentiveContract contract, Role role, OperatorId account, boolean isGranted)
       implements IncentiveCall {}
+
+  /** Stops a report that cannot be claimed yet. The oracle may then send another. */
+  record VoidReport(Epoch epoch) implements IncentiveCall {}
+
+  /** Marks the rewards of these owners as paid, and moves no tokens. */
+  record RecordPayments(Epoch epoch, List<OperatorId> owners) implements IncentiveCall {
+    public RecordPayments {
+      owners = List.copyOf(owners);
+    }
+  }
+
+  /** Takes tokens out of the balance from which performance rewards are paid. */
+  record EmergencyWithdraw(OperatorId recipient, BigInteger amount) implements IncentiveCall {}
+
+  /** Sends the sender's rewards to another account; with the zero address, to itself again. */
+  record SetRecipient(IncentiveContract contract, OperatorId recipient) implements IncentiveCall {}
+
+  /** Offers the admin's roles to an account; the zero address takes the offer back. */
+  record ProposeAdmin(IncentiveContract contract, OperatorId account) implements IncentiveCall {}
+
+  record AcceptAdmin(IncentiveContract contract) implements IncentiveCall {}
+
+  /** Points a contract's proxy to other code, and keeps its state. */
+  record Upgrade(IncentiveContract contract, OperatorId code) implements IncentiveCall {}
 }

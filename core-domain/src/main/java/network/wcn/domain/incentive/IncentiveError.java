@@ -11,8 +11,7 @@ import network.wcn.domain.identity.OperatorId;
  */
 public enum IncentiveError {
   MISSING_ROLE(
-      "AccessControlUnauthorizedAccount(address,bytes32)",
-      "{0:account} lacks the role for this call"),
+      "AccessControlUnauthorizedAccount(address,bytes32)", "{0:account} lacks the role {1:role}"),
   PAUSED("Paused()", "the contract is paused"),
   INVALID_ADDRESS("InvalidAddress(address)", "{0:account} cannot be used as an address here"),
   INSUFFICIENT_BALANCE(
@@ -126,7 +125,9 @@ public enum IncentiveError {
   INVALID_NEW_KEY_SIGNATURE("InvalidNewKeySignature()", "the new key did not sign this"),
   INVALID_OPERATOR_SIGNATURE(
       "InvalidOperatorSignature()", "the operator's key did not sign this transfer"),
-  INVALID_OWNER_SIGNATURE("InvalidOwnerSignature()", "the new owner did not sign this transfer");
+  INVALID_OWNER_SIGNATURE("InvalidOwnerSignature()", "the new owner did not sign this transfer"),
+
+  NOT_PENDING_ADMIN("NotPendingAdmin(address)", "{0:account} was not proposed as the admin");
 
   private final String signature;
   private final String template;

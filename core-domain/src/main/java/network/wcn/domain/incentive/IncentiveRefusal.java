@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A refused call, as the rules here and the contracts both tell it.
@@ -34,6 +35,7 @@ public record IncentiveRefusal(IncentiveError error, List<BigInteger> arguments)
   private static String text(BigInteger word, String kind) {
     return switch (kind) {
       case "account" -> String.format(Locale.ROOT, "0x%040x", word);
+      case "role" -> role(word);
       case "tokens" -> Tokens.exact(word);
       case "weight" -> Tokens.rounded(word);
       case "weeks" -> String.format(Locale.ROOT, "%.1f", word.doubleValue() / Epoch.WEEK_SECONDS);
@@ -41,5 +43,13 @@ public record IncentiveRefusal(IncentiveError error, List<BigInteger> arguments)
           word.bitLength() > MAX_TIME_BITS ? "further notice" : UtcTime.text(word.longValue());
       default -> word.toString();
     };
+  }
+
+  private static String role(BigInteger id) {
+    return Stream.of(Role.values())
+        .filter(role -> new BigInteger(1, role.id().toArray()).equals(id))
+        .map(Role::label)
+        .findFirst()
+        .orElse("for this call");
   }
 }

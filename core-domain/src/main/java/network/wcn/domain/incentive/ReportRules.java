@@ -7,7 +7,8 @@ import java.util.Set;
 /**
  * Decides whether the performance manager accepts a report. Reports come in the order of their
  * epochs, without gaps. The newest may be replaced until its epoch is final; a first report is
- * accepted however late it is.
+ * accepted however late it is. A guardian may void a report until it can be claimed, and then its
+ * epoch takes another revision at any time.
  */
 public final class ReportRules {
   private final Epoch next;
@@ -34,7 +35,29 @@ public final class ReportRules {
     long expected = report.epoch().equals(next) ? 1 : lastRevision + 1;
     return shape(report)
         .or(() -> order(report.epoch(), now))
-        .or(() -> sorting(report.entries()))
+        .or(() -> content(report, revision, expected));
+  }
+
+  /** Returns the same for an epoch whose report was voided at {@code voidedRevision}. */
+  public Optional<IncentiveRefusal> refusalAfterVoid(
+      EpochReport report, long revision, long voidedRevision) {
+    return shape(report).or(() -> content(report, revision, voidedRevision + 1));
+  }
+
+  /**
+   * Returns why an epoch's report cannot be voided at {@code now}.
+   *
+   * @param claimableAt 0 if the epoch has no report, or a voided one
+   */
+  public static Optional<IncentiveRefusal> voidRefusal(Epoch epoch, long claimableAt, long now) {
+    if (claimableAt == 0) {
+      return IncentiveError.NO_REPORT.refuse(epoch);
+    }
+    return now < claimableAt ? Optional.empty() : IncentiveError.EPOCH_FINALIZED.refuse(epoch);
+  }
+
+  private Optional<IncentiveRefusal> content(EpochReport report, long revision, long expected) {
+    return sorting(report.entries())
         .or(() -> report.entries().stream().flatMap(entry -> values(entry).stream()).findFirst())
         .or(() ->
             revision == expected

@@ -81,4 +81,15 @@ public record StakeLock(BigInteger amount, long end, int permanentWeeks) {
       }
     }
   }
+
+  /**
+   * Returns the least amount with which a lock of this end or duration has {@code weight} when
+   * {@code epoch} starts; empty if it has ended by then.
+   */
+  public Optional<BigInteger> amountToKeep(BigInteger weight, Epoch epoch) {
+    long weeksLeft = isPermanent() ? permanentWeeks : Epoch.at(end).number() - epoch.number();
+    return weeksLeft < 1
+        ? Optional.empty()
+        : Optional.of(amountFor(weight, Math.toIntExact(weeksLeft)));
+  }
 }

@@ -13,6 +13,9 @@ public final class Tokens {
   /** At most 18 digits before the point, so that every amount fits the contracts' int128. */
   private static final Pattern AMOUNT = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
 
+  /** Like 250.000, where many countries read the point as a separator of thousands. */
+  private static final Pattern AMBIGUOUS = Pattern.compile("[1-9]\\d{0,2}\\.\\d{3}");
+
   private Tokens() {}
 
   /** Returns the wei of a whole number of tokens. */
@@ -24,7 +27,7 @@ public final class Tokens {
    * Returns the wei of an amount like {@code 1500} or {@code 0.25}.
    *
    * @throws IllegalArgumentException for anything else; a comma is refused, since it is the decimal
-   *     mark in many countries
+   *     mark in many countries, and so is an amount like {@code 250.000}
    */
   public static BigInteger parse(String text) {
     if (!AMOUNT.matcher(text).matches()) {
@@ -34,7 +37,17 @@ public final class Tokens {
               + text
               + "\"");
     }
+    if (AMBIGUOUS.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "\"%s\" is ambiguous: write %s if the point separates thousands, or %s0 if it is the decimal mark"
+              .formatted(text, text.replace(".", ""), text));
+    }
     return new BigDecimal(text).movePointRight(DECIMALS).toBigIntegerExact();
+  }
+
+  /** Returns the wei of the fewest whole tokens that are at least {@code wei}. */
+  public static BigInteger roundedUp(BigInteger wei) {
+    return decimal(wei).setScale(0, RoundingMode.UP).movePointRight(DECIMALS).toBigIntegerExact();
   }
 
   /** Returns the amount in tokens, exactly and without trailing zeros. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +36,13 @@ class IncentiveRefusalTest {
                 .map(IncentiveRefusal::message))
         .contains(
             "the lock is too long: it would end on Thu 2027-01-07 00:00 UTC, and the limit is Wed 2027-01-06 23:59 UTC");
+  }
+
+  @Test
+  void onlyAPointThatCouldSeparateThousandsIsAmbiguous() {
+    assertThatThrownBy(() -> Tokens.parse("1.500")).hasMessageContainingAll("write 1500", "1.5000");
+    assertThat(Stream.of("1.5000", "0.125", "1000.125").map(Tokens::parse).map(Tokens::exact))
+        .containsExactly("1.5", "0.125", "1,000.125");
   }
 
   @ParameterizedTest

@@ -30,6 +30,21 @@ public interface PerformanceReader {
 
   Optional<AcceptedReport> accepted(Epoch epoch);
 
+  /** Returns from when on an epoch pays; 0 while it has no report, or a voided one. */
+  default long claimableAt(Epoch epoch) {
+    return accepted(epoch).map(AcceptedReport::claimableAt).orElse(0L);
+  }
+
+  /** Returns whether a guardian has voided an epoch's report, and none has replaced it. */
+  default boolean isVoided(Epoch epoch) {
+    return accepted(epoch).isPresent() && claimableAt(epoch) == 0;
+  }
+
+  /** Returns whether the admin has recorded that it pays an operator's epoch by hand. */
+  default boolean isPaidByHand(long id, Epoch epoch) {
+    return false;
+  }
+
   RewardParameters parameters(Epoch epoch);
 
   /** Returns an account's claims of the epochs from {@code first} up to {@code end} (exclusive). */

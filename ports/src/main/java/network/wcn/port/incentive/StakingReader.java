@@ -6,6 +6,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.StakeLock;
+import network.wcn.domain.incentive.UnpaidWeeks;
 
 /**
  * Reads the token, StakeWeight and the distributor: ours, or those of OP Mainnet. Amounts are wei.
@@ -18,6 +19,14 @@ public interface StakingReader {
   BigInteger allowance(OperatorId account, IncentiveContract spender);
 
   StakeLock lock(OperatorId account);
+
+  /**
+   * Returns the part of an account's lock that stays in a vesting contract. It has weight, but a
+   * withdrawal does not pay it.
+   */
+  default BigInteger vesting(OperatorId account) {
+    return BigInteger.ZERO;
+  }
 
   /** Returns an account's weight at a time in the past, or to come if its lock stays as it is. */
   BigInteger weightAt(OperatorId account, long time);
@@ -36,6 +45,15 @@ public interface StakingReader {
    * @throws IncentiveRefusedException if the distributor is paused or shut down
    */
   BigInteger claimable(OperatorId staker);
+
+  /**
+   * Returns all weeks that a staker was not paid for, also during a pause.
+   *
+   * @throws UnsupportedOperationException unless the adapter implements it
+   */
+  default UnpaidWeeks unpaidWeeks(OperatorId staker) {
+    throw new UnsupportedOperationException(getClass().getName() + " cannot read unpaid weeks");
+  }
 
   /** Returns the week at which the next claim goes on; empty before the first claim. */
   Optional<Epoch> firstUnpaidWeek(OperatorId staker);

@@ -48,6 +48,10 @@ final class Abi {
     };
   }
 
+  static Address[] addresses(List<OperatorId> accounts) {
+    return accounts.stream().map(Abi::value).toArray(Address[]::new);
+  }
+
   /** The library takes every type above 56 bits as a {@link BigInteger}. */
   static BigInteger big(long number) {
     return BigInteger.valueOf(number);

@@ -61,6 +61,19 @@ final class CallAbi {
               "claimMany(uint64[])",
               (Object) bigs(epochs.stream().mapToLong(Epoch::number)));
       case IncentiveCall.Fund(var amount) -> to(REWARDS, "fund(uint256)", amount);
+      case IncentiveCall.VoidReport(var epoch) ->
+          to(PERFORMANCE_MANAGER, "voidReport(uint64)", epoch);
+      case IncentiveCall.RecordPayments(var epoch, var owners) ->
+          to(REWARDS, "recordPayments(uint64,address[])", epoch, Abi.addresses(owners));
+      case IncentiveCall.EmergencyWithdraw(var recipient, var amount) ->
+          to(REWARDS, "emergencyWithdraw(address,uint256)", recipient, amount);
+      case IncentiveCall.SetRecipient(var contract, var recipient) ->
+          to(contract, "setRecipient(address)", recipient);
+      case IncentiveCall.ProposeAdmin(var contract, var account) ->
+          to(contract, "proposeAdmin(address)", account);
+      case IncentiveCall.AcceptAdmin(var contract) -> to(contract, "acceptAdmin()");
+      case IncentiveCall.Upgrade(var contract, var code) ->
+          to(contract, "upgradeToAndCall(address,bytes)", code, Bytes.empty());
       case IncentiveCall.SetPaused(var contract, boolean isPaused) ->
           to(contract, "setPaused(bool)", isPaused);
       case IncentiveCall.SetRole(var contract, var role, var account, boolean isGranted) ->

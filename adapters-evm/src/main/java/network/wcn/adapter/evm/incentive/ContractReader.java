@@ -37,6 +37,15 @@ final class ContractReader {
     return read("(bool)", answer -> answer.<Boolean>get(0), signature, arguments);
   }
 
+  /** Returns whether the contract answers a function, which older or foreign ones may lack. */
+  boolean answers(String signature, Object... arguments) {
+    try {
+      return !chain.call(address, Abi.call(signature, arguments)).isEmpty();
+    } catch (RevertException _) {
+      return false;
+    }
+  }
+
   OperatorId account(String signature, Object... arguments) {
     return read("(address)", answer -> Abi.account(answer, 0), signature, arguments);
   }

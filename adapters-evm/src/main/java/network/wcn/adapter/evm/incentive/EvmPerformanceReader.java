@@ -111,6 +111,18 @@ final class EvmPerformanceReader implements PerformanceReader {
   }
 
   @Override
+  public long claimableAt(Epoch epoch) {
+    return manager.smallNumber("claimableAt(uint64)", epoch);
+  }
+
+  @Override
+  public boolean isPaidByHand(long id, Epoch epoch) {
+    String function = "isPaidByHand(uint64,uint64)";
+    return rewards.answers(function, epoch, Abi.big(id))
+        && rewards.flag(function, epoch, Abi.big(id));
+  }
+
+  @Override
   public RewardParameters parameters(Epoch epoch) {
     return manager.read(
         CallAbi.PARAMETERS, EvmPerformanceReader::decodeParameters, "parametersOf(uint64)", epoch);

@@ -7,17 +7,22 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.StakeLock;
+import network.wcn.domain.incentive.UnpaidWeeks;
 import network.wcn.port.incentive.StakingReader;
 
 /** Reads staking through the functions that our contracts and those of OP Mainnet both have. */
 final class EvmStakingReader implements StakingReader {
+  private static final String LOCK = "(int128,uint256,uint256)";
+
   private final CallAbi contracts;
+  private final StakingLens lens;
   private final ContractReader token;
   private final ContractReader stakeWeight;
   private final ContractReader distributor;
 
   EvmStakingReader(EvmConnection chain, CallAbi contracts) {
     this.contracts = contracts;
+    this.lens = new StakingLens(chain, contracts.address(IncentiveContract.DISTRIBUTOR));
     this.token = new ContractReader(chain, contracts.address(IncentiveContract.TOKEN));
     this.stakeWeight = new ContractReader(chain, contracts.address(IncentiveContract.STAKE_WEIGHT));
     this.distributor = new ContractReader(chain, contracts.address(IncentiveContract.DISTRIBUTOR));
@@ -37,10 +42,16 @@ final class EvmStakingReader implements StakingReader {
   public StakeLock lock(OperatorId account) {
     long weeks = stakeWeight.smallNumber("permanentBaseWeeks(address)", account);
     return stakeWeight.read(
-        "(int128,uint256,uint256)",
+        LOCK,
         lock -> new StakeLock(lock.get(0), Abi.number(lock, 1), Math.toIntExact(weeks)),
         "locks(address)",
         account);
+  }
+
+  @Override
+  public BigInteger vesting(OperatorId account) {
+    return stakeWeight.read(
+        LOCK, lock -> lock.<BigInteger>get(0).subtract(lock.get(2)), "locks(address)", account);
   }
 
   @Override
@@ -66,6 +77,11 @@ final class EvmStakingReader implements StakingReader {
   @Override
   public BigInteger claimable(OperatorId staker) {
     return distributor.preview(staker, "claim(address)", staker);
+  }
+
+  @Override
+  public UnpaidWeeks unpaidWeeks(OperatorId staker) {
+    return lens.unpaidWeeks(staker);
   }
 
   @Override

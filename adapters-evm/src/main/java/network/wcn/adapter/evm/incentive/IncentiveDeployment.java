@@ -1,7 +1,10 @@
 package network.wcn.adapter.evm.incentive;
 
+import java.util.List;
+import java.util.function.Function;
 import network.wcn.adapter.evm.ContractArtifact;
 import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.adapter.evm.Receipt;
 import network.wcn.adapter.evm.RevertException;
 import network.wcn.domain.Bytes;
@@ -12,14 +15,18 @@ import network.wcn.port.cluster.ChainException;
 
 /**
  * Deploys the contracts of the incentive layer. Each but the test token takes two transactions: its
- * code, and an ERC-1967 proxy that initializes it. The account that sends them keeps no role.
+ * code, and an ERC-1967 proxy that initializes it.
  *
  * <p>Methods throw {@link ChainException} if the chain fails; what is deployed by then stays.
  */
 public final class IncentiveDeployment {
+  /** Creates and initializes a proxy: the most that one of ours takes, rounded up. */
+  private static final long PROXY_GAS = 400_000;
+
   private final EvmConnection chain;
   private final OperatorId admin;
   private final Listener listener;
+  private final Function<String, Bytes> artifacts;
 
   /** Hears of each contract as soon as it is on the chain. */
   @FunctionalInterface
@@ -29,9 +36,20 @@ public final class IncentiveDeployment {
 
   /**
    * @param chain with the key that pays
-   * @param admin gets every role but the oracle's; it may be a contract, such as a timelock
+   * @param admin gets the roles of the admin at once
    */
   public IncentiveDeployment(EvmConnection chain, OperatorId admin, Listener listener) {
+    this(chain, admin, listener, ContractArtifact::creationCode);
+  }
+
+  /**
+   * Deploys other code, such as that of an earlier release.
+   *
+   * @param artifacts returns the creation code of the contract with a name
+   */
+  public IncentiveDeployment(
+      EvmConnection chain, OperatorId admin, Listener listener, Function<String, Bytes> artifacts) {
+    this.artifacts = artifacts;
     this.chain = chain;
     this.admin = admin;
     this.listener = listener;
@@ -41,19 +59,19 @@ public final class IncentiveDeployment {
    * Deploys a test token, all of which the admin gets, and staking for it. Returns the distributor.
    */
   public OperatorId deployTestStaking() {
-    Receipt receipt =
-        create(ContractArtifact.creationCode("TestToken").concat(Abi.encode("(address)", admin)));
+    return deployTestStaking(admin);
+  }
+
+  /** Does the same, and gives all tokens to {@code holder}. */
+  public OperatorId deployTestStaking(OperatorId holder) {
+    Receipt receipt = create(tokenCode(holder));
     OperatorId token = receipt.createdContract().orElseThrow();
     listener.deployed(IncentiveContract.TOKEN, token, receipt.gasUsed());
     OperatorId stakeWeight =
         proxy(
-            IncentiveContract.STAKE_WEIGHT,
-            "StakeWeight",
-            Abi.call("initialize(address,address)", admin, token));
+            IncentiveContract.STAKE_WEIGHT, Abi.call("initialize(address,address)", admin, token));
     return proxy(
-        IncentiveContract.DISTRIBUTOR,
-        "StakingRewardDistributor",
-        Abi.call("initialize(address,address)", admin, stakeWeight));
+        IncentiveContract.DISTRIBUTOR, Abi.call("initialize(address,address)", admin, stakeWeight));
   }
 
   /**
@@ -66,13 +84,10 @@ public final class IncentiveDeployment {
       OperatorId distributor, OperatorId oracle, RewardParameters parameters) {
     CallAbi staking =
         new CallAbi(EvmIncentiveContracts.ofDistributor(chain, distributor).addresses());
-    OperatorId registry =
-        proxy(
-            IncentiveContract.REGISTRY, "OperatorRegistry", Abi.call("initialize(address)", admin));
+    OperatorId registry = proxy(IncentiveContract.REGISTRY, Abi.call("initialize(address)", admin));
     OperatorId manager =
         proxy(
             IncentiveContract.PERFORMANCE_MANAGER,
-            "PerformanceManager",
             Abi.call(
                 "initialize(address,address,address," + CallAbi.PARAMETERS + ")",
                 admin,
@@ -81,7 +96,6 @@ public final class IncentiveDeployment {
                 CallAbi.tuple(parameters)));
     return proxy(
         IncentiveContract.REWARDS,
-        "NodePerformanceRewards",
         Abi.call(
             "initialize(address,address,address,address,address)",
             admin,
@@ -91,8 +105,47 @@ public final class IncentiveDeployment {
             manager));
   }
 
-  private OperatorId proxy(IncentiveContract contract, String artifact, Bytes initialization) {
-    Receipt code = create(ContractArtifact.creationCode(artifact));
+  /** Deploys only a contract's code, to which its proxy can be upgraded. Returns its address. */
+  public OperatorId deployCode(IncentiveContract contract) {
+    Receipt receipt = create(code(contract));
+    OperatorId address = receipt.createdContract().orElseThrow();
+    listener.deployed(contract, address, receipt.gasUsed());
+    return address;
+  }
+
+  /** Returns the transaction of {@link #deployCode}, to estimate its cost. */
+  public PlannedTransaction planCode(IncentiveContract contract) {
+    return PlannedTransaction.creation(
+        contract == IncentiveContract.TOKEN ? tokenCode(admin) : code(contract));
+  }
+
+  /** Returns the transactions that deploy a contract, to estimate their cost. */
+  public List<PlannedTransaction> plan(IncentiveContract contract) {
+    if (contract == IncentiveContract.TOKEN) {
+      return List.of(planCode(contract));
+    }
+    Bytes proxy = ContractArtifact.proxy(admin, Bytes.empty());
+    return List.of(planCode(contract), PlannedTransaction.creation(proxy).assuming(PROXY_GAS));
+  }
+
+  private Bytes tokenCode(OperatorId holder) {
+    return code(IncentiveContract.TOKEN).concat(Abi.encode("(address)", holder));
+  }
+
+  private Bytes code(IncentiveContract contract) {
+    return artifacts.apply(
+        switch (contract) {
+          case TOKEN -> "TestToken";
+          case STAKE_WEIGHT -> "StakeWeight";
+          case DISTRIBUTOR -> "StakingRewardDistributor";
+          case REGISTRY -> "OperatorRegistry";
+          case PERFORMANCE_MANAGER -> "PerformanceManager";
+          case REWARDS -> "NodePerformanceRewards";
+        });
+  }
+
+  private OperatorId proxy(IncentiveContract contract, Bytes initialization) {
+    Receipt code = create(code(contract));
     Receipt proxy =
         create(ContractArtifact.proxy(code.createdContract().orElseThrow(), initialization));
     OperatorId address = proxy.createdContract().orElseThrow();

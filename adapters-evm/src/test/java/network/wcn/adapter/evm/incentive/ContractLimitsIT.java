@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -52,11 +53,15 @@ class ContractLimitsIT {
   }
 
   private static IncentiveCall report(Epoch epoch, int operators) {
+    return report(epoch, operators, 1);
+  }
+
+  private static IncentiveCall report(Epoch epoch, int operators, int revision) {
     var entries =
         LongStream.rangeClosed(1, operators)
             .mapToObj(id -> new EpochReport.Entry(id, Epoch.UNITS, 59_999_999, 10_000))
             .toList();
-    return new IncentiveCall.SubmitReport(EpochReport.of(epoch, entries), 1);
+    return new IncentiveCall.SubmitReport(EpochReport.of(epoch, entries), revision);
   }
 
   /**
@@ -89,6 +94,9 @@ class ContractLimitsIT {
         .contains(IncentiveError.TOO_MANY_OPERATORS.with(257));
     List<Epoch> year = IntStream.range(0, 52).mapToObj(FIRST::plus).toList();
     year.forEach(epoch -> measure(ORACLE, report(epoch, 256)));
+    measure(ADMIN, new IncentiveCall.VoidReport(FIRST));
+    measure(ORACLE, report(FIRST, 256, 2));
+    CHAIN.moveTo(CHAIN.now() + Epoch.FINALIZATION_SECONDS);
 
     measure(OWNER, new IncentiveCall.ClaimMany(year));
 
@@ -128,16 +136,22 @@ class ContractLimitsIT {
     measure(STRANGER, new IncentiveCall.CreatePermanentLock(STAKE, 4));
     CHAIN.moveTo(FIRST.finalAt());
     measure(ADMIN, new IncentiveCall.CloseEpochWithoutReport(FIRST));
+    measure(ADMIN, new IncentiveCall.EmergencyWithdraw(ORACLE, BigInteger.ONE));
+    measure(OWNER, new IncentiveCall.SetRecipient(REWARDS, ORACLE));
     measure(STRANGER, new IncentiveCall.ClaimStakingRewards(STRANGER));
     measure(STRANGER, new IncentiveCall.TriggerUnlock());
     CHAIN.moveTo(FIRST.plus(5).start());
     measure(STRANGER, new IncentiveCall.WithdrawAll());
+    CHAIN.send(ORACLE, report(FIRST.plus(1), 1));
+    CHAIN.moveTo(FIRST.plus(6).start());
+    measure(ADMIN, new IncentiveCall.RecordPayments(FIRST.plus(1), List.of(OWNER)));
   }
 
   @Test
   void aPauserStopsCallsAndOnlyTheAdminLetsThemGoOn() {
     CHAIN.moveTo(FIRST.finalAt());
     assertPauses(PERFORMANCE_MANAGER, ORACLE, report(FIRST, 1), IncentiveError.SUBMISSIONS_PAUSED);
+    CHAIN.moveTo(CHAIN.performance.claimableAt(FIRST));
     assertPauses(
         REWARDS, OWNER, new IncentiveCall.ClaimMany(List.of(FIRST)), IncentiveError.REWARDS_PAUSED);
     assertPauses(
@@ -178,6 +192,20 @@ class ContractLimitsIT {
                 error(STRANGER, STAKE_WEIGHT, "forceWithdrawAll(address)", OWNER),
                 error(STRANGER, STAKE_WEIGHT, "setMaxLock(uint256)", BigInteger.ONE),
                 error(STRANGER, DISTRIBUTOR, "kill()"),
+                error(STRANGER, REWARDS, "proposeAdmin(address)", OWNER),
+                error(
+                    STRANGER,
+                    REWARDS,
+                    "recordPayments(uint64,address[])",
+                    FIRST,
+                    Abi.addresses(List.of(OWNER))),
+                error(
+                    STRANGER,
+                    STAKE_WEIGHT,
+                    "createLockFor(address,uint256,uint256)",
+                    STRANGER,
+                    STAKE,
+                    STAKE),
                 error(STRANGER, REGISTRY, "setMaxOperators(uint16)", 5),
                 error(ORACLE, PERFORMANCE_MANAGER, "closeEpochWithoutReport(uint64)", FIRST),
                 error(
@@ -197,6 +225,7 @@ class ContractLimitsIT {
     assertThat(CHAIN.staking.totalWeight()).isZero();
     assertThat(error(OWNER, DISTRIBUTOR, "claim(address)", OWNER))
         .contains(IncentiveError.CONTRACT_KILLED);
+    assertThat(CHAIN.staking.unpaidWeeks(OWNER).weeks()).isEmpty();
   }
 
   @Test
@@ -204,12 +233,66 @@ class ContractLimitsIT {
     CHAIN.moveTo(FIRST.plus(1).finalAt());
     CHAIN.send(ADMIN, new IncentiveCall.CloseEpochWithoutReport(FIRST));
     CHAIN.send(ORACLE, report(FIRST.plus(1), 1));
+    CHAIN.moveTo(CHAIN.performance.claimableAt(FIRST.plus(1)));
     assertThat(error(OWNER, REWARDS, "setRecipient(address)", STRANGER)).isEmpty();
 
     assertThat(CHAIN.attempt(OWNER, new IncentiveCall.ClaimMany(List.of(FIRST))))
         .contains(IncentiveError.NOTHING_TO_CLAIM.with(1, FIRST));
     CHAIN.send(OWNER, new IncentiveCall.ClaimMany(List.of(FIRST.plus(1))));
     assertThat(CHAIN.staking.balance(STRANGER)).isEqualTo(Tokens.wei(1_000));
+  }
+
+  @Test
+  void aReplacementInTheLastSecondWaitsADayInWhichAGuardianVoidsIt() {
+    var claim = new IncentiveCall.ClaimMany(List.of(FIRST));
+    var stop = new IncentiveCall.VoidReport(FIRST);
+    CHAIN.send(
+        ADMIN, new IncentiveCall.SetRole(PERFORMANCE_MANAGER, Role.GUARDIAN, STRANGER, true));
+    CHAIN.moveTo(FIRST.end() + AcceptedReport.TIMELY_SECONDS);
+    CHAIN.send(ORACLE, report(FIRST, 1));
+    assertThat(CHAIN.performance.claimableAt(FIRST)).isEqualTo(FIRST.finalAt());
+
+    CHAIN.moveTo(FIRST.finalAt() - 1);
+    CHAIN.send(ORACLE, report(FIRST, 1, 2));
+    long reviewEnd = CHAIN.now() + Epoch.FINALIZATION_SECONDS;
+    CHAIN.moveTo(reviewEnd - 1);
+    assertThat(CHAIN.attempt(OWNER, claim))
+        .contains(IncentiveError.EPOCH_NOT_FINALIZED.with(FIRST, reviewEnd));
+    measure(STRANGER, stop);
+    CHAIN.moveTo(reviewEnd);
+    assertThat(CHAIN.attempt(OWNER, claim)).contains(IncentiveError.NO_REPORT.with(FIRST));
+
+    CHAIN.send(ORACLE, report(FIRST, 1, 3));
+    CHAIN.moveTo(reviewEnd + Epoch.FINALIZATION_SECONDS);
+    assertThat(CHAIN.attempt(STRANGER, stop)).contains(IncentiveError.EPOCH_FINALIZED.with(FIRST));
+    CHAIN.send(OWNER, claim);
+  }
+
+  @Test
+  void aVoidedEpochThatIsClosedTakesNoReportAndKeepsTheOrder() {
+    CHAIN.moveTo(FIRST.plus(1).finalAt());
+    CHAIN.send(ORACLE, report(FIRST, 1));
+    CHAIN.send(ORACLE, report(FIRST.plus(1), 1));
+    CHAIN.send(ADMIN, new IncentiveCall.VoidReport(FIRST));
+
+    CHAIN.send(ADMIN, new IncentiveCall.CloseEpochWithoutReport(FIRST));
+
+    assertThat(CHAIN.attempt(ORACLE, report(FIRST, 1, 3)))
+        .contains(IncentiveError.EPOCH_OUT_OF_ORDER.with(FIRST.plus(2), FIRST));
+    assertThat(CHAIN.attempt(OWNER, new IncentiveCall.ClaimMany(List.of(FIRST))))
+        .contains(IncentiveError.NOTHING_TO_CLAIM.with(1, FIRST));
+  }
+
+  @Test
+  void theOfferOfAnAdminWhoWasRemovedCannotBeAccepted() {
+    CHAIN.send(ADMIN, new IncentiveCall.SetRole(REWARDS, Role.ADMIN, OWNER, true));
+    measure(OWNER, new IncentiveCall.ProposeAdmin(REWARDS, STRANGER));
+    CHAIN.send(ADMIN, new IncentiveCall.SetRole(REWARDS, Role.ADMIN, OWNER, false));
+
+    assertThat(CHAIN.attempt(STRANGER, new IncentiveCall.AcceptAdmin(REWARDS)))
+        .contains(IncentiveError.MISSING_ROLE.with(OWNER, Role.ADMIN));
+    assertThat(CHAIN.attempt(ORACLE, new IncentiveCall.AcceptAdmin(REWARDS)))
+        .contains(IncentiveError.NOT_PENDING_ADMIN.with(ORACLE));
   }
 
   @Test

@@ -44,6 +44,7 @@ final class IncentiveModel {
   private final NavigableMap<Long, RewardParameters> parameters = new TreeMap<>();
   private final Map<Epoch, EpochReport> reports = new HashMap<>();
   private final Map<Epoch, AcceptedReport> accepted = new HashMap<>();
+  private final Set<Epoch> voided = new HashSet<>();
   private final Set<List<Long>> paid = new HashSet<>();
   private final Map<Epoch, BigInteger> weeklyRewards = new HashMap<>();
   private final Map<OperatorId, Epoch> firstUnpaidWeeks = new HashMap<>();
@@ -109,6 +110,9 @@ final class IncentiveModel {
       case IncentiveCall.RegistryCall change -> change(sender, change, now);
       case IncentiveCall.SubmitReport(var report, long revision) ->
           report(sender, report, revision, now);
+      case IncentiveCall.VoidReport(var epoch) -> voidReport(sender, epoch, now);
+      case IncentiveCall.RecordPayments(var epoch, var owners) ->
+          recordPayment(owners.getFirst(), epoch, now);
       case IncentiveCall.ClaimMany(var epochs) -> pay(sender, epochs, now);
       case IncentiveCall.ClaimStakingRewards(var staker) -> share(staker, now);
       case IncentiveCall.ScheduleParameters(var scheduled) -> {
@@ -168,14 +172,44 @@ final class IncentiveModel {
       return Optional.of(IncentiveError.MISSING_ROLE.with(sender, Role.ORACLE));
     }
     Epoch epoch = report.epoch();
-    Optional<IncentiveRefusal> refusal =
+    var rules =
         new ReportRules(
-                next, revision(next.plus(-1)), parameters(epoch), registryAt(now).eligible(epoch))
-            .refusal(report, revision, now);
+            next, revision(next.plus(-1)), parameters(epoch), registryAt(now).eligible(epoch));
+    Optional<IncentiveRefusal> refusal =
+        voided.contains(epoch)
+            ? rules.refusalAfterVoid(report, revision, revision(epoch))
+            : rules.refusal(report, revision, now);
     if (refusal.isEmpty()) {
       reports.put(epoch, report);
       accepted.put(epoch, new AcceptedReport(epoch, revision, now, Digests.of(report)));
-      next = epoch.plus(1);
+      voided.remove(epoch);
+      next = epoch.equals(next) ? epoch.plus(1) : next;
+    }
+    return refusal;
+  }
+
+  private Optional<IncentiveRefusal> voidReport(OperatorId sender, Epoch epoch, long now) {
+    if (!sender.equals(ADMIN)) {
+      return Optional.of(IncentiveError.MISSING_ROLE.with(sender, Role.GUARDIAN));
+    }
+    Optional<IncentiveRefusal> refusal = ReportRules.voidRefusal(epoch, claimableAt(epoch), now);
+    if (refusal.isEmpty()) {
+      voided.add(epoch);
+      reports.remove(epoch);
+    }
+    return refusal;
+  }
+
+  private long claimableAt(Epoch epoch) {
+    AcceptedReport report = accepted.get(epoch);
+    return report == null || voided.contains(epoch) ? 0 : report.claimableAt();
+  }
+
+  private Optional<IncentiveRefusal> recordPayment(OperatorId owner, Epoch epoch, long now) {
+    Claim claim = claim(owner, epoch);
+    Optional<IncentiveRefusal> refusal = claim.refusal(now);
+    if (refusal.isEmpty()) {
+      paid.add(List.of(epoch.number(), claim.id()));
     }
     return refusal;
   }
@@ -212,12 +246,10 @@ final class IncentiveModel {
             .filter(entry -> entry.id() == id)
             .mapToInt(EpochReport.Entry::scoreBps)
             .sum();
-    long claimableAt =
-        Optional.ofNullable(accepted.get(epoch)).map(AcceptedReport::claimableAt).orElse(0L);
     return new Claim(
         account,
         epoch,
-        claimableAt,
+        claimableAt(epoch),
         id,
         paidSoFar.contains(List.of(epoch.number(), id)),
         weightAt(account, epoch.start()),

@@ -25,6 +25,8 @@ class RandomHistoriesIT {
     assertThat(outcomes)
         .contains(
             "ClaimMany",
+            "VoidReport",
+            "RecordPayments",
             "ALREADY_CLAIMED",
             "INSUFFICIENT_STAKE_WEIGHT",
             "EPOCH_FINALIZED",

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -79,14 +80,16 @@ final class RandomHistory implements RegistryMessage.Verifier {
   }
 
   private void step(OperatorId account) {
-    switch (random.nextInt(16)) {
+    switch (random.nextInt(18)) {
       case 0, 1 -> wait(random.nextInt(12) == 0 ? 5 : 0);
       case 2, 3, 4, 5 -> compare(account, stakeCall());
       case 6, 7, 8 -> compare(rarely() ? ADMIN : ORACLE, report());
       case 9, 10 -> compare(account, claim());
-      case 11 -> compare(account, new IncentiveCall.ClaimStakingRewards(account));
+      case 11 -> claimStaking(account);
       case 12, 13 -> changeRegistry(account);
       case 14 -> fund();
+      case 15 -> compare(rarely() ? ORACLE : ADMIN, new IncentiveCall.VoidReport(recentEpoch()));
+      case 16 -> compare(ADMIN, new IncentiveCall.RecordPayments(recentEpoch(), List.of(account)));
       default ->
           compare(
               ADMIN,
@@ -111,6 +114,20 @@ final class RandomHistory implements RegistryMessage.Verifier {
         expected.map(refusal -> refusal.error().name()).orElse(call.getClass().getSimpleName()));
   }
 
+  /** The claim pays what was announced for it. */
+  private void claimStaking(OperatorId account) {
+    List<BigInteger> announced = chain.staking.unpaidWeeks(account).claims(chain.now());
+    BigInteger before = model.balance(account);
+    compare(account, new IncentiveCall.ClaimStakingRewards(account));
+    assertThat(model.balance(account).subtract(before))
+        .as("seed %d", seed)
+        .isEqualTo(announced.isEmpty() ? BigInteger.ZERO : announced.getFirst());
+  }
+
+  private Epoch recentEpoch() {
+    return model.nextEpoch().plus(-random.nextInt(4));
+  }
+
   private void compareBooks() {
     Epoch end = Epoch.at(chain.now()).plus(1);
     assertThat(chain.performance.registry().operators())
@@ -129,6 +146,8 @@ final class RandomHistory implements RegistryMessage.Verifier {
         pick(
             List.of(
                 epoch.end(),
+                epoch.end() + AcceptedReport.TIMELY_SECONDS,
+                chain.now() + Epoch.FINALIZATION_SECONDS,
                 epoch.start() + Epoch.FINALIZATION_SECONDS,
                 epoch.end() + random.nextInt(200_000)));
     chain.moveTo(Math.max(chain.now() + 1, time + random.nextInt(-1, 2)));
@@ -189,9 +208,7 @@ final class RandomHistory implements RegistryMessage.Verifier {
 
   private IncentiveCall claim() {
     return new IncentiveCall.ClaimMany(
-        Stream.generate(() -> model.nextEpoch().plus(-random.nextInt(4)))
-            .limit(random.nextInt(4) == 0 ? 2 : 1)
-            .toList());
+        Stream.generate(this::recentEpoch).limit(random.nextInt(4) == 0 ? 2 : 1).toList());
   }
 
   private void changeRegistry(OperatorId account) {

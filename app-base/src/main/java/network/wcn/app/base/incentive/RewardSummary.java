@@ -10,11 +10,15 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.StakeLock;
+import network.wcn.domain.incentive.UnpaidWeeks;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
@@ -26,10 +30,12 @@ import network.wcn.port.incentive.StakingReader;
  *
  * @param weightAtStart at the start of the running epoch, which decides whether it is paid
  * @param minStakeWeight that of the next epoch
- * @param stakingClaimable what one claim at the distributor would pay
+ * @param vesting the part of the lock that stays in a vesting contract
+ * @param unpaidWeeks at the distributor
+ * @param stakingRefusal why the distributor pays nothing at present, such as a pause
  * @param claims of the epochs that have ended and in which the account owned an operator
  * @param week empty if the account owns no registered operator
- * @param problems what could not be read, in plain words
+ * @param problems what could not be read or cannot be claimed, in plain words
  */
 public record RewardSummary(
     OperatorId account,
@@ -37,7 +43,9 @@ public record RewardSummary(
     StakeLock lock,
     BigInteger weightAtStart,
     BigInteger minStakeWeight,
-    BigInteger stakingClaimable,
+    BigInteger vesting,
+    UnpaidWeeks unpaidWeeks,
+    Optional<IncentiveRefusal> stakingRefusal,
     List<Claim> claims,
     Optional<Week> week,
     List<String> problems) {
@@ -78,13 +86,21 @@ public record RewardSummary(
         registry.ownedBy(address).or(() -> registry.withClusterAddress(address));
     OperatorId account = operator.map(RegisteredOperator::owner).orElse(address);
     StakingReader staking = contracts.staking();
+    Optional<IncentiveRefusal> stakingRefusal = stakingRefusal(staking, account);
+    stakingRefusal.ifPresent(
+        refusal -> problems.add("Staking rewards cannot be claimed: " + text(refusal) + "."));
+    if (performance.filter(reader -> reader.isPaused(IncentiveContract.REWARDS)).isPresent()) {
+      problems.add("Performance rewards cannot be claimed: their contract is paused.");
+    }
     return new RewardSummary(
         account,
         now,
         staking.lock(account),
         staking.weightAt(account, epoch.start()),
         minStakeWeight(contracts, epoch.plus(1)),
-        claimable(staking, account, problems),
+        staking.vesting(account),
+        staking.unpaidWeeks(account),
+        stakingRefusal,
         performance
             .map(reader -> reader.claims(account, reader.firstEpoch(), epoch))
             .orElse(List.of())
@@ -107,14 +123,21 @@ public record RewardSummary(
         .orElse(RewardParameters.DEFAULT_MIN_STAKE_WEIGHT);
   }
 
-  private static BigInteger claimable(
-      StakingReader staking, OperatorId account, List<String> problems) {
+  private static Optional<IncentiveRefusal> stakingRefusal(
+      StakingReader staking, OperatorId account) {
     try {
-      return staking.claimable(account);
+      BigInteger _ = staking.claimable(account);
+      return Optional.empty();
     } catch (IncentiveRefusedException refused) {
-      problems.add("Staking rewards cannot be claimed: " + refused.getMessage() + ".");
-      return BigInteger.ZERO;
+      return Optional.of(refused.refusal());
     }
+  }
+
+  /** Returns a refusal of the distributor in plain words. */
+  public static String text(IncentiveRefusal refusal) {
+    return refusal.error() == IncentiveError.PAUSED
+        ? "the distributor is paused"
+        : refusal.message();
   }
 
   private static Optional<OperatorUptime> uptime(
@@ -138,6 +161,23 @@ public record RewardSummary(
     return lock.firstEpochBelow(minStakeWeight, epoch().plus(1));
   }
 
+  /** Returns all that the distributor owes, however many claims that takes. */
+  public BigInteger stakingClaimable() {
+    return unpaidWeeks.owed(now);
+  }
+
+  private boolean isPaid(Week running) {
+    return running.operator().isEligible(epoch())
+        && weightAtStart.compareTo(running.parameters().minStakeWeight()) >= 0;
+  }
+
+  /** Returns what the running epoch pays if nothing more is missed; empty if that is unknown. */
+  private Optional<BigInteger> reward(Week running) {
+    return isPaid(running)
+        ? running.scoreBps().map(running.parameters()::reward)
+        : Optional.of(BigInteger.ZERO);
+  }
+
   /** Returns the claims that are due, oldest first. */
   public List<Claim> due() {
     return claims.stream().filter(claim -> claim.refusal(now).isEmpty()).toList();
@@ -153,7 +193,8 @@ public record RewardSummary(
         .put("epoch_end", epoch().end())
         .put(
             "stake",
-            json(lock, now)
+            json(lock, vesting, now)
+                .put("reward_wei", unpaidWeeks.running(now).toString())
                 .put("weight_at_epoch_start_wei", weightAtStart.toString())
                 .put("min_weight_wei", minStakeWeight.toString())
                 .put("below_minimum_from_epoch", firstEpochBelowMinimum().map(Epoch::number))
@@ -163,15 +204,21 @@ public record RewardSummary(
             "claimable",
             new JsonObject()
                 .put("performance_wei", Claim.total(due()).toString())
-                .put("staking_wei", stakingClaimable.toString()))
+                .put("staking_wei", stakingClaimable().toString())
+                .put("staking_claims", unpaidWeeks.claims(now).size())
+                .put(
+                    "staking_refusal",
+                    stakingRefusal.map(refusal -> refusal.error().solidityName())))
         .put("epochs", claims.stream().map(this::json).toList())
         .put("problems", problems);
   }
 
   /** Returns a lock for programs. */
-  public static JsonObject json(StakeLock lock, long now) {
+  public static JsonObject json(StakeLock lock, BigInteger vesting, long now) {
     return new JsonObject()
         .put("amount_wei", lock.amount().toString())
+        .put("transferred_wei", lock.amount().subtract(vesting).toString())
+        .put("vesting_wei", vesting.toString())
         .put("end", lock.end())
         .put("permanent_weeks", lock.permanentWeeks())
         .put("weight_wei", lock.weightAt(now).toString());
@@ -183,10 +230,9 @@ public record RewardSummary(
             .put("id", running.operator().id())
             .put("cluster_address", running.operator().clusterAddress())
             .put("network_key", running.operator().key())
-            .put(
-                "paid_for_epoch",
-                running.operator().isEligible(epoch())
-                    && weightAtStart.compareTo(running.parameters().minStakeWeight()) >= 0)
+            .put("paid_for_epoch", isPaid(running))
+            .put("max_reward_wei", running.parameters().maxReward().toString())
+            .put("reward_wei", reward(running).map(BigInteger::toString))
             .put("score_bps", running.scoreBps());
     running
         .uptime()
@@ -213,6 +259,8 @@ public record RewardSummary(
   private JsonObject json(Claim claim) {
     return new JsonObject()
         .put("epoch", claim.epoch().number())
+        .put("start", claim.epoch().start())
+        .put("claimable_at", Optional.of(claim.claimableAt()).filter(time -> time != 0))
         .put("score_bps", claim.scoreBps())
         .put("amount_wei", claim.amount().toString())
         .put(

@@ -115,7 +115,14 @@ public final class Reporter {
    * @throws IncentiveRefusedException if there is none, or it is final
    */
   public Epoch replaceNewest() {
-    Epoch epoch = chain.nextEpoch().plus(-1);
+    return replace(chain.nextEpoch().plus(-1));
+  }
+
+  /**
+   * Does the same for the newest report or a voided one. That never happens by itself: the same
+   * samples would give the report that a guardian has just voided.
+   */
+  public Epoch replace(Epoch epoch) {
     AcceptedReport old =
         chain
             .accepted(epoch)
@@ -127,11 +134,14 @@ public final class Reporter {
   private void submit(Epoch epoch, long revision) {
     List<EpochSamples> oracles = collect(epoch);
     EpochReport report = compute(epoch, oracles);
-    Epoch next = revision == 1 ? epoch : epoch.plus(1);
-    Optional<IncentiveRefusal> refusal =
+    Epoch next = revision == 1 ? epoch : chain.nextEpoch();
+    var rules =
         new ReportRules(
-                next, revision - 1, chain.parameters(epoch), chain.registry().eligible(epoch))
-            .refusal(report, revision, contracts.now());
+            next, revision - 1, chain.parameters(epoch), chain.registry().eligible(epoch));
+    Optional<IncentiveRefusal> refusal =
+        revision > 1 && chain.isVoided(epoch)
+            ? rules.refusalAfterVoid(report, revision, revision - 1)
+            : rules.refusal(report, revision, contracts.now());
     if (refusal.isPresent()) {
       throw new IncentiveRefusedException(refusal.get());
     }

@@ -231,7 +231,15 @@ final class OracleCommand extends CommandGroup {
       @Option(
               names = "--replace",
               description = "Compute the newest again, until a day after its epoch.")
-          boolean isReplacement) {
+          boolean isReplacement,
+      @Option(
+              names = "--epoch",
+              description = "With --replace: this epoch, whose report was voided.")
+          @Nullable Integer number) {
+    if (number != null && !isReplacement) {
+      throw output.wrongUsage("--epoch needs --replace");
+    }
+    Optional<Epoch> voided = output.checked(() -> Optional.ofNullable(number).map(Epoch::new));
     OracleSettings settings = settings();
     if (!settings.canSign()) {
       throw output.wrongUsage("no account: set ORACLE_SIGNER_PRIVATE_KEY or ORACLE_SIGNER_URL");
@@ -244,7 +252,7 @@ final class OracleCommand extends CommandGroup {
               "Sending",
               () ->
                   isReplacement
-                      ? List.of(reporter.replaceNewest())
+                      ? List.of(voided.map(reporter::replace).orElseGet(reporter::replaceNewest))
                       : reporter.submitEndedBy(contracts.now()));
       output.answer(
           sent.isEmpty()

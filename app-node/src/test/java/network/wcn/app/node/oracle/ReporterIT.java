@@ -134,6 +134,19 @@ class ReporterIT {
   }
 
   @Test
+  void aVoidedReportIsSentAgainOnlyByHand() {
+    Reporter reporter = new Reporter(contracts, oracle("own", 12), List.of());
+    DevelopmentChain.moveTo(process.port(), FIRST.plus(1).finalAt());
+    assertThat(reporter.submitEndedBy(contracts.now())).hasSize(2);
+    CallReceipt _ = contracts.submit(new IncentiveCall.VoidReport(FIRST));
+
+    assertThat(reporter.submitEndedBy(contracts.now())).isEmpty();
+    assertThat(score(FIRST)).isZero();
+    assertThat(reporter.replace(FIRST)).isEqualTo(FIRST);
+    assertThat(score(FIRST)).isEqualTo(9_997);
+  }
+
+  @Test
   void aSilentOracleIsWaitedForHalfADay() {
     Reporter reporter =
         new Reporter(contracts, oracle("own", 0), List.of(client(TestPorts.reserve())));

@@ -1,0 +1,79 @@
+package network.wcn.adapter.evm.incentive;
+
+import com.esaulpaugh.headlong.abi.Tuple;
+import com.esaulpaugh.headlong.abi.TupleType;
+import java.nio.BufferUnderflowException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.adapter.evm.ContractArtifact;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.RevertException;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.StakingRewards;
+import network.wcn.domain.incentive.UnpaidWeeks;
+import network.wcn.port.cluster.ChainException;
+
+/** Reads a staker's unpaid weeks with {@code StakingLens.sol}, which runs without a deployment. */
+final class StakingLens {
+  /** So a request takes about the gas of one claim, which every provider allows. */
+  private static final int WEEKS_PER_PAGE = StakingRewards.MAX_WEEKS_PER_CLAIM;
+
+  private static final String WEEKS = "((uint256,uint256,uint256,uint256)[])";
+
+  private final EvmConnection chain;
+  private final OperatorId distributor;
+
+  StakingLens(EvmConnection chain, OperatorId distributor) {
+    this.chain = chain;
+    this.distributor = distributor;
+  }
+
+  UnpaidWeeks unpaidWeeks(OperatorId staker) {
+    List<UnpaidWeeks.Week> weeks = new ArrayList<>();
+    List<UnpaidWeeks.Week> page;
+    do {
+      page = page(staker, weeks.size());
+      if (!weeks.isEmpty()
+          && !page.isEmpty()
+          && !page.getFirst().epoch().equals(weeks.getLast().epoch().plus(1))) {
+        throw new ChainException(staker + " claimed while its rewards were read; look again");
+      }
+      weeks.addAll(page);
+    } while (page.size() == WEEKS_PER_PAGE);
+    return new UnpaidWeeks(weeks);
+  }
+
+  private List<UnpaidWeeks.Week> page(OperatorId staker, int skipped) {
+    Bytes arguments =
+        Abi.encode(
+            "(address,address,uint256,uint256)",
+            distributor,
+            staker,
+            Abi.big(skipped),
+            Abi.big(WEEKS_PER_PAGE));
+    try {
+      Bytes answer =
+          chain.callConstructor(ContractArtifact.creationCode("StakingLens").concat(arguments));
+      Tuple[] weeks = TupleType.parse(WEEKS).decode(answer.toArray()).get(0);
+      return Stream.of(weeks).map(StakingLens::week).toList();
+    } catch (RevertException
+        | IllegalArgumentException
+        | ArithmeticException
+        | BufferUnderflowException e) {
+      throw new ChainException(
+          "the unpaid weeks at the distributor "
+              + distributor
+              + " cannot be read: "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private static UnpaidWeeks.Week week(Tuple week) {
+    return new UnpaidWeeks.Week(
+        Epoch.at(Abi.number(week, 0)), week.get(1), week.get(2), week.get(3));
+  }
+}

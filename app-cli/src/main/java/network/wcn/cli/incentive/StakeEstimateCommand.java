@@ -1,0 +1,174 @@
+package network.wcn.cli.incentive;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.StakeLock;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.incentive.UtcTime;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code wcn operator stake estimate}. It counts as the contracts do: a lock ends on a Thursday,
+ * and its weight first matters on the Thursday after it was made.
+ */
+@Command(
+    name = "estimate",
+    description = "Computes for which epochs a lock is enough, or what it takes; needs no chain.")
+final class StakeEstimateCommand implements Runnable {
+  private static final int DEFAULT_WEEKS = 104;
+
+  /** Counted from the middle of a week, these end within the contract's limit. */
+  private static final int INITIAL_MAX_WEEKS = 105;
+
+  @Mixin private Output output = new Output();
+
+  @Option(names = "--tokens", converter = TokenAmount.class, description = StakeCommand.TOKENS)
+  private @Nullable BigInteger amount;
+
+  @Option(names = "--weeks", description = StakeCommand.WEEKS + " Default: 104.")
+  private int weeks = DEFAULT_WEEKS;
+
+  @Option(names = "--permanent", description = StakeCommand.PERMANENT)
+  private boolean isPermanent;
+
+  @Option(
+      names = "--until",
+      paramLabel = "DATE",
+      description = "Tell what keeps an operator eligible up to this day (UTC), like 2027-06-30.")
+  private @Nullable String until;
+
+  @Option(
+      names = "--from",
+      paramLabel = "DATE",
+      description = "The day of the lock; default today.")
+  private @Nullable String from;
+
+  @Option(
+      names = "--min-stake-weight",
+      paramLabel = "WEIGHT",
+      converter = TokenAmount.class,
+      description = "The network's minimum; default 100000.")
+  private BigInteger minimum = RewardParameters.DEFAULT_MIN_STAKE_WEIGHT;
+
+  private final List<String> lines = new ArrayList<>();
+  private final JsonObject json = new JsonObject();
+
+  @Override
+  public void run() {
+    output.requireRange("--weeks", weeks, 1, StakeCommand.MAX_WEEKS);
+    if (isPermanent && !StakeLock.PERMANENT_WEEKS.contains(weeks)) {
+      throw output.wrongUsage(
+          "with --permanent, --weeks is one of " + StakeLock.PERMANENT_WEEKS + ", got " + weeks);
+    }
+    if (amount == null && until == null) {
+      throw output.wrongUsage("give --tokens, --until or both");
+    }
+    Epoch running = from == null ? Epoch.at(Instant.now().getEpochSecond()) : epoch("--from", from);
+    Epoch first = running.plus(1);
+    BigInteger tokens = Objects.requireNonNullElse(amount, BigInteger.ZERO);
+    StakeLock lock =
+        isPermanent
+            ? StakeLock.permanent(tokens, weeks)
+            : StakeLock.until(tokens, running.plus(weeks).start());
+    json.put("weeks", weeks)
+        .put("permanent", isPermanent)
+        .put("first_epoch", first.number())
+        .put("min_weight_wei", minimum.toString());
+    if (amount != null) {
+      tellEpochs(lock, first);
+    }
+    if (until != null) {
+      tellAmounts(lock, first, epoch("--until", until));
+    }
+    output.answer(String.join("\n", lines), json);
+    if (weeks > INITIAL_MAX_WEEKS) {
+      output.note("--weeks is at most 105, unless the contract's admin has allowed more.");
+    }
+  }
+
+  private Epoch epoch(String option, String date) {
+    try {
+      return Epoch.at(LocalDate.parse(date).atStartOfDay(ZoneOffset.UTC).toEpochSecond());
+    } catch (DateTimeParseException | IllegalArgumentException _) {
+      throw output.wrongUsage(option + " is a day like 2027-06-30, got \"" + date + "\"");
+    }
+  }
+
+  private void tellEpochs(StakeLock lock, Epoch first) {
+    BigInteger weight = lock.weightAt(first.start());
+    boolean isEnough = weight.compareTo(minimum) >= 0;
+    Optional<BigInteger> needed = lock.amountToKeep(minimum, first);
+    Optional<Epoch> below = lock.firstEpochBelow(minimum, first);
+    Optional<Long> epochs = below.map(epoch -> epoch.number() - first.number());
+    lines.add(
+        "%s for %s weigh %s when the next epoch begins (%s). Performance rewards need %s."
+            .formatted(
+                RewardText.tokens(lock.amount()),
+                RewardText.count(weeks, "week"),
+                Tokens.rounded(weight),
+                UtcTime.text(first.start()),
+                Tokens.exact(minimum)));
+    if (!isEnough) {
+      lines.add(
+          needed
+              .map(wei -> "That is enough for no epoch: the first needs " + atLeast(wei) + ".")
+              .orElse("That is enough for no epoch: the lock has ended by then."));
+    } else if (below.isEmpty()) {
+      lines.add("That is enough until you unlock.");
+    } else {
+      lines.add(
+          "The weight falls every second. It is enough for %s, until %s."
+              .formatted(
+                  RewardText.count(epochs.orElseThrow(), "epoch"),
+                  UtcTime.text(below.get().start())));
+    }
+    json.put("amount_wei", lock.amount().toString())
+        .put("weight_wei", weight.toString())
+        .put("enough", isEnough)
+        .put("epochs_with_enough", epochs)
+        .put("eligible_until", below.filter(_ -> isEnough).map(Epoch::start))
+        .put("min_amount_wei", needed.map(BigInteger::toString));
+  }
+
+  private void tellAmounts(StakeLock lock, Epoch first, Epoch last) {
+    if (last.number() < first.number()) {
+      throw output.wrongUsage(
+          "--until is before the next epoch, which begins on " + UtcTime.text(first.start()));
+    }
+    Optional<BigInteger> needed = lock.amountToKeep(minimum, last);
+    int permanentWeeks = isPermanent ? weeks : StakeLock.PERMANENT_WEEKS.getLast();
+    BigInteger permanent = StakeLock.amountFor(minimum, permanentWeeks);
+    lines.add("To be eligible in every epoch until " + UtcTime.text(last.end()) + ":");
+    if (!isPermanent) {
+      lines.add(
+          needed
+              .map(
+                  wei -> "  Lock " + atLeast(wei) + " for " + RewardText.count(weeks, "week") + ".")
+              .orElse("  A lock of " + RewardText.count(weeks, "week") + " ends too early."));
+    }
+    lines.add(
+        "  A permanent lock of %s weeks needs %s, and is enough until you unlock."
+            .formatted(permanentWeeks, atLeast(permanent)));
+    json.put("until_epoch", last.number())
+        .put("until_amount_wei", needed.map(BigInteger::toString))
+        .put("permanent_amount_wei", permanent.toString());
+  }
+
+  private static String atLeast(BigInteger wei) {
+    return "at least " + RewardText.tokens(Tokens.roundedUp(wei));
+  }
+}

@@ -1,0 +1,187 @@
+package network.wcn.cli.incentive;
+
+import static network.wcn.cli.incentive.CommandChain.ADMIN;
+import static network.wcn.cli.incentive.CommandChain.ALICE;
+import static network.wcn.cli.incentive.CommandChain.BOB;
+import static network.wcn.cli.incentive.CommandChain.FIRST;
+import static network.wcn.cli.incentive.CommandChain.ORACLE;
+import static network.wcn.cli.incentive.CommandChain.address;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.Receipt;
+import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.port.incentive.PerformanceReader;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who may do what, how that changes hands, and the upgrade of released contracts. */
+class GovernanceCommandsIT {
+  private static final String STATUS = "admin incentives status";
+
+  @AutoClose private final CommandChain chain = new CommandChain();
+
+  @TempDir Path keys;
+
+  private String roles(int account) {
+    return chain.done(0, "admin incentives roles " + address(account)).out();
+  }
+
+  @Test
+  void aWrongAdminLocksNobodyOutAndTheRightOneAccepts() {
+    chain.use("--rewards-address " + RewardNetwork.deploy(chain, " --admin " + address(99)));
+    assertThat(chain.done(0, STATUS).out()).contains(address(99) + " is offered");
+    assertThat(roles(99)).doesNotContain("admin");
+    assertThat(chain.refused(BOB, "admin incentives accept-admin")).contains("was not proposed");
+    chain.done(ADMIN, "admin incentives transfer-admin " + address(ADMIN));
+    assertThat(chain.done(0, STATUS).out()).doesNotContain("is offered");
+
+    chain.done(ADMIN, "admin incentives transfer-admin " + address(BOB));
+    chain.done(BOB, "admin incentives accept-admin");
+
+    assertThat(roles(ADMIN)).doesNotContain("admin", "pauser", "_manager]");
+    assertThat(roles(BOB))
+        .contains(
+            "distributor: [admin, pauser, reward_manager]",
+            "registry: [admin, registry_manager, pauser]",
+            "rewards: [admin, pauser]");
+    assertThat(chain.done(BOB, "admin incentives accept-admin").err())
+        .contains("Nothing to change");
+  }
+
+  @Test
+  void othersPauseRegisterAndVoidWithoutTheAdmin() throws IOException {
+    String roles = " --guardian %s --pauser %1$s --registry-manager %1$s".formatted(address(BOB));
+    try (var network = new RewardNetwork(chain, RewardNetwork.deploy(chain, roles), keys)) {
+      String forADay =
+          network.registration(address(12), BOB, network.key("second") + " --valid-days 1");
+      String usual = network.registration(address(12), BOB, network.key("second"));
+      network.report(FIRST);
+      assertThat(chain.refused(BOB, forADay)).contains("the signature expired");
+      chain.done(BOB, usual);
+
+      assertThat(chain.done(0, STATUS).out())
+          .contains("In review until Fri 2025-01-10 00:00 UTC: revision 1 of epoch 2870");
+      assertThat(chain.refused(ALICE, "admin incentives void --epoch 2870"))
+          .contains("lacks the role guardian");
+      chain.done(BOB, "admin incentives pause performance_manager");
+      chain.done(BOB, "admin incentives void --epoch 2870");
+      assertThat(chain.done(0, STATUS).out()).contains("epoch 2870 was voided", "owes 0.00");
+
+      chain.done(ADMIN, "admin incentives role pauser --revoke " + address(BOB));
+      assertThat(chain.refused(BOB, "admin incentives pause rewards"))
+          .contains("lacks the role pauser");
+      assertThat(chain.refused(ADMIN, "admin incentives role admin " + address(BOB)))
+          .contains("transfer-admin");
+    }
+  }
+
+  @Test
+  void contractsOfTheLastReleaseKeepTheirStateThroughTheUpgrade() throws IOException {
+    try (var network = new RewardNetwork(chain, deployRelease(), keys)) {
+      useEveryContract(network);
+      assertThat(chain.refused(ADMIN, "admin incentives void --epoch 2872"))
+          .contains("incentives upgrade");
+      assertThat(chain.refused(BOB, "admin incentives upgrade")).contains("lacks the role admin");
+      List<Object> before = state(network);
+
+      chain.done(ADMIN, "admin incentives upgrade");
+
+      assertThat(state(network)).isEqualTo(before);
+      assertThat(chain.done(0, STATUS).out()).doesNotContain("upgrade", "is offered");
+      assertThat(chain.done(ADMIN, "admin incentives upgrade").err()).contains("up to date");
+      assertThat(chain.refused(ADMIN, "admin incentives void --epoch 2871")).contains("is final");
+      chain.done(ADMIN, "admin incentives void --epoch 2872");
+      chain.done(ADMIN, "admin incentives transfer-admin " + address(BOB));
+      chain.done(BOB, "admin incentives accept-admin");
+      assertThat(chain.done(0, STATUS).out()).contains("Paused: registry", "1 operators");
+      chain.done(ALICE, "operator claim");
+      assertThat(network.balance(BOB)).isEqualTo(Tokens.wei(995 + 995 + 70 + 30));
+    }
+  }
+
+  @Test
+  void anyAccountDeploysTheCodeForAnUpgradeThatTheAdminMakesLater() {
+    chain.use("--rewards-address " + deployRelease());
+
+    JsonNode calls =
+        chain.done(BOB, "admin incentives upgrade --code-only --json").json().path("calls");
+
+    assertThat(chain.done(0, STATUS + " --json").json().path("outdated")).hasSize(5);
+    try (EvmConnection admin = chain.connect(ADMIN)) {
+      for (JsonNode call : calls) {
+        Receipt _ =
+            admin.send(
+                OperatorId.parse(call.path("to").asText()),
+                Bytes.fromHex(call.path("data").asText().substring(2)));
+      }
+    }
+    assertThat(chain.done(0, STATUS + " --json").json().path("outdated")).isEmpty();
+  }
+
+  /** Leaves one epoch paid, one with a late report due, and one in review. */
+  private void useEveryContract(RewardNetwork network) {
+    chain.done(ADMIN, "admin incentives fund --tokens 5000");
+    chain.done(ALICE, "operator recipient " + address(BOB));
+    chain.done(ADMIN, "admin incentives role pauser " + address(ORACLE));
+    chain.moveTo(FIRST.start() + 100);
+    chain.done(ADMIN, "admin incentives fund --staking --tokens 70");
+    network.report(FIRST);
+    chain.moveTo(FIRST.finalAt());
+    chain.done(ALICE, "operator claim");
+    chain.done(ADMIN, "admin incentives fund --staking --tokens 30");
+    chain.moveTo(FIRST.plus(2).end());
+    network.report(FIRST.plus(1), 1);
+    network.report(FIRST.plus(2), 1);
+    chain.done(ADMIN, "admin incentives parameters --max-reward 5");
+    chain.done(ADMIN, "admin incentives pause registry");
+  }
+
+  private List<Object> state(RewardNetwork network) {
+    ObjectNode status = (ObjectNode) chain.done(0, STATUS + " --json").json();
+    ObjectNode rewards = (ObjectNode) chain.done(ALICE, "operator rewards --json").json();
+    PerformanceReader performance = network.contracts.performance().orElseThrow();
+    return List.of(
+        status.without("outdated"),
+        rewards.without("time"),
+        performance.registry().operators(),
+        performance.accepted(FIRST),
+        roles(ADMIN),
+        roles(ORACLE));
+  }
+
+  private OperatorId deployRelease() {
+    try (EvmConnection admin = chain.connect(ADMIN)) {
+      var deployment =
+          new IncentiveDeployment(
+              admin, address(ADMIN), (_, _, _) -> {}, GovernanceCommandsIT::releasedCode);
+      return deployment.deployRewards(
+          deployment.deployTestStaking(),
+          address(ORACLE),
+          RewardParameters.paying(Tokens.wei(1_000)));
+    }
+  }
+
+  /** Returns the creation code in the artifacts of revision bb616871. */
+  private static Bytes releasedCode(String name) {
+    try (InputStream hex =
+        GovernanceCommandsIT.class.getResourceAsStream("/contracts-bb616871/" + name + ".hex")) {
+      return Bytes.fromHex(Bytes.wrap(Objects.requireNonNull(hex).readAllBytes()).toUtf8().strip());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

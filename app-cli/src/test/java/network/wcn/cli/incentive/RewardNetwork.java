@@ -1,0 +1,105 @@
+package network.wcn.cli.incentive;
+
+import static network.wcn.cli.incentive.CommandChain.ADMIN;
+import static network.wcn.cli.incentive.CommandChain.ALICE;
+import static network.wcn.cli.incentive.CommandChain.ORACLE;
+import static network.wcn.cli.incentive.CommandChain.address;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.tck.process.CommandRun;
+import network.wcn.wire.identity.SecretKey;
+
+/** Performance rewards on a local chain. Alice owns the one registered operator, and has stake. */
+final class RewardNetwork implements AutoCloseable {
+  static final OperatorId OPERATOR = address(11);
+
+  final IncentiveContracts contracts;
+  private final CommandChain chain;
+  private final OperatorId rewards;
+  private final Path keys;
+
+  /**
+   * @param keys gets the network keys {@code first}, which is registered, and {@code second}
+   */
+  RewardNetwork(CommandChain chain, OperatorId rewards, Path keys) throws IOException {
+    this.chain = chain;
+    this.rewards = rewards;
+    this.keys = keys;
+    this.contracts = EvmIncentiveContracts.ofRewards(chain.connect(ADMIN), rewards);
+    chain.use("--rewards-address " + rewards);
+    Files.writeString(keys.resolve("first"), SecretKey.random().secretText());
+    Files.writeString(keys.resolve("second"), SecretKey.random().secretText());
+    CallReceipt _ =
+        contracts.submit(new IncentiveCall.Transfer(address(ALICE), Tokens.wei(250_000)));
+    chain.done(ADMIN, registration(OPERATOR, ALICE, key("first")));
+    chain.done(ALICE, "operator stake lock --tokens 250000 --weeks 104 --permanent");
+  }
+
+  /** Deploys by the command, with more {@code options}, and returns the rewards contract. */
+  static OperatorId deploy(CommandChain chain, String options) {
+    String command = "admin incentives deploy --test-token --max-reward 1000 --json --oracle ";
+    return OperatorId.parse(
+        chain
+            .done(ADMIN, command + address(ORACLE) + options)
+            .json()
+            .path("rewards_address")
+            .asText());
+  }
+
+  /** Returns the command that registers an operator. */
+  String registration(OperatorId operator, int owner, String options) {
+    return printed(
+        chain.done(
+            0,
+            "operator registration --operator "
+                + operator
+                + " --account "
+                + address(owner)
+                + options));
+  }
+
+  String key(String name) {
+    return " --secret-key-file " + keys.resolve(name);
+  }
+
+  static String printed(CommandRun run) {
+    return run.out().strip().substring("wcn ".length());
+  }
+
+  /** Waits for an epoch's end, and reports a score that earns 995 WCT. */
+  void report(Epoch epoch) {
+    chain.moveTo(epoch.end());
+    report(epoch, 1);
+  }
+
+  void report(Epoch epoch, int revision) {
+    var report = EpochReport.of(epoch, List.of(new EpochReport.Entry(1, 40_119, 96_000, 9_950)));
+    try (EvmConnection oracle = chain.connect(ORACLE)) {
+      CallReceipt _ =
+          EvmIncentiveContracts.ofRewards(oracle, rewards)
+              .submit(new IncentiveCall.SubmitReport(report, revision));
+    }
+  }
+
+  BigInteger balance(int account) {
+    return contracts.staking().balance(address(account));
+  }
+
+  @Override
+  public void close() {
+    contracts.close();
+  }
+}
