@@ -24,8 +24,12 @@ public final class ContractPackages {
   private ContractPackages() {}
 
   /** Returns the directory {@code node_modules}, after installing the packages if necessary. */
-  public static synchronized Path install(Path projectRoot) {
-    Path sources = projectRoot.resolve("adapters-evm/contracts");
+  public static Path install(Path projectRoot) {
+    return install(projectRoot, projectRoot.resolve("adapters-evm/contracts"));
+  }
+
+  /** Does the same for the {@code package-lock.json} in the directory {@code sources}. */
+  public static synchronized Path install(Path projectRoot, Path sources) {
     try {
       String content = Files.readString(sources.resolve("package-lock.json"));
       Path directory =
