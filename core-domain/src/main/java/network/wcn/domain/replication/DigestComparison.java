@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -221,7 +222,7 @@ final class DigestComparison {
     digests.remove(replica);
     if (!(reply
             instanceof ReplicaReply.Answered(StorageResponse.Succeeded(var answer, var metadata)))
-        || !PlainMapRead.fits(operation, answer)) {
+        || !fits(answer)) {
       failures.add(reply);
     } else if (metadata.isEmpty()) {
       withoutMetadata++;
@@ -229,6 +230,13 @@ final class DigestComparison {
       PageDigest.of(operation, answer, metadata.get(), calls.context().nowUnixSeconds())
           .ifPresentOrElse(digest -> digests.put(replica, digest), () -> failures.add(reply));
     }
+  }
+
+  private boolean fits(Answer answer) {
+    return switch (operation) {
+      case Operation.HCard _ -> answer instanceof Answer.Cardinality;
+      case Operation.HScan _ -> answer instanceof Answer.Page;
+    };
   }
 
   private void decide() {

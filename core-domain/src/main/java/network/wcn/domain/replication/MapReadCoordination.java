@@ -34,7 +34,7 @@ final class MapReadCoordination extends Coordination {
     COMPARING,
     /** A {@link PageReconciliation} runs. */
     RECONCILING,
-    /** A {@link PlainMapRead} begins anew, and answers the client. */
+    /** A {@link FieldVote} or a {@link PlainCount} begins anew, and answers the client. */
     PLAIN,
     /** The client has its answer; slower replicas may still show that they lag. */
     ANSWERED,
@@ -56,7 +56,8 @@ final class MapReadCoordination extends Coordination {
   private List<MapEntry> entries = List.of();
 
   private @Nullable PageReconciliation reconciliation;
-  private @Nullable PlainMapRead plain;
+  private @Nullable FieldVote plainPage;
+  private @Nullable PlainCount plainCount;
   private @Nullable DelayedMapRepair delayedRepair;
 
   MapReadCoordination(Operation.MapRead read, CoordinationContext context) {
@@ -78,8 +79,11 @@ final class MapReadCoordination extends Coordination {
     if (reconciliation != null) {
       reconciliation.onReply(call, reply);
     }
-    if (plain != null) {
-      plain.onReply(call, reply);
+    if (plainPage != null) {
+      plainPage.onReply(call, reply);
+    }
+    if (plainCount != null) {
+      plainCount.onReply(call, reply);
     }
     if (delayedRepair != null) {
       delayedRepair.onReply(call, reply);
@@ -191,9 +195,18 @@ final class MapReadCoordination extends Coordination {
 
   private void readPlainly() {
     state = State.PLAIN;
-    if (!calls.isAnswered()) {
-      plain = new PlainMapRead(read, context.plan().order(), calls);
-      plain.begin();
+    if (calls.isAnswered()) {
+      return;
+    }
+    switch (read) {
+      case Operation.HScan scan -> {
+        plainPage = new FieldVote(scan, context.plan().order(), calls);
+        plainPage.begin();
+      }
+      case Operation.HCard hcard -> {
+        plainCount = new PlainCount(hcard, context.plan().order(), calls);
+        plainCount.begin();
+      }
     }
   }
 

@@ -52,7 +52,7 @@ final class PageReconciliation {
     COMPLETE,
     /** Stopped without a result. What was repaired stays so. */
     TOO_COSTLY,
-    /** Only a {@link PlainMapRead} can help. */
+    /** Only a {@link FieldVote} can help. */
     NO_METADATA,
     /** {@link PageReconciliation#refusal} says why. */
     FAILED

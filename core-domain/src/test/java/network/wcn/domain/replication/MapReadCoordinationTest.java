@@ -327,8 +327,8 @@ class MapReadCoordinationTest {
     group.begin(scan(2, Optional.empty()));
     group.settle();
 
-    assertEquals(List.of("a"), fields(group.answer()));
-    assertTrue(((Answer.Page) group.answer()).page().hasNext());
+    assertEquals(List.of("a", "c"), fields(group.answer()));
+    assertFalse(((Answer.Page) group.answer()).page().hasNext());
   }
 
   @Test
@@ -456,12 +456,12 @@ class MapReadCoordinationTest {
   }
 
   @Test
-  void pagesOfTheReferenceWithNothingInCommonAreNoAnswer() {
+  void manyPagesOfTheReferenceWithNothingInCommonAreNoAnswer() {
     ReplicaGroup group = new ReplicaGroup(5);
     group.makePlain(0, 1, 2, 3, 4);
     for (int i = 0; i < 5; i++) {
-      for (int f = 0; f < 5; f++) {
-        group.store(field(i + "-" + f), value("v", 1), i);
+      for (int f = 100; f < 500; f++) {
+        group.store(field(f + "-" + i), value("v", 1), i);
       }
     }
     group.begin(scan(2, Optional.empty()));
