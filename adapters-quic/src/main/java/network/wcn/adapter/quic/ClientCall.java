@@ -104,6 +104,7 @@ final class ClientCall extends Deadlines.Entry
   void answered(Bytes response) {
     if (isInFlight) {
       end();
+      link.countIfError(method, response);
       try {
         outcome.answered(response);
       } catch (RuntimeException e) {

@@ -20,6 +20,7 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.handshake.FrameHeader;
+import network.wcn.wire.storage.ErrorResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +105,13 @@ final class QuicLink implements RpcLink {
 
   CallMetrics series(RpcMethod method) {
     return series[method.id()];
+  }
+
+  void countIfError(RpcMethod method, Bytes response) {
+    Optional<String> kind = ErrorResponses.kindOf(method, response);
+    if (kind.isPresent()) {
+      transport.metrics.errorResponseReceived(kind.get(), target, method);
+    }
   }
 
   void countError(LinkException.Kind kind, RpcMethod method) {

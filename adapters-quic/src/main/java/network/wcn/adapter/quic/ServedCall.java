@@ -160,6 +160,7 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
   public final void run() {
     end();
     if (answer != null && connection.usage.tryAnswer(answer.size())) {
+      connection.countIfError(method, answer);
       writeAnswer(answer, whenSent);
     } else {
       connection.countError(answer == null ? "Codec" : "UnsentLimit", method);

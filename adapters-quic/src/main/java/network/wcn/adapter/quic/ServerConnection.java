@@ -22,6 +22,7 @@ import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.ConnectionStatus;
 import network.wcn.wire.handshake.Libp2pCertificate;
 import network.wcn.wire.handshake.Preamble;
+import network.wcn.wire.storage.ErrorResponses;
 
 /**
  * The server's end of one connection: checks who the client is, and whether it may connect.
@@ -140,6 +141,14 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   }
 
   /** Counts a call that ended without an answer. */
+  void countIfError(RpcMethod method, Bytes response) {
+    Optional<String> kind = ErrorResponses.kindOf(method, response);
+    if (kind.isPresent()) {
+      server.transport.metrics.errorResponseSent(
+          kind.get(), server.settings.name(), addressLabel(), service.api(), method);
+    }
+  }
+
   void countError(String kind, RpcMethod method) {
     server.transport.metrics.inboundError(
         kind, server.settings.name(), addressLabel(), service.api(), method);

@@ -51,6 +51,17 @@ final class TransportMetrics {
     count("wcn_rpc_client_outbound_rpc_errors", with(labels, target.api(), method));
   }
 
+  void errorResponseSent(
+      String kind, String serverName, String address, Api api, RpcMethod method) {
+    List<String> labels = labels(address, "kind", kind, "server_name", serverName);
+    count("wcn_rpc_server_error_responses", with(labels, api, method));
+  }
+
+  void errorResponseReceived(String kind, LinkTarget target, RpcMethod method) {
+    List<String> labels = labels(address(target), "kind", kind);
+    count("wcn_rpc_client_error_responses", with(labels, target.api(), method));
+  }
+
   void connectionError(LinkException.Kind kind, LinkTarget target) {
     List<String> labels = labels(address(target));
     if (showsPeers) {

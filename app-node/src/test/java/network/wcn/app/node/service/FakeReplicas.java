@@ -52,6 +52,7 @@ public final class FakeReplicas implements OperatorLinks {
   private final Set<Integer> cutOff = new HashSet<>();
   private final Set<Integer> silent = new HashSet<>();
   private final Set<Integer> refilling = new HashSet<>();
+  private final Set<Integer> readOnly = new HashSet<>();
   private final Set<Integer> failing = new HashSet<>();
   private final Map<Integer, Runnable> beforeComparing = new HashMap<>();
   private final List<StorageRequest> asked = new ArrayList<>();
@@ -74,6 +75,11 @@ public final class FakeReplicas implements OperatorLinks {
   /** Lets the nodes of {@code slot} fail all calls, because their database is away. */
   public void fail(int slot) {
     failing.add(slot);
+  }
+
+  /** Lets the replica of {@code slot} fail writes only. */
+  public void failWrites(int slot) {
+    readOnly.add(slot);
   }
 
   /** Does something whenever the replica of {@code slot} is asked to compare a shard. */
@@ -116,7 +122,8 @@ public final class FakeReplicas implements OperatorLinks {
         asked.add(decoded);
         if (silent.contains(slot)) {
           unanswered.add(outcome);
-        } else if (failing.contains(slot)) {
+        } else if (failing.contains(slot)
+            || (readOnly.contains(slot) && decoded.operation() instanceof Operation.Write)) {
           outcome.failed(new LinkException(LinkException.Kind.STREAM_FINISHED, "for this test"));
         } else {
           MissingShards missing =

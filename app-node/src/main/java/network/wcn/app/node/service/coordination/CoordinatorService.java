@@ -58,7 +58,7 @@ public final class CoordinatorService implements RpcService {
   private final WallClock clock;
   private final ClockWatch clockWatch;
   private final Ticker ticker;
-  private final Metrics.Counter withoutMajority;
+  private final RunningOperation.Counters counters;
   private final RepairBudget repairs = new RepairPermits(MAX_BACKGROUND_REPAIRS);
   private final AdmissionControl cheap;
   private final AdmissionControl costly;
@@ -80,7 +80,7 @@ public final class CoordinatorService implements RpcService {
     this.clock = clock;
     this.clockWatch = clockWatch;
     this.ticker = ticker;
-    this.withoutMajority = metrics.counter("wcn_replication_coordinator_inconsistent_results");
+    this.counters = RunningOperation.Counters.in(metrics);
     this.cheap = new AdmissionControl(OperationCost.CHEAP, timer, ticker, metrics);
     this.costly = new AdmissionControl(OperationCost.COSTLY, timer, ticker, metrics);
   }
@@ -152,8 +152,7 @@ public final class CoordinatorService implements RpcService {
       Deadline deadline,
       Consumer<StorageResponse> client) {
     Coordination machine = Coordination.of(operation, context);
-    new RunningOperation(machine, replicas, timer, ticker, deadline, client, withoutMajority)
-        .begin();
+    new RunningOperation(machine, replicas, timer, ticker, deadline, client, counters).begin();
   }
 
   private CoordinationContext context(ClusterView view, Operation operation, long nowMicros) {

@@ -14,6 +14,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.Coordination;
 import network.wcn.domain.replication.CoordinatorEffect;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.metrics.Metrics;
@@ -38,7 +39,7 @@ final class RunningOperation {
   private final Ticker ticker;
   private final Deadline deadline;
   private final Consumer<StorageResponse> client;
-  private final Metrics.Counter refusals;
+  private final Counters counters;
 
   @GuardedBy("this")
   private final Queue<Event> events = new ArrayDeque<>();
@@ -50,6 +51,15 @@ final class RunningOperation {
   private @Nullable StorageRequest lastRequest;
 
   private Bytes lastPayload = Bytes.empty();
+
+  /** What all operations of a node count. */
+  record Counters(Metrics.Counter refusals, Metrics.Counter failedRepairs) {
+    static Counters in(Metrics metrics) {
+      return new Counters(
+          metrics.counter("wcn_replication_coordinator_inconsistent_results"),
+          metrics.counter("wcn_replication_coordinator_read_repair_errors"));
+    }
+  }
 
   private sealed interface Event {
     record Begin() implements Event {}
@@ -66,14 +76,14 @@ final class RunningOperation {
       Ticker ticker,
       Deadline deadline,
       Consumer<StorageResponse> client,
-      Metrics.Counter refusals) {
+      Counters counters) {
     this.machine = machine;
     this.replicas = replicas;
     this.timer = timer;
     this.ticker = ticker;
     this.deadline = deadline;
     this.client = client;
-    this.refusals = refusals;
+    this.counters = counters;
   }
 
   void begin() {
@@ -120,7 +130,7 @@ final class RunningOperation {
       }
       case CoordinatorEffect.Answer(StorageResponse response) -> {
         if (response instanceof StorageResponse.Refused) {
-          refusals.increment();
+          counters.refusals().increment();
         }
         client.accept(response);
       }
@@ -141,12 +151,14 @@ final class RunningOperation {
   private final class Call implements OperatorLink.Listener {
     private final int number;
     private final Operation operation;
+    private final boolean isRepair;
     private final OperatorLink operator;
     private final long begunNanos = ticker.nanos();
 
     Call(int number, StorageRequest request, OperatorLink operator) {
       this.number = number;
       this.operation = request.operation();
+      this.isRepair = request.trailer().orElse(null) instanceof RequestTrailer.Repair;
       this.operator = operator;
     }
 
@@ -173,6 +185,8 @@ final class RunningOperation {
         operator.readEnded(reply, ticker.nanos() - begunNanos);
       } else if (operation instanceof Operation.MapRead) {
         operator.mapReadEnded(reply, ticker.nanos() - begunNanos);
+      } else if (isRepair && !reply.isDone()) {
+        counters.failedRepairs().increment();
       }
       happened(new Event.Reply(number, reply));
     }

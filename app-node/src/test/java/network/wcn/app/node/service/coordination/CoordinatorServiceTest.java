@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
+import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.FakeReplicas;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.Timer;
@@ -56,6 +57,7 @@ class CoordinatorServiceTest {
   private final Readiness readiness = new Readiness();
   private final ClockWatch clocks =
       new ClockWatch(TestNetwork.CLOCK, () -> 0, readiness, Metrics.none());
+  private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final CoordinatorService service = serviceOf(replicas);
 
   private CoordinatorService serviceOf(FakeReplicas asked) {
@@ -67,7 +69,7 @@ class CoordinatorServiceTest {
         TestNetwork.CLOCK,
         clocks,
         Ticker.system(),
-        Metrics.none());
+        metrics);
   }
 
   @AfterEach
@@ -101,6 +103,18 @@ class CoordinatorServiceTest {
         StorageResponse.of(
             new Answer.Found(Optional.of(new LiveRecord(VALUE, IN_AN_HOUR, VERSION)))),
         ask(GET));
+  }
+
+  @Test
+  void aRepairThatFailsIsCountedAndAClientsWriteIsNot() {
+    replicas.failWrites(0);
+    assertEquals(DONE, ask(SET));
+
+    assertInstanceOf(StorageResponse.Succeeded.class, ask(GET));
+
+    assertTrue(
+        metrics.text().contains("wcn_replication_coordinator_read_repair_errors 1\n"),
+        metrics::text);
   }
 
   @Test
