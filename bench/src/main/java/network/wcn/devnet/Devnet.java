@@ -203,7 +203,10 @@ public final class Devnet {
 
   /** Ends nodes, databases and the chain, in this order; returns how many had to be forced. */
   int stop() {
-    return stop(List.of(ServerName.ORACLE)) + stop(servers()) + stop(infrastructure());
+    return stop(List.of(ServerName.ORACLE))
+        + stop(servers())
+        + processes.stopSetAside(STOP_TIMEOUT)
+        + stop(infrastructure());
   }
 
   /** Ends those of these servers that run in order, nodes first; returns how many were forced. */
@@ -239,6 +242,25 @@ public final class Devnet {
       start(name);
     }
     return isNetworkUp;
+  }
+
+  /**
+   * Starts a database as {@code choice} says on other ports, beside the one that runs. That one
+   * ends with the network at the latest.
+   *
+   * @return the process ID of the old database
+   */
+  long startBeside(ServerName name, ReferenceServers choice, int port) {
+    List<String> taken = MachineChecks.takenPorts(port + 2, port, port + 1);
+    if (!taken.isEmpty()) {
+      throw new CommandException("these ports are taken: " + String.join(", ", taken));
+    }
+    long oldPid = processes.setAside(name);
+    network.update(file -> file.withDatabasePorts(name.operator(), port));
+    network.write(choice);
+    processes.start(name);
+    awaitReady(List.of(name));
+    return oldPid;
   }
 
   /** Starts one server again and waits until it is ready. */

@@ -299,6 +299,30 @@ public record DevnetFile(
         replicas);
   }
 
+  /** Returns this file with the database of operator {@code number} on three other ports. */
+  DevnetFile withDatabasePorts(int number, int firstPort) {
+    Operator operator = operators.get(number - 1);
+    Server old = operator.database();
+    Server moved =
+        new Server(
+            old.peerId(),
+            old.secretKey(),
+            old.address(),
+            firstPort,
+            firstPort + 1,
+            firstPort + 2,
+            old.dir());
+    return withOperator(
+        number,
+        new Operator(
+            operator.id(),
+            operator.name(),
+            operator.privateKey(),
+            moved,
+            operator.nodes(),
+            operator.region()));
+  }
+
   public NamedServer find(ServerName name) {
     return Stream.of(servers(), infrastructure(), oracle().stream().toList())
         .flatMap(List::stream)

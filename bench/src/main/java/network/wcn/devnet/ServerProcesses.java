@@ -143,7 +143,42 @@ final class ServerProcesses {
 
   /** Asks servers to end, waits, and ends those that do not; returns how many had to be forced. */
   int stop(List<ServerName> names, Duration timeout) {
-    List<ProcessHandle> processes = processesOf(names);
+    return end(processesOf(names), timeout);
+  }
+
+  /** Lets a server run on as the old one, so that another can take its name; returns its ID. */
+  long setAside(ServerName name) {
+    ProcessHandle process = running().get(name);
+    if (process == null) {
+      throw new CommandException(name + " does not run");
+    }
+    oldPidFile(name)
+        .process()
+        .ifPresent(older -> {
+          throw new CommandException("end the old " + name + " first: kill " + older.pid());
+        });
+    try {
+      oldPidFile(name).write(process);
+    } catch (IOException e) {
+      throw new CommandException("cannot note the old " + name + ": " + e.getMessage(), e);
+    }
+    return process.pid();
+  }
+
+  /** Ends the servers that were set aside, as {@link #stop} does. */
+  int stopSetAside(Duration timeout) {
+    return end(
+        network.read().names().stream()
+            .flatMap(name -> oldPidFile(name).process().stream())
+            .toList(),
+        timeout);
+  }
+
+  private PidFile oldPidFile(ServerName name) {
+    return new PidFile(network.directory().resolve(name.toString()).resolve("old-server.pid"));
+  }
+
+  private static int end(List<ProcessHandle> processes, Duration timeout) {
     processes.forEach(ProcessHandle::destroy);
     await(processes, timeout);
     List<ProcessHandle> stubborn = processes.stream().filter(ProcessHandle::isAlive).toList();

@@ -2,6 +2,7 @@ package network.wcn.devnet;
 
 import java.util.List;
 import network.wcn.app.base.command.JsonObject;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -14,6 +15,8 @@ import picocli.CommandLine.Option;
       "No data is copied: each kind of database has a directory of its own."
     })
 final class SwitchCommand implements Runnable {
+  private static final int MAX_PORT = 65_535;
+
   @Mixin private DevnetCommand.ServerPlace where = new DevnetCommand.ServerPlace();
   @Mixin private ReferenceOptions.Directory programs = new ReferenceOptions.Directory();
 
@@ -23,6 +26,14 @@ final class SwitchCommand implements Runnable {
       paramLabel = "PROGRAM",
       description = "What it runs from now on: java or reference.")
   private Program program = Program.JAVA;
+
+  @Option(
+      names = "--beside",
+      paramLabel = "PORT",
+      description =
+          "For a database: starts it on PORT and the next two, beside the one that runs. Nodes"
+              + " call it from their next start on. See docs/switching.md.")
+  private @Nullable Integer besidePort;
 
   @Override
   public void run() {
@@ -41,9 +52,31 @@ final class SwitchCommand implements Runnable {
     if (name.isDatabase()) {
       where.tell(name + " will serve what is in " + program.dataOf(server));
     }
+    if (besidePort != null) {
+      startBeside(devnet, name, choice, besidePort);
+      return;
+    }
     boolean isStarted = where.during("Switching " + name, () -> devnet.switchProgram(name, choice));
     where.answer(
         name + " runs the " + program + " program" + (isStarted ? "" : " from the next start on"),
         new JsonObject().put("switched", name).put("program", program).put("started", isStarted));
+  }
+
+  private void startBeside(Devnet devnet, ServerName name, ReferenceServers choice, int port) {
+    if (!name.isDatabase() || devnet.network().referenceServers().programOf(name) == program) {
+      throw where.wrongUsage("--beside is for a database that runs the other program now");
+    }
+    where.requireRange("--beside", port, 1, MAX_PORT - 2);
+    DevnetFile.Server old = devnet.network().read().find(name).server();
+    long oldPid = where.during("Starting " + name, () -> devnet.startBeside(name, choice, port));
+    String peer = old.peerId() + "@" + old.address() + ":";
+    where.answer(
+        new JsonObject()
+            .put("switched", name)
+            .put("program", program)
+            .put("started", true)
+            .put("new", peer + port)
+            .put("old", peer + old.primaryPort())
+            .put("old_pid", oldPid));
   }
 }

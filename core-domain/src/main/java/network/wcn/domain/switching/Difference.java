@@ -1,6 +1,8 @@
 package network.wcn.domain.switching;
 
 import java.util.Optional;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 
@@ -50,6 +52,38 @@ public sealed interface Difference {
       return new Outdated(wanted);
     }
     return readsAlike(wanted, copy.get(), nowUnixSeconds) ? new None() : new Superseded();
+  }
+
+  /**
+   * Compares them if the copy began empty, and has since got every write before the source did.
+   *
+   * <p>So what only the copy has is a write in flight, and is never deleted. The copy may also have
+   * got a new expiration for a value that it lacks.
+   */
+  static Difference whileWritten(
+      Optional<StoredRecord> source, Optional<StoredRecord> copy, long nowUnixSeconds) {
+    if (source.isEmpty()) {
+      return new None();
+    }
+    RecordHeader wanted = source.get().header();
+    Optional<StoredRecord> written = copy.filter(r -> r.header().kind() != PayloadKind.NONE);
+    if (written.isPresent() && written.get().header().version().isAfter(wanted.version())) {
+      return new None();
+    }
+    if (wanted.isLive(nowUnixSeconds)) {
+      return between(source, written, nowUnixSeconds);
+    }
+    boolean hasMissedDeletion =
+        wanted.kind() != PayloadKind.NONE
+            && written.isPresent()
+            && written.get().isLive(nowUnixSeconds)
+            && wanted.version().isAfter(written.get().header().version());
+    return hasMissedDeletion ? new Deleted(StoredRecord.tombstone(wanted.version())) : new None();
+  }
+
+  /** Returns whether the copy has to be written to. */
+  default boolean needsWrite() {
+    return this instanceof Outdated || this instanceof Deleted;
   }
 
   private static StoredRecord tombstoneFor(StoredRecord record) {

@@ -85,4 +85,32 @@ class DifferenceTest {
   void twoValuesOfOneVersionAreNotCalledEqual() {
     assertEquals(new Difference.Superseded(), between(value("a", 1), value("b", 1)));
   }
+
+  private static Difference whileWritten(StoredRecord source, StoredRecord copy) {
+    return Difference.whileWritten(Optional.of(source), Optional.of(copy), NOW);
+  }
+
+  @Test
+  void aWriteThatHasReachedOnlyTheCopySoFarIsLeftAlone() {
+    Difference none = new Difference.None();
+
+    assertEquals(none, Difference.whileWritten(Optional.empty(), Optional.of(value("v", 2)), NOW));
+    assertEquals(none, whileWritten(StoredRecord.tombstone(version(1)), value("v", 2)));
+    assertEquals(none, whileWritten(value("v", 1), StoredRecord.tombstone(version(2))));
+  }
+
+  @Test
+  void aValueIsCopiedAlthoughItsNewExpirationCameFirst() {
+    StoredRecord expiration = StoredRecord.bareExpiration(new Expiration(NOW + 99), version(2));
+
+    assertEquals(new Difference.Outdated(value("v", 1)), whileWritten(value("v", 1), expiration));
+    assertEquals(new Difference.Outdated(value("v", 2)), whileWritten(value("v", 2), expiration));
+  }
+
+  @Test
+  void aDeletionThatOnlyTheSourceGotIsADifference() {
+    StoredRecord deletion = StoredRecord.tombstone(version(2));
+
+    assertEquals(new Difference.Deleted(deletion), whileWritten(deletion, value("v", 1)));
+  }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -26,11 +25,13 @@ import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.db.admin.Administration;
 import network.wcn.app.db.health.StoreWatch;
 import network.wcn.app.db.store.RestorableStore;
-import network.wcn.app.db.switching.Checkpoint;
 import network.wcn.app.db.switching.CopyException;
+import network.wcn.app.db.switching.LiveSwitch;
+import network.wcn.app.db.switching.LocalDatabase;
+import network.wcn.app.db.switching.RemoteDatabase;
+import network.wcn.app.db.switching.SwitchService;
 import network.wcn.domain.replication.PageLimits;
 import network.wcn.domain.replication.StorageReads;
-import network.wcn.domain.switching.CopyProgress;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcTransport;
@@ -93,7 +94,7 @@ public final class DatabaseServer {
     DiskWatchdog disk = watch.watchdog();
     lifecycle.onClose("disk watchdog", disk);
     disk.start(settings.storage().directory());
-    Optional<CopyProgress> imported = completeImport();
+    requireServable();
     RestorableStore store = openStore(watch);
     lifecycle.onClose("store", store);
     lifecycle.onClose("store watch", watch);
@@ -114,6 +115,10 @@ public final class DatabaseServer {
 
     RpcTransport transport = transports.get();
     lifecycle.onClose("transport", transport);
+    LiveSwitch live = liveSwitch(store, committer, transport);
+    lifecycle.onClose(
+        "switch",
+        new SwitchService(live, settings.storage().directory(), readiness, metrics, clock));
     AllowedPeers allowed = new AllowedPeers(Set.copyOf(settings.allowedPeers()));
     DatabaseService storage =
         new DatabaseService(
@@ -124,10 +129,11 @@ public final class DatabaseServer {
                 PageLimits.DEFAULT,
                 store.missing()::forRead,
                 () -> false,
-                now -> imported.isEmpty() || imported.get().knowsDeletions(now)),
+                live::knowsDeletions),
             readers,
             committer,
             new BulkTransfers(store, committer, store.missing()::forRead, fill::report, fill),
+            new SwitchRouter(live::route, store, readers, committer, metrics),
             fill,
             clock,
             ticker,
@@ -143,11 +149,21 @@ public final class DatabaseServer {
         List.of(storage, metricsService));
   }
 
-  /** Returns the import that made the directory, if one did, and refuses one that is unfinished. */
-  private Optional<CopyProgress> completeImport() {
+  private LiveSwitch liveSwitch(
+      RestorableStore store, GroupCommitter committer, RpcTransport transport) {
+    Path directory = settings.storage().directory();
+    return new LiveSwitch(
+        directory,
+        new LocalDatabase(store, directory, records -> committer.submitAll(records).join()),
+        address -> new RemoteDatabase(transport, address, clock, ticker),
+        LiveSwitch.Settings.of(DatabaseService.TIME_LIMIT),
+        clock);
+  }
+
+  private void requireServable() {
     Path directory = settings.storage().directory();
     try {
-      return Checkpoint.completeIn(directory);
+      LiveSwitch.requireServable(directory);
     } catch (CopyException | StoreException fault) {
       throw new StartException("Failed to open the database in " + directory, fault);
     }

@@ -22,8 +22,10 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
+import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.InboundStream;
+import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.NotCachedException;
@@ -43,12 +45,15 @@ import network.wcn.wire.storage.StorageCodec;
  */
 final class DatabaseService implements RpcService {
 
+  static final Duration TIME_LIMIT = Duration.ofMillis(1500);
+
   private final AllowedPeers allowed;
   private final RecordStore store;
   private final StorageReads reads;
   private final ReaderThreads readers;
   private final GroupCommitter committer;
   private final BulkTransfers transfers;
+  private final SwitchRouter router;
   private final FillListener listener;
   private final WallClock clock;
   private final Ticker ticker;
@@ -61,6 +66,7 @@ final class DatabaseService implements RpcService {
       ReaderThreads readers,
       GroupCommitter committer,
       BulkTransfers transfers,
+      SwitchRouter router,
       FillListener listener,
       WallClock clock,
       Ticker ticker,
@@ -71,6 +77,7 @@ final class DatabaseService implements RpcService {
     this.readers = readers;
     this.committer = committer;
     this.transfers = transfers;
+    this.router = router;
     this.listener = listener;
     this.clock = clock;
     this.ticker = ticker;
@@ -96,7 +103,7 @@ final class DatabaseService implements RpcService {
 
   @Override
   public Duration timeLimit(RpcMethod method) {
-    return Duration.ofMillis(1500);
+    return TIME_LIMIT;
   }
 
   @Override
@@ -108,6 +115,16 @@ final class DatabaseService implements RpcService {
   public void serve(InboundCall call) {
     StorageRequest request = StorageCodec.decodeRequest(call.method(), call.request());
     StorageCall tracked = new StorageCall(call, metrics.get(call.method().id()), ticker);
+    if (request.operation() instanceof Operation.Write write) {
+      Optional<Refusal> refusal = RequestLimits.OF_DATABASE.check(write, clock.unixSeconds());
+      if (refusal.isPresent()) {
+        tracked.refuse(refusal.get());
+        return;
+      }
+    }
+    if (router.serve(request, tracked)) {
+      return;
+    }
     listener.requested(request.keyspaceVersion());
     switch (request.operation()) {
       case Operation.Read read -> serveRead(read, request, tracked);
@@ -160,11 +177,6 @@ final class DatabaseService implements RpcService {
   }
 
   private void serveWrite(Operation.Write write, StorageRequest request, StorageCall call) {
-    Optional<Refusal> refusal = RequestLimits.OF_DATABASE.check(write, clock.unixSeconds());
-    if (refusal.isPresent()) {
-      call.refuse(refusal.get());
-      return;
-    }
     Optional<StoredRecord> incoming = request.incoming();
     if (incoming.isEmpty()) {
       // A write of version 0 never takes effect and is answered all the same.
@@ -181,6 +193,20 @@ final class DatabaseService implements RpcService {
 
   @Override
   public void serveStream(InboundStream stream) {
-    transfers.serve(stream);
+    if (router.refuses(stream.method())) {
+      endWithoutAnswer(stream.frames());
+    } else {
+      transfers.serve(stream);
+    }
+  }
+
+  /** Ends in order, as the reference does for a method that it lacks: a reset would be a fault. */
+  private static void endWithoutAnswer(FrameStream frames) {
+    try (frames) {
+      var _ = frames.receive();
+      frames.finish();
+    } catch (LinkException _) {
+      // The caller has left.
+    }
   }
 }

@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
 /** What {@code wcn db import} and {@code wcn db export} share: options, progress and report. */
 abstract class CopyCommand implements Runnable {
   static final String ADDRESS = "PEER_ID@IP:PORT";
-  private static final int DEFAULT_RATE_MEGABYTES = 20;
-  private static final int MAX_RATE_MEGABYTES = 100_000;
-  private static final long MEGABYTE = 1_000_000;
+  static final int DEFAULT_RATE_MEGABYTES = 20;
+  static final int MAX_RATE_MEGABYTES = 100_000;
+  static final long MEGABYTE = 1_000_000;
 
   @Mixin private DatabaseOptions options = new DatabaseOptions();
   @Mixin private Output output = new Output();
@@ -130,18 +130,20 @@ abstract class CopyCommand implements Runnable {
             WallClock.system());
     CopyCounts counts =
         output.progress().during(_ -> progress.text(), isFinal ? copy::finish : copy::copyBulk);
-    output.answer(
-        new JsonObject()
-            .put("complete", isFinal)
-            .put("records", counts.records())
-            .put("bytes", counts.bytes())
-            .put("copied", counts.copied())
-            .put("deleted", counts.deleted())
-            .put("superseded", counts.superseded()));
+    output.answer(new JsonObject().put("complete", isFinal).putAll(json(counts)));
     output.tell(
         isFinal
             ? "All records were compared. Start the new database in place of the old one."
             : "The copy cannot serve yet. Take the maintenance permit, stop the operator's nodes,"
                 + " and run this again with --final.");
+  }
+
+  static JsonObject json(CopyCounts counts) {
+    return new JsonObject()
+        .put("records", counts.records())
+        .put("bytes", counts.bytes())
+        .put("copied", counts.copied())
+        .put("deleted", counts.deleted())
+        .put("superseded", counts.superseded());
   }
 }

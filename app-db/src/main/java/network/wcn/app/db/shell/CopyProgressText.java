@@ -9,6 +9,10 @@ import network.wcn.port.time.Ticker;
 final class CopyProgressText {
   private final Ticker ticker;
   private volatile String text = "Connecting";
+
+  // Where and when this command first saw the pass, which may have begun before.
+  private volatile String pass = "";
+  private volatile int firstShard;
   private volatile long passBegunNanos;
 
   CopyProgressText(Ticker ticker) {
@@ -16,10 +20,14 @@ final class CopyProgressText {
   }
 
   void onStatus(DatabaseCopy.Status status) {
-    int doneShards = status.nextShard() - status.firstShard();
-    String share = status.pass() + ": " + 100 * status.nextShard() / ShardId.COUNT + " %";
-    if (doneShards == 0) {
+    if (!status.pass().equals(pass)) {
+      pass = status.pass();
+      firstShard = status.nextShard();
       passBegunNanos = ticker.nanos();
+    }
+    int doneShards = status.nextShard() - firstShard;
+    String share = status.pass() + ": " + 100 * status.nextShard() / ShardId.COUNT + " %";
+    if (doneShards <= 0) {
       text = share;
       return;
     }

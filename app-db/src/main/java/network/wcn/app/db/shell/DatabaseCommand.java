@@ -37,6 +37,7 @@ import picocli.CommandLine.Mixin;
         "Maintains a database: backups, import and export, compaction, statistics, requirements.",
     subcommands = {
       BackupCommand.class,
+      SwitchCommand.class,
       ImportCommand.class,
       ExportCommand.class,
       ReleaseCommand.class

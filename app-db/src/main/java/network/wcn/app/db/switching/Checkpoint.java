@@ -17,7 +17,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  *
  * @param source see {@link CopySource#name}
  * @param progress how far the copy is
- * @see "docs/switching.md#the-checkpoint"
+ * @see "docs/switching.md#files"
  */
 public record Checkpoint(String source, CopyProgress progress) {
   private static final String FILE = "IMPORT";

@@ -17,7 +17,9 @@ public final class CopyException extends RuntimeException {
     /** The target holds something else than an unfinished copy of this source. */
     WRONG_TARGET,
     /** The final comparison found a difference. */
-    SOURCE_CHANGED
+    SOURCE_CHANGED,
+    /** The switch is in a phase that does not allow this. */
+    WRONG_STEP
   }
 
   private final Kind kind;

@@ -1,5 +1,9 @@
 package network.wcn.app.db.switching;
 
+import java.util.Optional;
+import network.wcn.domain.keyspace.KeyPosition;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.PositionRange;
 
@@ -10,4 +14,24 @@ public interface CopySource {
 
   /** Opens a cursor over all records of {@code range}, dead ones included. */
   ExportCursor read(PositionRange range);
+
+  /** Returns what is stored under {@code key} now, dead or alive. */
+  default Optional<StoredRecord> find(RecordKey key) {
+    long position = KeyPosition.of(key.key());
+    try (ExportCursor cursor = read(new PositionRange(position, position))) {
+      for (var next = cursor.next(); next.isPresent(); next = cursor.next()) {
+        if (next.get().key().equals(key)) {
+          return Optional.of(next.get().record());
+        }
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether no record is stored. */
+  default boolean isEmpty() {
+    try (ExportCursor cursor = read(PositionRange.ALL)) {
+      return cursor.next().isEmpty();
+    }
+  }
 }

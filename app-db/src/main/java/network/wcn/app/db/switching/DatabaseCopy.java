@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.switching.CopyProgress;
 import network.wcn.domain.switching.CopyProgress.Phase;
+import network.wcn.domain.switching.Difference;
 import network.wcn.port.rpc.LinkException;
-import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
-import network.wcn.port.storage.PositionRange;
 import network.wcn.port.time.WallClock;
 
 /**
@@ -25,6 +26,11 @@ import network.wcn.port.time.WallClock;
  * read. Methods throw {@link CopyException}.
  */
 public final class DatabaseCopy {
+  private static final RangeMirror.Comparison MIRRORING =
+      (_, source, copy, now) -> Difference.between(source, copy, now);
+  private static final RangeMirror.Comparison ADDING =
+      (_, source, copy, now) -> Difference.whileWritten(source, copy, now);
+
   private final CopySource source;
   private final CopyTarget target;
   private final Settings settings;
@@ -35,7 +41,7 @@ public final class DatabaseCopy {
   /**
    * How a copy runs.
    *
-   * @param shardsPerStep a power of two, up to 65,536
+   * @param shardsPerStep of the first step; a power of two, up to 65,536
    * @param firstRetryDelay the pause before a broken step is repeated; it doubles each time
    * @param pace limits the bytes that are read from the source
    */
@@ -67,7 +73,11 @@ public final class DatabaseCopy {
    * @param nextShard the first shard that is not done
    * @param counts since {@code firstShard}
    */
-  public record Status(String pass, int firstShard, int nextShard, CopyCounts counts) {}
+  public record Status(String pass, int firstShard, int nextShard, CopyCounts counts) {
+    static Status finished(CopyCounts counts) {
+      return new Status("Finished", 0, ShardId.COUNT, counts);
+    }
+  }
 
   /** Prepares a copy; {@code listener} hears when a pass begins, and of every step. */
   public DatabaseCopy(
@@ -92,14 +102,14 @@ public final class DatabaseCopy {
                 .build());
   }
 
-  private static boolean isTransient(Throwable failure) {
+  static boolean isTransient(Throwable failure) {
     return failure instanceof LinkException
         || (failure instanceof CopyException e && e.kind() == CopyException.Kind.UNREACHABLE);
   }
 
   /** Copies a source that may be serving, and returns what was done. */
   public CopyCounts copyBulk() {
-    return mirror(Phase.BULK, "Copying");
+    return copy(Phase.BULK, "Copying", MIRRORING);
   }
 
   /**
@@ -108,9 +118,54 @@ public final class DatabaseCopy {
    * @return the records that were compared, and the changes of the catch-up
    */
   public CopyCounts finish() {
-    CopyCounts changes = mirror(Phase.CATCH_UP, "Catching up");
-    CopyCounts compared = compare();
+    CopyCounts changes = copy(Phase.CATCH_UP, "Catching up", MIRRORING);
+    CopyCounts compared =
+        compare(
+            MIRRORING,
+            "the source has changed since the catch-up, so something still writes to it. Stop all"
+                + " of the operator's nodes, and run this again");
+    markComplete();
+    return summary(changes, compared);
+  }
+
+  /** Takes the target, which has to be empty, for a copy. From now on it may be written to. */
+  void beginWhileWritten() {
+    save(Phase.CATCH_UP, 0);
+  }
+
+  /**
+   * Copies and compares all records, while both databases get every write, the target first.
+   *
+   * @return as {@link #finish} does
+   */
+  CopyCounts copyWhileWritten() {
+    CopyCounts changes = copy(Phase.CATCH_UP, "Copying", ADDING);
+    CopyCounts compared =
+        compare(
+            this::confirmedDifference,
+            "the old database has a write that the new one lacks, so a node still calls the old"
+                + " one. Point all of the operator's nodes at ours, and copy again");
+    return summary(changes, compared);
+  }
+
+  /**
+   * The two lists are of different moments, so a difference is read again: the source first, since
+   * the target then has all that it showed.
+   */
+  private Difference confirmedDifference(
+      RecordKey key, Optional<StoredRecord> ofSource, Optional<StoredRecord> ofTarget, long now) {
+    Difference listed = Difference.whileWritten(ofSource, ofTarget, now);
+    return listed.needsWrite()
+        ? Difference.whileWritten(source.find(key), target.find(key), clock.unixSeconds())
+        : listed;
+  }
+
+  /** Lets the target serve in the place of the source. */
+  void markComplete() {
     save(Phase.COMPLETE, ShardId.COUNT);
+  }
+
+  private static CopyCounts summary(CopyCounts changes, CopyCounts compared) {
     return new CopyCounts(
         compared.records(),
         compared.bytes(),
@@ -119,52 +174,45 @@ public final class DatabaseCopy {
         compared.superseded());
   }
 
-  private CopyCounts mirror(Phase phase, String pass) {
+  private CopyCounts copy(Phase phase, String pass, RangeMirror.Comparison comparison) {
     int firstShard = progress().map(saved -> saved.firstShardOf(phase)).orElse(0);
     save(phase, firstShard);
     CopyCounts counts = CopyCounts.NONE;
     listener.accept(new Status(pass, firstShard, firstShard, counts));
-    for (int shard = firstShard; shard < ShardId.COUNT; shard = endOfStep(shard)) {
-      CopyCounts step = step(shard, target::write);
-      counts = counts.plus(step);
-      if (step.bytes() > 0 || endOfStep(shard) == ShardId.COUNT) {
-        save(phase, endOfStep(shard));
+    for (CopyStep step = new CopyStep(firstShard, settings.shardsPerStep()); step.exists(); ) {
+      CopyCounts done = run(step, comparison, target::write);
+      counts = counts.plus(done);
+      if (done.bytes() > 0 || step.end() == ShardId.COUNT) {
+        save(phase, step.end());
       }
-      listener.accept(new Status(pass, firstShard, endOfStep(shard), counts));
+      listener.accept(new Status(pass, firstShard, step.end(), counts));
+      step = step.next(done.bytes());
     }
     return counts;
   }
 
-  private CopyCounts compare() {
+  private CopyCounts compare(RangeMirror.Comparison comparison, String ifChanged) {
     String pass = "Comparing";
     CopyCounts counts = CopyCounts.NONE;
     listener.accept(new Status(pass, 0, 0, counts));
-    for (int shard = 0; shard < ShardId.COUNT; shard = endOfStep(shard)) {
-      counts = counts.plus(step(shard, _ -> {}));
+    for (CopyStep step = new CopyStep(0, settings.shardsPerStep()); step.exists(); ) {
+      CopyCounts done = run(step, comparison, _ -> {});
+      counts = counts.plus(done);
       if (counts.changes() > 0) {
         save(Phase.CATCH_UP, 0);
-        throw new CopyException(
-            CopyException.Kind.SOURCE_CHANGED,
-            "the source has changed since the catch-up, so something still writes to it. Stop all"
-                + " of the operator's nodes, and run this again");
+        throw new CopyException(CopyException.Kind.SOURCE_CHANGED, ifChanged);
       }
-      listener.accept(new Status(pass, 0, endOfStep(shard), counts));
+      listener.accept(new Status(pass, 0, step.end(), counts));
+      step = step.next(done.bytes());
     }
     return counts;
   }
 
-  private int endOfStep(int firstShard) {
-    return Math.min(ShardId.COUNT, firstShard + settings.shardsPerStep());
-  }
-
-  private CopyCounts step(int firstShard, Consumer<List<Merge>> corrections) {
-    PositionRange range =
-        new PositionRange(
-            new ShardId(firstShard).firstPosition(),
-            new ShardId(endOfStep(firstShard) - 1).lastPosition());
+  private CopyCounts run(
+      CopyStep step, RangeMirror.Comparison comparison, Consumer<List<Merge>> corrections) {
     return retry.executeSupplier(() ->
-        new RangeMirror(corrections, settings.pace(), clock.unixSeconds())
-            .run(source, target, range));
+        new RangeMirror(comparison, corrections, settings.pace(), clock.unixSeconds())
+            .run(source, target, step.range()));
   }
 
   private void save(Phase phase, int nextShard) {
@@ -177,26 +225,21 @@ public final class DatabaseCopy {
    * lacks, so every other target is refused.
    */
   private Optional<CopyProgress> progress() {
-    Optional<Checkpoint> checkpoint = target.checkpoint();
+    Optional<Checkpoint> checkpoint = retry.executeSupplier(target::checkpoint);
     if (checkpoint.isEmpty()) {
-      if (!isTargetEmpty()) {
-        throw wrongTarget("holds records, and is no copy of " + source.name());
+      if (!target.isEmpty()) {
+        throw wrongTarget(target, "holds records, and is no copy of " + source.name());
       }
     } else if (checkpoint.get().progress().isComplete()) {
-      throw wrongTarget("is a complete copy already, and may have served since");
+      throw wrongTarget(target, "is a complete copy already, and may have served since");
     } else if (!checkpoint.get().source().equals(source.name())) {
-      throw wrongTarget("is a copy of " + checkpoint.get().source() + ", not of " + source.name());
+      throw wrongTarget(
+          target, "is a copy of " + checkpoint.get().source() + ", not of " + source.name());
     }
     return checkpoint.map(Checkpoint::progress);
   }
 
-  private boolean isTargetEmpty() {
-    try (ExportCursor cursor = target.read(PositionRange.ALL)) {
-      return cursor.next().isEmpty();
-    }
-  }
-
-  private CopyException wrongTarget(String why) {
+  static CopyException wrongTarget(CopyTarget target, String why) {
     return new CopyException(
         CopyException.Kind.WRONG_TARGET,
         target.name() + " " + why + ". Nothing was changed. A new copy needs an empty directory");

@@ -3,21 +3,60 @@ package network.wcn.app.db.switching;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import network.wcn.app.db.store.RestorableStore;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.PositionRange;
 
-/** A directory of ours that no server has open, as one side of a copy. */
+/** A directory of ours that this process has open, as one side of a copy. */
 public final class LocalDatabase implements CopyTarget {
   private final RestorableStore store;
   private final Path directory;
+  private final Function<List<Merge>, Optional<Refusal>> writer;
 
   /** Uses the {@code store} in {@code directory}, which its caller keeps open. */
   public LocalDatabase(RestorableStore store, Path directory) {
+    this(store, directory, records -> apply(store, records));
+  }
+
+  /** Uses the store of a server: {@code writer} stores records, or returns why it cannot. */
+  public LocalDatabase(
+      RestorableStore store, Path directory, Function<List<Merge>, Optional<Refusal>> writer) {
     this.store = store;
     this.directory = directory;
+    this.writer = writer;
+  }
+
+  private static Optional<Refusal> apply(RestorableStore store, List<Merge> records) {
+    for (MergeResult result : store.apply(records)) {
+      if (result instanceof MergeResult.Refused(String reason)) {
+        return Optional.of(Refusal.invalid(reason));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether there is more than what nodes note about the database itself. */
+  boolean holdsRecordsOfClients() {
+    try (ExportCursor cursor = read(PositionRange.ALL)) {
+      for (var next = cursor.next(); next.isPresent(); next = cursor.next()) {
+        if (!next.get().key().namespace().equals(Namespace.OF_NODES)) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  /** Removes all records. */
+  void clear() {
+    store.forget(List.of(PositionRange.ALL));
   }
 
   /** Refuses a directory that may lack records: its mirror would lose them, too. */
@@ -43,15 +82,22 @@ public final class LocalDatabase implements CopyTarget {
   }
 
   @Override
+  public Optional<StoredRecord> find(RecordKey key) {
+    return store.read(key);
+  }
+
+  @Override
   public void write(List<Merge> records) {
-    for (MergeResult result : store.apply(records)) {
-      if (result instanceof MergeResult.Refused(String reason)) {
-        throw new CopyException(
-            CopyException.Kind.REFUSED,
-            "this engine cannot hold a record of the source: "
-                + reason
-                + ". Import into an empty directory with --engine rocksdb");
-      }
+    Optional<Refusal> refusal = writer.apply(records);
+    if (refusal.isPresent()) {
+      String reason = refusal.get().message().orElse("no reason");
+      throw new CopyException(
+          CopyException.Kind.REFUSED,
+          refusal.get().isInvalid()
+              ? "this engine cannot hold a record of the source: "
+                  + reason
+                  + ". Use an empty directory with the engine rocksdb"
+              : name() + " stores nothing: " + reason);
     }
   }
 

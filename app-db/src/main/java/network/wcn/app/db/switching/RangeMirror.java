@@ -23,6 +23,16 @@ final class RangeMirror {
   private static final int MAX_BATCH_RECORDS = 4_096;
   private static final int MAX_BATCH_BYTES = 4 << 20;
 
+  /** Tells how the two differ under one key. */
+  interface Comparison {
+    Difference of(
+        RecordKey key,
+        Optional<StoredRecord> source,
+        Optional<StoredRecord> copy,
+        long nowUnixSeconds);
+  }
+
+  private final Comparison comparison;
   private final Consumer<List<Merge>> corrections;
   private final TransferPace pace;
   private final long nowUnixSeconds;
@@ -36,7 +46,12 @@ final class RangeMirror {
   private long superseded;
 
   /** Prepares one run, which hands what the copy needs to {@code corrections} in batches. */
-  RangeMirror(Consumer<List<Merge>> corrections, TransferPace pace, long nowUnixSeconds) {
+  RangeMirror(
+      Comparison comparison,
+      Consumer<List<Merge>> corrections,
+      TransferPace pace,
+      long nowUnixSeconds) {
+    this.comparison = comparison;
     this.corrections = corrections;
     this.pace = pace;
     this.nowUnixSeconds = nowUnixSeconds;
@@ -71,7 +86,7 @@ final class RangeMirror {
       return; // Such records describe the database that holds them.
     }
     source.ifPresent(record -> count(key, record));
-    switch (Difference.between(source, copy, nowUnixSeconds)) {
+    switch (comparison.of(key, source, copy, nowUnixSeconds)) {
       case Difference.None _ -> {}
       case Difference.Superseded _ -> superseded++;
       case Difference.Outdated(StoredRecord record) -> {

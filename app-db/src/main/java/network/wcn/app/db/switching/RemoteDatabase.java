@@ -3,17 +3,20 @@ package network.wcn.app.db.switching;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.keyspace.KeyPosition;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
@@ -29,6 +32,7 @@ import network.wcn.port.time.WallClock;
 import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataRequest;
+import network.wcn.wire.storage.StorageCodec;
 
 /**
  * A running database as one side of a copy, reached by {@code read_data} and {@code write_data}.
@@ -39,9 +43,8 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   /** Long enough for the first handshake of a cold JVM beside a busy database. */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
-  private static final LinkSettings LINK =
-      new LinkSettings(
-          CONNECT_TIMEOUT, Duration.ofMillis(200), 16, Duration.ofSeconds(10), Priority.LOW);
+  /** As many as a database of the reference takes by default. */
+  private static final int MAX_CALLS = 4_000;
 
   /** Databases keep no record for longer than 30 days. */
   private static final Duration CHECKPOINT_LIFETIME = Duration.ofDays(29);
@@ -51,6 +54,7 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
 
   private final DatabaseAddress address;
   private final RpcLink link;
+  private final RpcLink callLink;
   private final WallClock clock;
   private final Ticker ticker;
   private final RecordKey checkpointKey;
@@ -58,16 +62,31 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   /** Of the newest checkpoint seen, which the next one has to beat whatever the clock does. */
   private long checkpointVersionMicros;
 
-  /** Begins to connect. */
+  /** Begins to connect: once for transfers, and once for calls, which must not wait for them. */
   public RemoteDatabase(
       RpcTransport transport, DatabaseAddress address, WallClock clock, Ticker ticker) {
     this.address = address;
-    this.link = transport.dial(address.target(), LINK);
+    this.link = transport.dial(address.target(), linkSettings(Priority.LOW));
+    this.callLink = transport.dial(address.target(), linkSettings(Priority.HIGH));
     this.clock = clock;
     this.ticker = ticker;
     // With the peer ID, since migrations of the reference carry the record to other operators.
     this.checkpointKey =
         new RecordKey.Single(Namespace.OF_NODES, Bytes.utf8("copy into " + address.peer()));
+  }
+
+  private static LinkSettings linkSettings(Priority priority) {
+    return new LinkSettings(
+        CONNECT_TIMEOUT, Duration.ofMillis(200), MAX_CALLS, Duration.ofSeconds(10), priority);
+  }
+
+  /** Sends a read or write; never blocks. The result fails if no valid response comes. */
+  public CompletableFuture<StorageResponse> call(StorageRequest request, Deadline deadline) {
+    RpcMethod method = StorageCodec.method(request.operation());
+    CompletableFuture<Bytes> response = new CompletableFuture<>();
+    callLink.call(
+        method, StorageCodec.encodeRequest(request), deadline, CallOutcome.completing(response));
+    return response.thenApply(bytes -> StorageCodec.decodeResponse(method, bytes));
   }
 
   @Override
@@ -113,17 +132,10 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
 
   @Override
   public Optional<Checkpoint> checkpoint() {
-    long position = KeyPosition.of(checkpointKey.key());
-    try (ExportCursor cursor = read(new PositionRange(position, position))) {
-      for (var next = cursor.next(); next.isPresent(); next = cursor.next()) {
-        StoredRecord record = next.get().record();
-        if (next.get().key().equals(checkpointKey) && record.isLive(clock.unixSeconds())) {
-          checkpointVersionMicros = record.header().version().micros();
-          return Optional.of(Checkpoint.decode(record.payload(), "the checkpoint in " + address));
-        }
-      }
-      return Optional.empty();
-    }
+    Optional<StoredRecord> saved =
+        find(checkpointKey).filter(record -> record.isLive(clock.unixSeconds()));
+    saved.ifPresent(record -> checkpointVersionMicros = record.header().version().micros());
+    return saved.map(record -> Checkpoint.decode(record.payload(), "the checkpoint in " + address));
   }
 
   @Override
@@ -139,7 +151,8 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
 
   /** Waits for the connection, and throws why there is none. */
   public void requireReachable() {
-    if (!link.awaitOpen(Deadline.after(ticker, CONNECT_TIMEOUT))) {
+    Deadline end = Deadline.after(ticker, CONNECT_TIMEOUT);
+    if (!link.awaitOpen(end) || !callLink.awaitOpen(end)) {
       throw notConnected();
     }
   }
@@ -187,5 +200,6 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   @Override
   public void close() {
     link.close();
+    callLink.close();
   }
 }

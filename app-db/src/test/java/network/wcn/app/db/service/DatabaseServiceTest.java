@@ -80,6 +80,7 @@ class DatabaseServiceTest {
         committer,
         new BulkTransfers(
             store, committer, () -> MissingShards.NONE, told -> told, FillListener.NONE),
+        new SwitchRouter(Optional::empty, store, readers, committer, metrics),
         FillListener.NONE,
         Samples.CLOCK,
         ticker,

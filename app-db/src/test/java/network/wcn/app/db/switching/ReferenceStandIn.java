@@ -11,12 +11,18 @@ import java.util.function.Predicate;
 import network.wcn.app.db.wiring.CommandTransport;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.KeyPosition;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.FrameStream;
+import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.Priority;
@@ -30,10 +36,12 @@ import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
+import network.wcn.wire.storage.StorageCodec;
 
 /**
- * Serves bulk transfers over QUIC as a database of the reference does: a record has one version,
- * the first write of a version wins, and a compaction drops everything that is not live.
+ * Serves writes, gets and bulk transfers over QUIC as a database of the reference does: a record
+ * has one version, the first write of a version wins, and a compaction drops everything that is not
+ * live.
  */
 final class ReferenceStandIn implements AutoCloseable {
   private final SecretKey identity = SecretKey.random();
@@ -42,12 +50,18 @@ final class ReferenceStandIn implements AutoCloseable {
       new ConcurrentSkipListMap<>(RecordOrder.INSTANCE);
   private final int port;
   private volatile Predicate<RecordKey> breaksOffAt = _ -> false;
+  private volatile Runnable halfWay = () -> {};
 
   ReferenceStandIn() {
     Duration patience = Duration.ofSeconds(30);
     ServerSettings settings =
         new ServerSettings("secondary", 0, patience, 100, 100, 100, 100, patience, Priority.LOW);
-    port = transport.serve(settings, List.of(TestService.database().streaming(this::serve))).port();
+    port =
+        transport
+            .serve(
+                settings,
+                List.of(TestService.database().serving(this::answer).streaming(this::serve)))
+            .port();
   }
 
   DatabaseAddress address() {
@@ -81,6 +95,34 @@ final class ReferenceStandIn implements AutoCloseable {
     breaksOffAt = where;
   }
 
+  /** Runs {@code action} before each export that begins at the middle shard. */
+  void halfWay(Runnable action) {
+    halfWay = action;
+  }
+
+  private void answer(InboundCall call) {
+    Answer answer = Answer.Done.INSTANCE;
+    switch (StorageCodec.decodeRequest(call.method(), call.request()).operation()) {
+      case Operation.SetExp change -> write(change.recordKey(), prolonged(change));
+      case Operation.Write write -> write(write.recordKey(), write.incoming().orElseThrow());
+      case Operation.RecordRead read ->
+          answer =
+              new Answer.Found(
+                  Optional.ofNullable(records.get(read.recordKey()))
+                      .flatMap(record -> LiveRecord.of(record, WallClock.system().unixSeconds())));
+      case Operation.MapRead read -> throw new IllegalArgumentException("not served: " + read);
+    }
+    call.answer(StorageCodec.encodeResponse(StorageResponse.of(answer)));
+  }
+
+  /** Without a value, a new expiration leaves a record that blocks values up to its version. */
+  private StoredRecord prolonged(Operation.SetExp change) {
+    StoredRecord stored = records.get(change.recordKey());
+    return stored != null && stored.header().kind() == PayloadKind.VALUE
+        ? StoredRecord.value(stored.payload(), change.expiration(), change.version())
+        : StoredRecord.tombstone(change.version());
+  }
+
   private void serve(InboundStream stream) {
     try (FrameStream frames = stream.frames()) {
       if (stream.method().equals(StorageMethod.READ_DATA)) {
@@ -100,6 +142,9 @@ final class ReferenceStandIn implements AutoCloseable {
 
   private void export(FrameStream frames, ReadDataRequest request) {
     PositionRange range = new PositionRange(request.first(), request.last());
+    if (request.first() == new ShardId(ShardId.COUNT / 2).firstPosition()) {
+      halfWay.run();
+    }
     send(frames, new ReadDataMessage.Accepted(false));
     long count = 0;
     for (var row : records.entrySet()) {

@@ -1,0 +1,163 @@
+package network.wcn.app.db.shell;
+
+import java.time.Duration;
+import java.util.Locale;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.db.switching.DatabaseAddress;
+import network.wcn.app.db.switching.DatabaseCopy;
+import network.wcn.app.db.switching.SwitchRequest;
+import network.wcn.app.db.switching.SwitchRequest.Action;
+import network.wcn.app.db.switching.SwitchRequests;
+import network.wcn.app.db.switching.SwitchStatus;
+import network.wcn.domain.switching.SwitchState;
+import network.wcn.domain.switching.SwitchState.Phase;
+import network.wcn.port.time.Ticker;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code wcn db switch}: replaces a database of the reference by ours, or back, while it serves.
+ */
+@Command(
+    name = "switch",
+    description = {
+      "Replaces a database of the reference by this one, or back, while the operator serves.",
+      "Our server has to run in the directory. See docs/switching.md."
+    })
+final class SwitchCommand extends CommandGroup {
+  private static final Duration SERVER_TIMEOUT = Duration.ofSeconds(30);
+  private static final String REFERENCE = "The running database of the reference.";
+
+  @Command(
+      name = "from",
+      description = "Lets our empty database pass all requests on to one of the reference.")
+  void from(
+      @Parameters(paramLabel = CopyCommand.ADDRESS, description = REFERENCE) String address,
+      @Mixin DatabaseOptions options,
+      @Mixin Output output) {
+    prepare(Action.FROM, address, options, output);
+    output.tell(
+        "Point your nodes at our database, one at a time. Then run \"wcn db switch copy\".");
+  }
+
+  @Command(
+      name = "to",
+      description = "Names the empty database of the reference that replaces ours.")
+  void to(
+      @Parameters(paramLabel = CopyCommand.ADDRESS, description = REFERENCE) String address,
+      @Mixin DatabaseOptions options,
+      @Mixin Output output) {
+    prepare(Action.TO, address, options, output);
+    output.tell("Leave your nodes as they are, and run \"wcn db switch copy\".");
+  }
+
+  private static void prepare(Action action, String text, DatabaseOptions options, Output output) {
+    DatabaseAddress address = output.checked(() -> DatabaseAddress.parse(text));
+    SwitchRequests server = server(options);
+    SwitchRequest request = new SwitchRequest(action, address.toString(), 0);
+    output.answer(json(output.during("Connecting", () -> ask(server, request)).orThrow()));
+  }
+
+  @Command(
+      name = "copy",
+      description = {
+        "Copies and compares all records, and lets the new database take over.",
+        "All of the operator's nodes have to call our database. The server goes on if this command",
+        "is interrupted; run it again to wait for the end."
+      })
+  void copy(
+      @Option(
+              names = "--rate",
+              paramLabel = "MB_PER_S",
+              defaultValue = "" + CopyCommand.DEFAULT_RATE_MEGABYTES,
+              description =
+                  "Read at most so many megabytes a second; 0 for no limit (default"
+                      + " ${DEFAULT-VALUE}). A copy that runs keeps its rate.")
+          int rateMegabytes,
+      @Mixin DatabaseOptions options,
+      @Mixin Output output) {
+    output.requireRange("--rate", rateMegabytes, 0, CopyCommand.MAX_RATE_MEGABYTES);
+    SwitchRequests server = server(options);
+    SwitchRequest request =
+        new SwitchRequest(Action.COPY, "", rateMegabytes * CopyCommand.MEGABYTE);
+    CopyProgressText progress = new CopyProgressText(Ticker.system());
+    SwitchStatus end =
+        output.progress().during(_ -> progress.text(), () -> follow(server, request, progress));
+    SwitchState state = end.state();
+    if (state == null || state.phase() != Phase.COMPLETE) {
+      throw new CommandException("the copy was cancelled; the old database serves on");
+    }
+    output.answer(json(end));
+    output.tell(
+        state.direction() == SwitchState.Direction.FROM_REFERENCE
+            ? "Our database has taken over. Stop the old one."
+            : "The reference's database has taken over. Point your nodes at it, one at a time."
+                + " Then stop ours.");
+  }
+
+  /** The server answers once a second, which paces this loop. */
+  private static SwitchStatus follow(
+      SwitchRequests server, SwitchRequest request, CopyProgressText progress) {
+    SwitchStatus status = ask(server, request).orThrow();
+    while (status.has(Phase.COPYING)) {
+      if (status.copy() != null) {
+        progress.onStatus(status.copy());
+      }
+      status = ask(server, new SwitchRequest(Action.STATUS)).orThrow();
+    }
+    return status;
+  }
+
+  @Command(
+      name = "cancel",
+      description =
+          "Ends a copy that is not complete. The old database serves on, and lacks nothing.")
+  void cancel(@Mixin DatabaseOptions options, @Mixin Output output) {
+    output.answer(json(ask(server(options), new SwitchRequest(Action.CANCEL)).orThrow()));
+  }
+
+  @Command(name = "status", description = "Shows how far the switch is, and why a copy has failed.")
+  void status(@Mixin DatabaseOptions options, @Mixin Output output) {
+    output.answer(json(ask(server(options), new SwitchRequest(Action.STATUS))));
+  }
+
+  private static SwitchRequests server(DatabaseOptions options) {
+    DatabaseAccess database = options.access();
+    database.requireDatabase();
+    return new SwitchRequests(database.directory());
+  }
+
+  private static SwitchStatus ask(SwitchRequests server, SwitchRequest request) {
+    return server.ask(request, SERVER_TIMEOUT, Ticker.system());
+  }
+
+  private static JsonObject json(SwitchStatus status) {
+    SwitchState state = status.state();
+    JsonObject json =
+        new JsonObject()
+            .put("complete", status.has(Phase.COMPLETE))
+            .put("phase", state == null ? "none" : word(state.phase()));
+    if (state != null) {
+      json.put("direction", word(state.direction()));
+    }
+    DatabaseCopy.Status copy = status.copy();
+    if (copy != null) {
+      json.put("pass", copy.pass().toLowerCase(Locale.ROOT))
+          .put("next_shard", copy.nextShard())
+          .putAll(CopyCommand.json(copy.counts()));
+    }
+    if (status.failure() != null) {
+      json.put("failure", status.failure().message());
+    }
+    return json;
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,334 @@
+package network.wcn.app.db.switching;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import network.wcn.app.base.limit.TransferPace;
+import network.wcn.domain.switching.CopyProgress;
+import network.wcn.domain.switching.SwitchState;
+import network.wcn.domain.switching.SwitchState.Direction;
+import network.wcn.domain.switching.SwitchState.Phase;
+import network.wcn.port.time.WallClock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a running database through the phases of {@link SwitchState}, and copies the records on a
+ * thread of its own. A copy goes on after a restart. One that fails or is cancelled leaves the old
+ * database complete, and the next one begins anew.
+ *
+ * <p>One thread at a time may {@link #handle} requests; any thread may call the other methods.
+ */
+public final class LiveSwitch implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(LiveSwitch.class);
+
+  private final Path directory;
+  private final LocalDatabase ours;
+  private final Function<DatabaseAddress, RemoteDatabase> dialer;
+  private final Settings settings;
+  private final WallClock clock;
+
+  /** Replaced at every change, so a copy knows by it whether it is still wanted. */
+  private volatile @Nullable Session session;
+
+  private volatile Optional<CopyProgress> imported = Optional.empty();
+  private volatile DatabaseCopy.@Nullable Status progress;
+  private volatile CompletableFuture<Void> copyEnded = CompletableFuture.completedFuture(null);
+
+  @GuardedBy("this")
+  private SwitchStatus.@Nullable Failure failure;
+
+  /**
+   * How copies run.
+   *
+   * @param drain how long a write can take that began before writes went to both databases
+   */
+  public record Settings(int shardsPerStep, Duration firstRetryDelay, Duration drain) {
+    /** Returns the steps and retries of every copy, for calls with this time limit. */
+    public static Settings of(Duration callTimeLimit) {
+      DatabaseCopy.Settings usual = DatabaseCopy.Settings.of(TransferPace.of(0));
+      return new Settings(
+          usual.shardsPerStep(), usual.firstRetryDelay(), callTimeLimit.multipliedBy(2));
+    }
+  }
+
+  /** Where requests go now. */
+  public record Route(SwitchState state, RemoteDatabase reference) {}
+
+  private record Session(SwitchFile file, Route route) {
+    RemoteDatabase reference() {
+      return route.reference();
+    }
+
+    Phase phase() {
+      return file.state().phase();
+    }
+  }
+
+  /** Prepares to switch {@code ours}, which is in {@code directory}; call {@link #resume} next. */
+  public LiveSwitch(
+      Path directory,
+      LocalDatabase ours,
+      Function<DatabaseAddress, RemoteDatabase> dialer,
+      Settings settings,
+      WallClock clock) {
+    this.directory = directory;
+    this.ours = ours;
+    this.dialer = dialer;
+    this.settings = settings;
+    this.clock = clock;
+  }
+
+  /**
+   * Refuses a directory that no server may open.
+   *
+   * @throws CopyException if {@code wcn db import} has not finished there, or a file is damaged
+   */
+  public static void requireServable(Path directory) {
+    if (SwitchFile.in(directory).filter(SwitchFile::isImport).isEmpty()) {
+      var _ = Checkpoint.completeIn(directory);
+    }
+  }
+
+  /** Goes on with the switch that the directory is in, if there is one. */
+  public synchronized void resume() {
+    imported = ours.checkpoint().map(Checkpoint::progress).filter(CopyProgress::isComplete);
+    Optional<SwitchFile> saved = SwitchFile.in(directory);
+    if (saved.isPresent() && saved.get().isImport() && imported.isPresent()) {
+      SwitchFile.removeFrom(directory);
+    } else if (saved.isPresent()) {
+      Session resumed = adopt(saved.get(), dialer.apply(saved.get().reference()));
+      if (resumed.phase() == Phase.COPYING) {
+        startCopy(resumed);
+      }
+    }
+  }
+
+  /** Returns where requests go; nothing if the database takes part in no switch. */
+  public Optional<Route> route() {
+    Session now = session;
+    return now == null ? Optional.empty() : Optional.of(now.route());
+  }
+
+  /** Returns {@link CopyProgress#knowsDeletions}, or true if the records were not imported. */
+  public boolean knowsDeletions(long nowUnixSeconds) {
+    Optional<CopyProgress> copy = imported;
+    return copy.isEmpty() || copy.get().knowsDeletions(nowUnixSeconds);
+  }
+
+  /** Carries out a request, which may wait for the other database, and tells what came of it. */
+  public SwitchStatus handle(SwitchRequest request) {
+    try {
+      switch (request.action()) {
+        case FROM -> prepare(Direction.FROM_REFERENCE, request.reference());
+        case TO -> prepare(Direction.TO_REFERENCE, request.reference());
+        case COPY -> copy(request.bytesPerSecond());
+        case CANCEL -> cancel();
+        case STATUS -> {}
+      }
+      return status();
+    } catch (RuntimeException refusal) {
+      return new SwitchStatus(status().state(), progress, SwitchStatus.Failure.of(refusal));
+    }
+  }
+
+  private synchronized SwitchStatus status() {
+    return new SwitchStatus(route().map(Route::state).orElse(null), progress, failure);
+  }
+
+  private static CopyException wrongStep(String why) {
+    return new CopyException(CopyException.Kind.WRONG_STEP, why);
+  }
+
+  private void prepare(Direction direction, String address) {
+    Session before = session;
+    SwitchState prepared = new SwitchState(direction, Phase.PREPARED);
+    Optional<SwitchState> underWay = route().map(Route::state).filter(state -> !state.isOver());
+    if (underWay.isPresent() && !underWay.get().equals(prepared)) {
+      throw wrongStep("another switch is under way; see \"wcn db switch status\"");
+    }
+    if (direction == Direction.TO_REFERENCE) {
+      ours.requireComplete();
+    } else if (underWay.isEmpty()
+        && (ours.checkpoint().isPresent() || ours.holdsRecordsOfClients())) {
+      throw DatabaseCopy.wrongTarget(ours, "is not empty");
+    }
+    DatabaseAddress other = DatabaseAddress.parse(address);
+    RemoteDatabase reference = dialer.apply(other);
+    try {
+      if (!reference.isReference()) {
+        throw new CopyException(
+            CopyException.Kind.REFUSED,
+            other + " is a database of wcn-java, not one of the reference. Nothing was changed");
+      }
+      if (direction == Direction.TO_REFERENCE) {
+        requireUnused(reference);
+      }
+      enter(new SwitchFile(prepared, other, 0), reference);
+    } catch (RuntimeException e) {
+      reference.close();
+      throw e;
+    }
+    if (before != null) {
+      before.reference().close();
+    }
+  }
+
+  /** What an earlier copy has left lacks the deletions since. */
+  private static void requireUnused(RemoteDatabase target) {
+    if (!target.isEmpty()) {
+      throw DatabaseCopy.wrongTarget(target, "is not empty");
+    }
+  }
+
+  private void copy(long bytesPerSecond) {
+    Session prepared = session;
+    if (prepared == null) {
+      throw wrongStep("name the other database first, with \"wcn db switch from\" or \"to\"");
+    }
+    if (prepared.phase() != Phase.PREPARED) {
+      return;
+    }
+    copyEnded.join();
+    if (prepared.file().isImport()) {
+      ours.clear();
+    } else {
+      ours.requireComplete();
+      requireUnused(prepared.reference());
+    }
+    SwitchFile before = prepared.file();
+    copyOf(prepared).beginWhileWritten();
+    startCopy(
+        enter(
+            new SwitchFile(before.state().in(Phase.COPYING), before.reference(), bytesPerSecond),
+            prepared.reference()));
+  }
+
+  private synchronized void cancel() {
+    Session now = session;
+    if (now == null || now.phase() == Phase.COMPLETE) {
+      throw wrongStep(
+          now == null
+              ? "no switch is under way"
+              : "the new database has taken over. To go back, switch again into an empty one");
+    }
+    if (now.file().isImport()) {
+      enter(now.file().in(Phase.PREPARED), now.reference());
+    } else {
+      SwitchFile.removeFrom(directory);
+      failure = null;
+      progress = null;
+      close();
+    }
+  }
+
+  /** Saves {@code next}, and only then lets requests go by it. */
+  private synchronized Session enter(SwitchFile next, RemoteDatabase reference) {
+    next.saveIn(directory);
+    failure = null;
+    if (next.state().phase() != Phase.COMPLETE) {
+      progress = null;
+    }
+    return adopt(next, reference);
+  }
+
+  private synchronized Session adopt(SwitchFile file, RemoteDatabase reference) {
+    log.atInfo()
+        .addKeyValue("direction", file.state().direction())
+        .addKeyValue("phase", file.state().phase())
+        .addKeyValue("reference", file.reference())
+        .log("The database takes part in a switch");
+    Session next = new Session(file, new Route(file.state(), reference));
+    session = next;
+    return next;
+  }
+
+  private DatabaseCopy copyOf(Session of) {
+    boolean isImport = of.file().isImport();
+    return new DatabaseCopy(
+        isImport ? of.reference() : ours,
+        isImport ? ours : of.reference(),
+        new DatabaseCopy.Settings(
+            settings.shardsPerStep(),
+            settings.firstRetryDelay(),
+            TransferPace.of(of.file().bytesPerSecond())),
+        status -> note(of, status),
+        clock);
+  }
+
+  private synchronized void note(Session of, DatabaseCopy.Status status) {
+    requireCurrent(of);
+    progress = status;
+  }
+
+  private void requireCurrent(Session of) {
+    if (!of.equals(session)) {
+      throw new CancellationException("the copy was cancelled");
+    }
+  }
+
+  /** Engines must not be called from virtual threads. */
+  private void startCopy(Session copying) {
+    copyEnded =
+        CompletableFuture.runAsync(
+            () -> runCopy(copying), Thread.ofPlatform().name("switch-copy").daemon()::start);
+  }
+
+  private void runCopy(Session copying) {
+    try {
+      LockSupport.parkNanos(settings.drain().toNanos());
+      requireCurrent(copying);
+      DatabaseCopy copy = copyOf(copying);
+      complete(copying, copy, copy.copyWhileWritten());
+    } catch (RuntimeException e) {
+      fail(copying, e);
+    }
+  }
+
+  private synchronized void complete(Session copying, DatabaseCopy copy, CopyCounts counts) {
+    requireCurrent(copying);
+    progress = DatabaseCopy.Status.finished(counts);
+    SwitchFile complete = copying.file().in(Phase.COMPLETE);
+    if (complete.isImport()) {
+      // The checkpoint decides: after a crash behind it, the next start does the rest.
+      copy.markComplete();
+      imported = ours.checkpoint().map(Checkpoint::progress);
+      adopt(complete, copying.reference());
+      copying.reference().close();
+      SwitchFile.removeFrom(directory);
+    } else {
+      ours.requireComplete();
+      copy.markComplete();
+      enter(complete, copying.reference());
+    }
+  }
+
+  private synchronized void fail(Session copying, RuntimeException why) {
+    if (!copying.equals(session)) {
+      return;
+    }
+    log.atError().setCause(why).log("The copy of the switch failed; the old database serves on");
+    try {
+      enter(copying.file().in(Phase.PREPARED), copying.reference());
+    } catch (RuntimeException e) {
+      log.error("The switch cannot be set back, so writes still go to both databases", e);
+    }
+    failure = SwitchStatus.Failure.of(why);
+  }
+
+  /** Ends the copy and the connection. The directory keeps the phase for the next start. */
+  @Override
+  public synchronized void close() {
+    Session last = session;
+    session = null;
+    if (last != null) {
+      last.reference().close();
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package network.wcn.app.db.switching;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.switching.SwitchState;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.StoreDirectory;
+
+/**
+ * The file {@code SWITCH}, by which a server goes on with a switch after a restart.
+ *
+ * @param reference the other database
+ * @param bytesPerSecond what the copy reads at most; 0 for no limit
+ * @see "docs/switching.md#files"
+ */
+record SwitchFile(SwitchState state, DatabaseAddress reference, long bytesPerSecond) {
+  private static final String NAME = "SWITCH";
+  private static final int FORMAT = 1;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * Reads the file in {@code directory}; nothing if no switch is under way there.
+   *
+   * @throws CopyException if it is damaged or of a later format, or if its host is unknown
+   */
+  static Optional<SwitchFile> in(Path directory) {
+    Path file = directory.resolve(NAME);
+    try {
+      return Files.exists(file) ? Optional.of(of(JSON.readTree(file.toFile()))) : Optional.empty();
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CopyException(
+          CopyException.Kind.REFUSED, file + " cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  private static SwitchFile of(JsonNode json) {
+    int format = json.required("format").asInt();
+    if (format != FORMAT) {
+      throw new IllegalArgumentException(
+          "it has format " + format + ", and this version reads format " + FORMAT);
+    }
+    return new SwitchFile(
+        new SwitchState(
+            SwitchState.Direction.valueOf(json.required("direction").asText()),
+            SwitchState.Phase.valueOf(json.required("phase").asText())),
+        DatabaseAddress.parse(json.required("reference").asText()),
+        json.required("bytes_per_second").asLong());
+  }
+
+  SwitchFile in(SwitchState.Phase phase) {
+    return new SwitchFile(state.in(phase), reference, bytesPerSecond);
+  }
+
+  boolean isImport() {
+    return state.direction() == SwitchState.Direction.FROM_REFERENCE;
+  }
+
+  void saveIn(Path directory) {
+    JsonNode json =
+        JSON.createObjectNode()
+            .put("format", FORMAT)
+            .put("direction", state.direction().name())
+            .put("phase", state.phase().name())
+            .put("reference", reference.toString())
+            .put("bytes_per_second", bytesPerSecond);
+    try {
+      FileTree.replace(directory.resolve(NAME), Bytes.utf8(json + "\n"));
+    } catch (IOException e) {
+      throw StoreDirectory.failed("writing " + directory.resolve(NAME), e);
+    }
+  }
+
+  static void removeFrom(Path directory) {
+    try {
+      Files.deleteIfExists(directory.resolve(NAME));
+      FileTree.sync(directory);
+    } catch (IOException e) {
+      throw StoreDirectory.failed("removing " + directory.resolve(NAME), e);
+    }
+  }
+}
