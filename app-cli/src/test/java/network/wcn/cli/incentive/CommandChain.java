@@ -18,6 +18,7 @@ import network.wcn.domain.incentive.Epoch;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.CommandRun;
+import network.wcn.wire.identity.AddressChecksum;
 
 /** A local chain on which tests run the commands as one of four accounts. */
 final class CommandChain implements AutoCloseable {
@@ -50,6 +51,11 @@ final class CommandChain implements AutoCloseable {
     return ChainSigner.of(key(account)).account();
   }
 
+  /** Returns an address as commands print it for people. */
+  static String shown(int account) {
+    return AddressChecksum.format(address(account));
+  }
+
   EvmSettings settings() {
     return EvmSettings.of(List.of(process.httpUrl()), OptionalLong.empty(), Optional.empty());
   }
@@ -68,6 +74,13 @@ final class CommandChain implements AutoCloseable {
     String _ =
         DevelopmentChain.call(
             process.port(), "anvil_setBalance", "\"%s\",\"0x0\"".formatted(address(account)));
+  }
+
+  /** Gives an account code, as a timelock has. */
+  void makeContract(int account) {
+    String _ =
+        DevelopmentChain.call(
+            process.port(), "anvil_setCode", "\"%s\",\"0x00\"".formatted(address(account)));
   }
 
   void moveTo(long time) {

@@ -6,6 +6,7 @@ import static network.wcn.cli.incentive.CommandChain.BOB;
 import static network.wcn.cli.incentive.CommandChain.FIRST;
 import static network.wcn.cli.incentive.CommandChain.ORACLE;
 import static network.wcn.cli.incentive.CommandChain.address;
+import static network.wcn.cli.incentive.CommandChain.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -43,7 +44,7 @@ class GovernanceCommandsIT {
   @Test
   void aWrongAdminLocksNobodyOutAndTheRightOneAccepts() {
     chain.use("--rewards-address " + RewardNetwork.deploy(chain, " --admin " + address(99)));
-    assertThat(chain.done(0, STATUS).out()).contains(address(99) + " is offered");
+    assertThat(chain.done(0, STATUS).out()).contains(shown(99) + " is offered");
     assertThat(roles(99)).doesNotContain("admin");
     assertThat(chain.refused(BOB, "admin incentives accept-admin")).contains("was not proposed");
     chain.done(ADMIN, "admin incentives transfer-admin " + address(ADMIN));

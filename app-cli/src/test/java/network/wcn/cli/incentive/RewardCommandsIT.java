@@ -6,6 +6,7 @@ import static network.wcn.cli.incentive.CommandChain.BOB;
 import static network.wcn.cli.incentive.CommandChain.FIRST;
 import static network.wcn.cli.incentive.CommandChain.ORACLE;
 import static network.wcn.cli.incentive.CommandChain.address;
+import static network.wcn.cli.incentive.CommandChain.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -99,9 +100,9 @@ class RewardCommandsIT {
     assertThat(chain.done(0, payments + "2870").out().lines())
         .containsExactly(
             "name,epoch,operator_id,cluster_address,pay_to,score_bps,tokens,note",
-            "\"'=1+1\",2870,1," + OPERATOR + "," + address(ALICE) + ",9950,995,");
+            "\"'=1+1\",2870,1," + shown(11) + "," + shown(ALICE) + ",9950,995,");
     assertThat(chain.done(0, payments + "2871").out())
-        .contains(address(BOB) + ",9950,0,too little stake");
+        .contains(shown(BOB) + ",9950,0,too little stake");
     assertThat(chain.done(0, "admin incentives status").out())
         .as("the former owner's epoch")
         .contains("owes 995.00");
@@ -117,7 +118,7 @@ class RewardCommandsIT {
         .contains("owes 1,990.00, of which 995.00 can be claimed now. It lacks 1,990 WCT.");
     assertThat(chain.refused(ALICE, record)).contains("lacks the role admin");
 
-    assertThat(chain.done(ADMIN, record).out()).contains("995 WCT to " + address(ALICE));
+    assertThat(chain.done(ADMIN, record).out()).contains("995 WCT to " + shown(ALICE));
 
     chain.done(ADMIN, "admin incentives fund --tokens 2000");
     assertThat(chain.refused(ALICE, "operator claim --epoch 2870")).contains("already");

@@ -237,6 +237,10 @@ class StakeCommandsIT {
     assertThat(chain.refused(0, dryRun)).contains("has 0 ether on chain 31337 and needs 0.00");
     assertThat(chain.refused(ALICE, "operator recipient --json " + address(BOB)))
         .contains("InsufficientEther");
+    chain.makeContract(ALICE);
+    assertThat(chain.done(0, dryRun).out())
+        .as("who executes a timelock's call pays")
+        .contains("The fee is");
   }
 
   @Test
@@ -270,6 +274,7 @@ class StakeCommandsIT {
         .isZero();
 
     chain.use("--distributor-address " + address(BOB));
-    assertThat(chain.refused(ALICE, lock)).contains("there is no contract at " + address(BOB));
+    assertThat(chain.refused(ALICE, lock))
+        .containsIgnoringCase("there is no contract at " + address(BOB));
   }
 }
