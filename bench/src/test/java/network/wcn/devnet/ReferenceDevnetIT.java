@@ -16,6 +16,7 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.bench.Main;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
+import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,7 +106,22 @@ class ReferenceDevnetIT {
           shown.path("java_data").asText(),
           network.devnet("env", "1/db", "--json").json().path("ROCKSDB_DIR").asText());
 
-      List<ProcessHandle> processes = network.devnet().processes();
+      int port = TestPorts.reserve(3);
+      JsonNode beside =
+          network
+              .devnet("switch", "4/db", "--to", "reference", "--beside=" + port, "--json")
+              .json();
+      assertEquals(List.of("wcn_db with 0 arguments"), starts("4/db"));
+      assertEquals(
+          port,
+          network
+              .devnet("env", "4/node-1", "--json")
+              .json()
+              .path("DATABASE_PRIMARY_RPC_SERVER_PORT")
+              .asInt());
+
+      List<ProcessHandle> processes = new ArrayList<>(network.devnet().processes());
+      processes.add(ProcessHandle.of(beside.path("old_pid").asLong()).orElseThrow());
       network.devnet("stop");
       assertEquals(List.of(), processes.stream().filter(ProcessHandle::isAlive).toList());
     }

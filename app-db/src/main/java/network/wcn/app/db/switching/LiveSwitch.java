@@ -329,6 +329,10 @@ public final class LiveSwitch implements AutoCloseable {
     session = null;
     if (last != null) {
       last.reference().close();
+      if (last.phase() == Phase.COMPLETE && !last.file().isImport()) {
+        // Our records are outdated. Without its file of the switch, a server would vote with them.
+        ours.markIncomplete();
+      }
     }
   }
 }

@@ -54,6 +54,11 @@ public final class LocalDatabase implements CopyTarget {
     }
   }
 
+  /** Notes that acknowledged writes are missing here. */
+  void markIncomplete() {
+    store.missing().markIncomplete();
+  }
+
   /** Removes all records. */
   void clear() {
     store.forget(List.of(PositionRange.ALL));
@@ -111,7 +116,7 @@ public final class LocalDatabase implements CopyTarget {
     if (checkpoint.progress().isComplete()) {
       store.missing().markComplete();
     } else if (checkpoint().isEmpty()) {
-      store.missing().markIncomplete();
+      markIncomplete();
     }
     checkpoint.saveIn(directory);
   }

@@ -193,6 +193,7 @@ class LiveSwitchIT {
 
     assertTrue(ask(Action.STATUS).has(Phase.COMPLETE));
     assertFailed(CopyException.Kind.WRONG_STEP, ask(Action.FROM));
+    assertEquals(ShardId.COUNT, store.missing().count(), "nor if its file of the switch is lost");
   }
 
   @Test
