@@ -93,7 +93,8 @@ final class LayoutOptions {
     }
     requireOperators(members, count);
     requireRegions(members);
-    return contract.checked(() -> new Placement(count, weighted(view, members)));
+    return contract.checked(
+        () -> new Placement(count, weighted(view, members)).withUnifiedOrganizations());
   }
 
   private static void requireOperators(List<Member> members, int min) {

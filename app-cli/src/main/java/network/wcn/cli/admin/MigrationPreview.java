@@ -14,6 +14,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.MigrationPlan;
+import network.wcn.domain.keyspace.Placement;
 
 /**
  * Shows the owner what a migration will do: how many shards each operator has before and
@@ -90,7 +91,8 @@ final class MigrationPreview {
     }
     for (int slot : change.after().slots()) {
       Labels own = session.at(slot).orElseThrow().labels();
-      if (change.after().member(slot).filter(placed -> !placed.labels().equals(own)).isPresent()) {
+      Labels placed = change.after().member(slot).map(Placement.Member::labels).orElse(own);
+      if (!placed.region().equals(own.region()) || !placed.hasOrganizationOf(own)) {
         warnings.add(
             session.label(slot) + " has changed its labels; they count only with --relabel");
       }

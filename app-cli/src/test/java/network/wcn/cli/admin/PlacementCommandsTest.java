@@ -98,6 +98,22 @@ class PlacementCommandsTest {
   }
 
   @Test
+  void spellingsOfOneOrganizationArePlacedAsOne() {
+    List<String> names = List.of("Acme AG", "acme  ag ", "ＡＣＭＥ\u00a0AG", "Acme", " ");
+    for (int slot = 0; slot < names.size(); slot++) {
+      Labels labels = new Labels(REGIONS.get(slot % 3), names.get(slot));
+      network.update(network.readable(slot + 1).withLabels(labels));
+    }
+
+    migrate("--replicas 3");
+
+    assertEquals(
+        List.of("Acme AG", "Acme AG", "Acme AG", "Acme", ""),
+        layout().slots().stream().map(slot -> member(slot).labels().organization()).toList());
+    assertFalse(network.out().contains("has changed its labels"), network::out);
+  }
+
+  @Test
   void aNetworkGoesToThreeReplicasAndBack() {
     migrate("--add 5 --replicas 3 --weight 0=300");
     assertEquals(3, layout().replicas());

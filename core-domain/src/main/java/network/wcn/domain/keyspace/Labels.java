@@ -1,13 +1,15 @@
 package network.wcn.domain.keyspace;
 
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
  * Where an operator runs and to whom it belongs: operators that share a label may fail together.
  *
  * @param region like {@code eu} or {@code us-east}; empty if not given
- * @param organization compared exactly; empty if the operator is an organization of its own
+ * @param organization empty if the operator is an organization of its own
  * @see "docs/contract.md#operator-data"
  */
 public record Labels(String region, String organization) {
@@ -34,5 +36,22 @@ public record Labels(String region, String organization) {
       throw new IllegalArgumentException(
           "an organization has up to 32 bytes of UTF-8, without control characters");
     }
+  }
+
+  /**
+   * Returns whether both name one organization, or both none. Case, white space and Unicode forms
+   * make no difference.
+   */
+  public boolean hasOrganizationOf(Labels other) {
+    return folded(organization).equals(folded(other.organization));
+  }
+
+  private static String folded(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFKC)
+        .replaceAll("\\p{Cf}", "")
+        .replaceAll("\\p{Z}+", " ")
+        .strip()
+        .toUpperCase(Locale.ROOT)
+        .toLowerCase(Locale.ROOT);
   }
 }

@@ -1,8 +1,10 @@
 package network.wcn.domain.keyspace;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.domain.Checks;
 
 /**
@@ -59,6 +61,23 @@ public record Placement(int replicas, List<Member> members) implements Layout {
     if (members.stream().map(Member::slot).distinct().count() < members.size()) {
       throw new IllegalArgumentException("a placement names each slot once");
     }
+  }
+
+  /**
+   * Returns the same with one spelling for each organization: that of its first member. A new
+   * placement needs it, since nodes compare labels byte by byte.
+   */
+  public Placement withUnifiedOrganizations() {
+    List<Labels> spellings =
+        Stream.concat(Stream.of(Labels.NONE), members.stream().map(Member::labels)).toList();
+    List<Member> unified = new ArrayList<>();
+    for (Member member : members) {
+      Labels first =
+          spellings.stream().filter(member.labels::hasOrganizationOf).findFirst().orElseThrow();
+      Labels labels = new Labels(member.labels.region(), first.organization());
+      unified.add(new Member(member.slot, labels, member.weight));
+    }
+    return new Placement(replicas, unified);
   }
 
   @Override
