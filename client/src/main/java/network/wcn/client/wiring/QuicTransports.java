@@ -1,5 +1,8 @@
 package network.wcn.client.wiring;
 
+import java.lang.System.Logger.Level;
+import java.lang.System.Logger;
+import java.util.Optional;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.port.metrics.Metrics;
@@ -8,6 +11,10 @@ import network.wcn.wire.identity.SecretKey;
 
 /** Opens the QUIC transport, through which clients reach nodes if a program brings no other. */
 public final class QuicTransports {
+  private static final Logger LOG = System.getLogger(QuicTransports.class.getName());
+  private static final FallbackNotice NOTICE =
+      new FallbackNotice(text -> LOG.log(Level.WARNING, text));
+
   private QuicTransports() {}
 
   /** Returns QUIC with the identity of {@code key}. */
@@ -23,6 +30,7 @@ public final class QuicTransports {
           "QUIC runs in pure Java here, and needs the jars of kwik, agent15, hkdf and siphash on"
               + " the class path. On the module path, name them with --class-path as well.");
     }
+    NOTICE.opened(library, Optional.ofNullable(System.getenv("WCN_TRANSPORT")));
     return library.open(QuicSettings.of(key).withMetrics(metrics, false));
   }
 
