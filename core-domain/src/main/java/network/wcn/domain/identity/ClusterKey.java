@@ -28,12 +28,14 @@ public final class ClusterKey {
   }
 
   /**
-   * Reads 64 hex digits in any case behind none or one {@code 0x}.
+   * Reads 64 hex digits in any case behind none or one {@code 0x}. White space around them is
+   * ignored.
    *
-   * @throws IllegalArgumentException if {@code text} is anything else; the message does not repeat
+   * @throws IllegalArgumentException if {@code given} is anything else; the message does not repeat
    *     it
    */
-  public static ClusterKey parse(String text) {
+  public static ClusterKey parse(String given) {
+    String text = given.strip();
     String digits = text.startsWith("0x") ? text.substring(2) : text;
     if (digits.length() != 2 * SIZE_BYTES || !digits.chars().allMatch(HexFormat::isHexDigit)) {
       throw new IllegalArgumentException(

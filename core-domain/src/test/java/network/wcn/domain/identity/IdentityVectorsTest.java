@@ -74,6 +74,9 @@ class IdentityVectorsTest {
                   String text = vector.get("text").textValue();
                   if (vector.get("accepted").booleanValue()) {
                     check.accept(vector, parse.apply(text));
+                  } else if (group.equals("encryption_key_texts") && text.endsWith("\n")) {
+                    // Unlike the reference, we take a key as it comes out of a file.
+                    assertEquals(parse.apply(text.strip()), parse.apply(text));
                   } else {
                     assertThrows(IllegalArgumentException.class, () -> parse.apply(text));
                   }

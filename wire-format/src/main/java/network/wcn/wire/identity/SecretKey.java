@@ -40,8 +40,12 @@ public final class SecretKey {
     return new SecretKey(Bytes.wrap(seed));
   }
 
-  /** Reads base64 of the 32 bytes: standard alphabet, padded, no white space. */
-  public static SecretKey parse(String text) {
+  /**
+   * Reads base64 of the 32 bytes: standard alphabet, padded. White space around it is ignored, such
+   * as the line break at the end of a file.
+   */
+  public static SecretKey parse(String given) {
+    String text = given.strip();
     byte[] decoded;
     try {
       decoded = Base64.getDecoder().decode(text);
@@ -65,6 +69,11 @@ public final class SecretKey {
 
   public String secretText() {
     return Base64.getEncoder().encodeToString(seed.unsafeArray());
+  }
+
+  /** Returns the 32 bytes, which are also the default secret of this key's private namespace. */
+  public Bytes secretBytes() {
+    return seed;
   }
 
   public Bytes publicKey() {

@@ -60,6 +60,9 @@ class SecretKeyTest {
       SecretKey key = SecretKey.parse(text);
       assertEquals(vector.get("peer_id_text").textValue(), key.peerId().toString());
       assertEquals(text, key.secretText());
+    } else if (!text.equals(text.strip())) {
+      // Unlike the reference, we take a key as it comes out of a file.
+      assertEquals(text.strip(), SecretKey.parse(text).secretText());
     } else {
       assertThrows(IllegalArgumentException.class, () -> SecretKey.parse(text));
     }
@@ -75,7 +78,7 @@ class SecretKeyTest {
   @Test
   void aRefusedTextIsNotRepeated() {
     IllegalArgumentException refusal =
-        assertThrows(IllegalArgumentException.class, () -> SecretKey.parse(SEED_BASE64 + "\n"));
+        assertThrows(IllegalArgumentException.class, () -> SecretKey.parse(SEED_BASE64 + "="));
     assertFalse(refusal.toString().contains("AAAA"), refusal.toString());
   }
 
