@@ -15,7 +15,7 @@ import network.wcn.domain.membership.ClusterView;
  *
  * <ul>
  *   <li>the namespaces that an operator gives it in the contract,
- *   <li>the private namespaces of the token that it presented last, while that token is valid,
+ *   <li>the private namespaces of the tokens that it has presented, while those are valid,
  *   <li>the shared namespace, if this node offers it.
  * </ul>
  *
@@ -61,8 +61,8 @@ public final class ClientRights {
   /**
    * Returns whether {@code client} may read and write {@code namespace}.
    *
-   * @param opened the {@linkplain TokenClaims#namespaces namespaces} of the token that it presented
-   *     last, whose signature was right
+   * @param opened the {@linkplain PresentedTokens#namespaces namespaces} of the tokens that it has
+   *     presented
    */
   public boolean mayUse(
       ClusterView view,

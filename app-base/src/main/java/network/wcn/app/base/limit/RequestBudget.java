@@ -3,6 +3,7 @@ package network.wcn.app.base.limit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,7 +35,14 @@ public final class RequestBudget<C> {
   }
 
   /** Returns whether {@code caller} may send one more request, and counts it then. */
-  public synchronized boolean take(C caller) {
+  public boolean take(C caller) {
+    return take(caller, 1);
+  }
+
+  /**
+   * Returns whether {@code caller} may send a request that counts as several, and counts it then.
+   */
+  public synchronized boolean take(C caller, int count) {
     long now = ticker.nanos();
     Deque<Long> times = seen.computeIfAbsent(caller, _ -> new ArrayDeque<>());
     while (!times.isEmpty() && now - times.getFirst() >= window.toNanos()) {
@@ -43,10 +51,10 @@ public final class RequestBudget<C> {
     if (seen.size() > MAX_CALLERS) {
       seen.remove(seen.keySet().iterator().next());
     }
-    if (times.size() >= maxRequests) {
+    if (times.size() + count > maxRequests) {
       return false;
     }
-    times.addLast(now);
+    times.addAll(Collections.nCopies(count, now));
     return true;
   }
 }

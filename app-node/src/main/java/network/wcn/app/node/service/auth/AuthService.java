@@ -43,12 +43,18 @@ public final class AuthService implements RpcService {
   private static final int TOKEN_ID_SIZE_BYTES = 16;
   private static final int TOKEN_ID_CHARACTERS = 22;
 
+  /** For each client. A request counts once, and once more for each signature that it brings. */
+  private static final int MAX_WORK_PER_SECOND = 1_000;
+
+  /** For each client, since every revocation takes memory for a day. */
+  private static final int MAX_REVOCATIONS_PER_HOUR = 600;
+
   private final ViewSource views;
   private final ClientAccess access;
   private final SecretKey node;
   private final WallClock clock;
-  private final RequestBudget<PeerId> perSecond;
-  private final RequestBudget<PeerId> perHour;
+  private final RequestBudget<PeerId> work;
+  private final RequestBudget<PeerId> revocations;
   private final SecureRandom random = new SecureRandom();
 
   /** Makes the service of {@code node}, whose key signs the tokens. */
@@ -58,8 +64,8 @@ public final class AuthService implements RpcService {
     this.access = access;
     this.node = node;
     this.clock = clock;
-    this.perSecond = new RequestBudget<>(10, Duration.ofSeconds(1), ticker);
-    this.perHour = new RequestBudget<>(600, Duration.ofHours(1), ticker);
+    this.work = new RequestBudget<>(MAX_WORK_PER_SECOND, Duration.ofSeconds(1), ticker);
+    this.revocations = new RequestBudget<>(MAX_REVOCATIONS_PER_HOUR, Duration.ofHours(1), ticker);
   }
 
   @Override
@@ -109,7 +115,7 @@ public final class AuthService implements RpcService {
       if (!access.isClient(views.view(), client)) {
         return AuthJson.REVOKED.encode(access.refuse(AuthRefusal.UNAUTHORIZED));
       }
-      if (!perSecond.take(client) || !perHour.take(client)) {
+      if (!work.take(client)) {
         return AuthJson.REVOKED.encode(access.refuse(AuthRefusal.THROTTLED));
       }
       if (method.equals(AuthMethod.CREATE_NONCE)) {
@@ -135,6 +141,9 @@ public final class AuthService implements RpcService {
       Optional<AuthRefusal> refusal = request.refusal();
       if (refusal.isPresent()) {
         return access.refuse(refusal.get());
+      }
+      if (!work.take(client, request.namespaces().size())) {
+        return access.refuse(AuthRefusal.THROTTLED);
       }
       return request.namespaces().isEmpty() || isProven(request)
           ? new ApiResult.Ok<>(issue(request))
@@ -174,7 +183,7 @@ public final class AuthService implements RpcService {
       if (id.length() != TOKEN_ID_CHARACTERS) {
         return access.refuse(AuthRefusal.TOKEN_MALFORMED);
       }
-      return access.revoke(client, id)
+      return revocations.take(client) && access.revoke(client, id)
           ? new ApiResult.Ok<>("")
           : access.refuse(AuthRefusal.THROTTLED);
     }

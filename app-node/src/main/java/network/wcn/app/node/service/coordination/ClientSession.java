@@ -1,14 +1,14 @@
 package network.wcn.app.node.service.coordination;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import network.wcn.app.node.service.auth.ClientAccess;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.auth.AuthRefusal;
+import network.wcn.domain.auth.PresentedTokens;
 import network.wcn.domain.auth.TokenClaims;
-import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
@@ -37,7 +37,8 @@ final class ClientSession implements CallHandler {
   private final ClientAccess access;
   private final PeerId client;
   private final CoordinatorService coordinator;
-  private volatile Map<Namespace, TokenClaims> opened = Map.of();
+  private final AtomicReference<PresentedTokens> presented =
+      new AtomicReference<>(PresentedTokens.NONE);
 
   ClientSession(
       ViewSource views, ClientAccess access, PeerId client, CoordinatorService coordinator) {
@@ -61,7 +62,7 @@ final class ClientSession implements CallHandler {
     }
     // Trailers of clients are ignored.
     Operation operation = StorageCodec.decodeRequest(call.method(), call.request()).operation();
-    if (access.mayUse(view, client, operation.namespace(), opened)) {
+    if (access.mayUse(view, client, operation.namespace(), presented.get().namespaces())) {
       coordinator.serve(call, operation, view);
     } else {
       call.answer(StorageCodec.encodeResponse(StorageResponse.of(Refusal.unauthorized())));
@@ -100,8 +101,9 @@ final class ClientSession implements CallHandler {
     if (refusal.isPresent()) {
       return access.refuse(refusal.get());
     }
-    opened = token.get().namespaces();
+    var _ = presented.updateAndGet(earlier -> earlier.with(token.get()));
     return new ApiResult.Ok<>(
-        new OpenedNamespaces(List.copyOf(opened.keySet()), token.get().expiresAt()));
+        new OpenedNamespaces(
+            List.copyOf(token.get().namespaces().keySet()), token.get().expiresAt()));
   }
 }
