@@ -53,8 +53,9 @@ final class DevnetGenesis {
     List<NodeEndpoint> nodes = operator.nodes().stream().map(DevnetGenesis::endpoint).toList();
     return new OperatorEntry(
         id,
-        codec.encode(
-            new NodeOperator(id, operator.name(), nodes, List.of(authorized), operator.labels())));
+        codec.encodeWithKeyCheck(
+            new NodeOperator(id, operator.name(), nodes, List.of(authorized), operator.labels()),
+            SettingsCodec.encode(NetworkSettings.DEFAULTS).maxOperatorDataBytes()));
   }
 
   private static NodeEndpoint endpoint(DevnetFile.Server node) {

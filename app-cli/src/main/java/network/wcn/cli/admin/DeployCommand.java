@@ -101,7 +101,10 @@ final class DeployCommand implements Runnable {
             chain.account(),
             initial,
             members.stream()
-                .map(member -> new OperatorEntry(member.id(), codec.encode(member)))
+                .map(member ->
+                    new OperatorEntry(
+                        member.id(),
+                        codec.encodeWithKeyCheck(member, initial.maxOperatorDataBytes())))
                 .toList());
     Layout wanted = layout(firstView(genesis), members);
     DeploymentCost cost = chain.cost(genesis);

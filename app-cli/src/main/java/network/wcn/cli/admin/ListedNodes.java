@@ -36,6 +36,7 @@ final class ListedNodes {
 
   /** Returns the answers that are not empty, in the order of the nodes. */
   static <T> List<T> ask(ContractSession session, List<Integer> slots, Question<T> question) {
+    session.requireConfirmedKey();
     List<Node> nodes =
         slots.stream()
             .flatMap(slot ->

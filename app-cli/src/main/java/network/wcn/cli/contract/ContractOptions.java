@@ -109,6 +109,11 @@ public class ContractOptions extends Output {
   private @Nullable String encryptionKey;
 
   @Option(
+      names = "--skip-key-check",
+      description = "Use the encryption key although the contract's data does not confirm it.")
+  private boolean skipsKeyCheck;
+
+  @Option(
       names = "--private-key",
       paramLabel = "HEX",
       description = "Of the account that signs. The environment keeps it out of process lists.")
@@ -262,6 +267,10 @@ public class ContractOptions extends Output {
 
   private boolean isOf(String group) {
     return (" " + command().qualifiedName() + " ").contains(" " + group + " ");
+  }
+
+  final boolean skipsKeyCheck() {
+    return skipsKeyCheck;
   }
 
   final ParameterException noClusterKey() {

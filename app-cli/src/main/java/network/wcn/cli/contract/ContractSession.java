@@ -6,12 +6,14 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
@@ -30,10 +32,15 @@ import network.wcn.wire.onchain.SettingsCodec;
 public final class ContractSession {
   private static final int MAX_READS_AFTER_CHANGE = 100;
 
+  private static final String KEY_NOT_CONFIRMED =
+      "nothing in the contract confirms the cluster key (--encryption-key). If wcn admin view shows"
+          + " the right addresses, give --skip-key-check";
+
   private final ClusterContract contract;
   private final Optional<ClusterKey> clusterKey;
   private final ContractOptions options;
   private Optional<ContractView> seen = Optional.empty();
+  private Optional<ClusterKeyCheck.Verdict> keyVerdict = Optional.empty();
 
   ContractSession(
       ClusterContract contract, Optional<ClusterKey> clusterKey, ContractOptions options) {
@@ -141,9 +148,15 @@ public final class ContractSession {
 
   /** Returns {@code operator} as the contract stores it. */
   public OperatorEntry entry(NodeOperator operator) {
-    ClusterKey key = clusterKey();
+    OperatorDataCodec codec = new OperatorDataCodec(clusterKey());
+    if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
+      // A check value would confirm the key from now on, also a wrong one.
+      options.note("Warning: " + KEY_NOT_CONFIRMED);
+      return options.checked(() -> new OperatorEntry(operator.id(), codec.encode(operator)));
+    }
+    int maxSizeBytes = view().settings().maxOperatorDataBytes();
     return options.checked(
-        () -> new OperatorEntry(operator.id(), new OperatorDataCodec(key).encode(operator)));
+        () -> new OperatorEntry(operator.id(), codec.encodeWithKeyCheck(operator, maxSizeBytes)));
   }
 
   /** Returns the call that replaces all data of an operator by those of {@code changed}. */
@@ -175,7 +188,32 @@ public final class ContractSession {
     }
   }
 
+  /** Fails unless the cluster key is known to be right: call it before any node is dialled. */
+  public void requireConfirmedKey() {
+    ClusterKey _ = clusterKey();
+    if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
+      throw new CommandException("no node was asked: " + KEY_NOT_CONFIRMED);
+    }
+  }
+
   private ClusterKey clusterKey() {
-    return clusterKey.orElseThrow(options::noClusterKey);
+    if (keyVerdict() == ClusterKeyCheck.Verdict.WRONG) {
+      throw new CommandException(
+          "the cluster key (--encryption-key) is not the one that encrypts this network's"
+              + " addresses; ask the network's owner for it");
+    }
+    return clusterKey.orElseThrow();
+  }
+
+  private ClusterKeyCheck.Verdict keyVerdict() {
+    if (keyVerdict.isEmpty()) {
+      OnChainData data = new OnChainData(clusterKey.orElseThrow(options::noClusterKey));
+      keyVerdict =
+          Optional.of(
+              options.skipsKeyCheck()
+                  ? ClusterKeyCheck.Verdict.RIGHT
+                  : ClusterKeyCheck.judge(view(), data, Set.of(), Set.of()));
+    }
+    return keyVerdict.get();
   }
 }

@@ -1,5 +1,7 @@
 package network.wcn.domain.membership;
 
+import java.util.Optional;
+
 /**
  * Decodes operator data and network settings, which the smart contract stores as plain bytes. An
  * interface, since the byte formats belong to the module wire-format.
@@ -9,6 +11,14 @@ package network.wcn.domain.membership;
 public interface ContractDataReader {
   /** Returns the operator of {@code entry}, a {@link CorruptedOperator} if it cannot be read. */
   ClusterOperator operator(OperatorEntry entry);
+
+  /**
+   * Returns whether {@code entry} was written with this reader's cluster key; nothing if it has no
+   * check value.
+   */
+  default Optional<Boolean> matchesKey(OperatorEntry entry) {
+    return Optional.empty();
+  }
 
   /**
    * Returns the network's settings.

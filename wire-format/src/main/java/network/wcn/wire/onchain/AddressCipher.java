@@ -1,5 +1,8 @@
 package network.wcn.wire.onchain;
 
+import java.security.GeneralSecurityException;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.PeerId;
@@ -19,7 +22,21 @@ import org.bouncycastle.crypto.params.KeyParameter;
  * @see "docs/contract.md#address-encryption"
  */
 record AddressCipher(ClusterKey key) {
+  static final int CHECK_VALUE_SIZE_BYTES = 4;
+
   private static final int RADIX = 256;
+
+  /** Returns a few bytes that tell this key from others, and from which it cannot be found. */
+  Bytes checkValue() {
+    try {
+      Mac hmac = Mac.getInstance("HmacSHA256");
+      hmac.init(new SecretKeySpec(key.secretBytes().toArray(), hmac.getAlgorithm()));
+      return Bytes.wrap(hmac.doFinal(Bytes.utf8("WCN-KEY-CHECK-V1").unsafeArray()))
+          .slice(0, CHECK_VALUE_SIZE_BYTES);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
+    }
+  }
 
   Ipv4Address encrypt(Ipv4Address address, PeerId node) {
     return apply(true, address, node);

@@ -1,5 +1,6 @@
 package network.wcn.wire.onchain;
 
+import java.util.Optional;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractDataReader;
@@ -29,6 +30,11 @@ public final class OnChainData implements ContractDataReader {
     } catch (MalformedMessageException e) {
       return new CorruptedOperator(entry.id(), entry.data(), String.valueOf(e.getMessage()));
     }
+  }
+
+  @Override
+  public Optional<Boolean> matchesKey(OperatorEntry entry) {
+    return operators.matchesKey(entry.data());
   }
 
   @Override

@@ -32,6 +32,9 @@ public final class OperatorDataCodec {
   /** Tells labels from other bytes behind the data. */
   private static final Bytes LABELS_TAG = Bytes.utf8("L1");
 
+  /** Stands before the key's check value. Its first byte occurs in no label. */
+  private static final Bytes CHECK_TAG = Bytes.of((byte) 0xff).concat(Bytes.utf8("K1"));
+
   // A peer ID takes at least 3 bytes (length, code, digest length), a port at least 1.
   private static final int MIN_NODE_SIZE_BYTES = 3 + Ipv4Address.SIZE_BYTES + 2;
   private static final int MIN_CLIENT_SIZE_BYTES = 3 + 1;
@@ -55,6 +58,26 @@ public final class OperatorDataCodec {
         PlacementCodec.writeLabels(sink, operator.labels());
       }
     });
+  }
+
+  /**
+   * Returns the same with the key's check value at the end, by which readers notice a wrong key.
+   *
+   * @param maxSizeBytes what the contract takes; the check value is left out if it does not fit
+   */
+  public Bytes encodeWithKeyCheck(NodeOperator operator, int maxSizeBytes) {
+    Bytes data = encode(operator);
+    Bytes checked = data.concat(CHECK_TAG).concat(addresses.checkValue());
+    return checked.size() <= maxSizeBytes ? checked : data;
+  }
+
+  /** Returns whether {@code data} was written with this key; nothing if it has no check value. */
+  Optional<Boolean> matchesKey(Bytes data) {
+    int start = data.size() - AddressCipher.CHECK_VALUE_SIZE_BYTES;
+    return start >= CHECK_TAG.size()
+            && data.slice(start - CHECK_TAG.size(), start).equals(CHECK_TAG)
+        ? Optional.of(data.slice(start, data.size()).equals(addresses.checkValue()))
+        : Optional.empty();
   }
 
   /**

@@ -22,6 +22,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.OracleSettings;
 import network.wcn.app.node.ProbeSettings;
 import network.wcn.app.node.service.membership.NodeAddresses;
+import network.wcn.app.node.service.membership.OwnClusterKey;
 import network.wcn.app.node.wiring.OracleAdapters;
 import network.wcn.domain.Backoff;
 import network.wcn.domain.incentive.Epoch;
@@ -107,6 +108,11 @@ public final class OracleServer {
     } catch (ChainException e) {
       throw new StartException("Failed to read the contracts", e);
     }
+    new OwnClusterKey(
+            new OnChainData(probeSettings.encryptionKey()),
+            probeSettings.secretKey().peerId(),
+            /* publicAddress= */ Optional.empty())
+        .require(targets.get().orElseThrow().view().contract());
     RpcTransport transport = OracleAdapters.transport(probeSettings);
     lifecycle.onClose("transport", transport);
     OperatorProbe probe =

@@ -3,6 +3,7 @@ package network.wcn.app.node.service;
 import jakarta.inject.Provider;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.membership.OwnClusterKey;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.incentive.IncentiveContracts;
@@ -22,6 +23,12 @@ public interface NodeAdapters {
   Provider<IncentiveContracts> incentives();
 
   ContractDataReader onChainData();
+
+  /** Returns the check of the key with which {@link #onChainData} decrypts. */
+  default OwnClusterKey ownClusterKey() {
+    return new OwnClusterKey(
+        onChainData(), settings().common().secretKey().peerId(), settings().publicAddress());
+  }
 
   PrometheusMetrics metrics();
 

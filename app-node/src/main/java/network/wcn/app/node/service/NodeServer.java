@@ -333,7 +333,7 @@ public final class NodeServer {
   }
 
   /**
-   * Reads the contract for the first time. If that fails the process ends; a supervisor restarts a
+   * Reads the contract for the first time. If that fails, or the cluster key is wrong, the process ends; a supervisor restarts a
    * node.
    *
    * @param peers returns what the other operators say while the chain does not answer
@@ -343,8 +343,9 @@ public final class NodeServer {
       ClusterContract contract,
       NodeAdapters adapters,
       Function<ClusterView, Collection<ContractView>> peers) {
+    ClusterTracker tracker;
     try {
-      return new ClusterTracker(
+      tracker = new ClusterTracker(
           contract,
           new ClusterViewReader(adapters.onChainData()),
           peers,
@@ -354,5 +355,12 @@ public final class NodeServer {
     } catch (IllegalStateException | ChainException e) {
       throw new StartException("Failed to read the cluster's contract", e);
     }
+    try {
+      adapters.ownClusterKey().require(tracker.view().contract());
+    } catch (StartException wrongKey) {
+      tracker.close();
+      throw wrongKey;
+    }
+    return tracker;
   }
 }

@@ -20,9 +20,11 @@ import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.NodeAddresses;
 import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.app.node.service.membership.OwnClusterKey;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.NodeEndpoint;
@@ -62,6 +64,9 @@ public final class NodeDoctor {
         ClusterView view =
             ClusterTracker.firstView(contract, new ClusterViewReader(adapters.onChainData()));
         checkup.require("contract", true, "version " + view.version(), "");
+        if (!tryClusterKey(checkup, view)) {
+          return;
+        }
         OptionalInt own = view.ownSlot(self, adapters.settings().operator().or(contract::signer));
         listing(checkup, view, own);
         if (view.isNode(self)) {
@@ -82,6 +87,24 @@ public final class NodeDoctor {
             "check RPC_PROVIDER_URL, SMART_CONTRACT_ADDRESS and the way to the provider");
       }
     }
+  }
+
+  /** Returns whether the listed addresses may be dialled. */
+  private boolean tryClusterKey(Checkup checkup, ClusterView view) {
+    ClusterKeyCheck.Verdict verdict = adapters.ownClusterKey().judge(view.contract());
+    switch (verdict) {
+      case RIGHT -> checkup.require("cluster key", true, "fits the contract's data", "");
+      case WRONG ->
+          checkup.require(
+              "cluster key", false, "does not fit the contract's data", OwnClusterKey.ADVICE);
+      case UNKNOWN ->
+          checkup.recommend(
+              "cluster key",
+              false,
+              "nothing in the contract confirms it, so no other node was asked",
+              "set PUBLIC_ADDRESS to the address at which the contract lists this node");
+    }
+    return verdict == ClusterKeyCheck.Verdict.RIGHT;
   }
 
   private void database(Checkup checkup, NodeInspector inspector) {

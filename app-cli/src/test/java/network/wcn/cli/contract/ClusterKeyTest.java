@@ -1,0 +1,69 @@
+package network.wcn.cli.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.cli.ContractFixture;
+import network.wcn.cli.WithContract;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.NodeEndpoint;
+import org.junit.jupiter.api.Test;
+
+/** Checks what commands do with a wrong cluster key. None of those here has a transport. */
+class ClusterKeyTest extends WithContract {
+  private int withWrongKey(String command) {
+    String all =
+        "%s --rpc-provider-url %s --contract-address %s --private-key %s --encryption-key %s"
+            .formatted(
+                command,
+                network.providerUrl(),
+                network.contract(),
+                network.privateKey(1),
+                "11".repeat(32));
+    return network.run("", all.split(" ", -1));
+  }
+
+  @Test
+  void onceOperatorsHaveWrittenTheirDataAWrongKeyNeitherReadsNorWrites() {
+    for (int operator = 1; operator <= 2; operator++) {
+      assertEquals(
+          ExitStatus.DONE, network.as(operator, "operator", "label", "--region", "eu", "--yes"));
+    }
+    ContractView before = network.view();
+
+    for (String command : List.of("admin view", "operator label --region us --yes")) {
+      assertEquals(ExitStatus.FAILED, withWrongKey(command));
+      assertTrue(network.err().contains("the cluster key (--encryption-key) is not"), network::err);
+    }
+
+    assertEquals(before, network.view());
+    assertEquals(ExitStatus.DONE, withWrongKey("admin view --skip-key-check"), network::err);
+  }
+
+  @Test
+  void aKeyThatNothingConfirmsIsWarnedOfUntilTheUserVouchesForIt() {
+    for (int number = 1; number <= 5; number++) {
+      network.update(
+          network.readable(number).withNodes(List.of(scattered(number), scattered(number + 10))));
+    }
+
+    assertEquals(ExitStatus.DONE, network.as(1, "operator", "label", "--region", "eu", "--yes"));
+    assertTrue(network.err().contains("nothing in the contract confirms"), network::err);
+    assertEquals(
+        ExitStatus.DONE,
+        network.as(1, "operator", "label", "--region", "us", "--yes", "--skip-key-check"));
+
+    assertEquals(ExitStatus.DONE, network.as(2, "operator", "label", "--region", "eu", "--yes"));
+    assertFalse(network.err().contains("confirms"), network::err);
+  }
+
+  private static NodeEndpoint scattered(int number) {
+    Ipv4Address address = Ipv4Address.parse((20 + number) + ".1.2.3");
+    return new NodeEndpoint(ContractFixture.peer(number), address, Optional.empty(), 3010, 3011);
+  }
+}

@@ -1,0 +1,97 @@
+package network.wcn.app.node.service.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.wcn.app.base.doctor.Checkup;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.LocalNetwork;
+import network.wcn.app.node.service.NodeServer;
+import network.wcn.app.node.service.TestAdapters;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.app.node.service.status.NodeDoctor;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.OnChainData;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a node with a wrong cluster key dials no other. Its transport sends nothing. */
+class WrongClusterKeyTest {
+  private static final SecretKey NODE = LocalNetwork.key(1);
+  private static final ClusterKey WRONG = LocalNetwork.CLUSTER_KEY;
+
+  private final TestNetwork network = new TestNetwork();
+  private final FakeTransport transport = new FakeTransport();
+  private final NodeSettings settings =
+      NodeSettings.from(
+          Map.ofEntries(
+              Map.entry("SECRET_KEY", NODE.secretText()),
+              Map.entry("PUBLIC_ADDRESS", TestNetwork.node(0, 0).address().toString()),
+              Map.entry("PRIMARY_RPC_SERVER_PORT", "0"),
+              Map.entry("SECONDARY_RPC_SERVER_PORT", "0"),
+              Map.entry("METRICS_SERVER_PORT", "0"),
+              Map.entry("DATABASE_RPC_SERVER_ADDRESS", "127.0.0.1"),
+              Map.entry("DATABASE_PEER_ID", LocalNetwork.key(2).peerId().toString()),
+              Map.entry("DATABASE_PRIMARY_RPC_SERVER_PORT", "4000"),
+              Map.entry("DATABASE_SECONDARY_RPC_SERVER_PORT", "4001"),
+              Map.entry("SMART_CONTRACT_ADDRESS", "0x" + "ab".repeat(20)),
+              Map.entry("SMART_CONTRACT_ENCRYPTION_KEY", WRONG.secretText()),
+              Map.entry("RPC_PROVIDER_URL", "http://127.0.0.1:9")));
+  private final TestAdapters adapters =
+      new TestAdapters(
+          settings,
+          () -> transport,
+          () -> network.cluster().connect(Optional.empty()),
+          new OnChainData(WRONG),
+          new PrometheusMetrics(Ticker.system()),
+          TestNetwork.CLOCK,
+          Ticker.system());
+
+  WrongClusterKeyTest() {
+    network.replaceNode(0, NODE.peerId());
+  }
+
+  private Set<Api> dialled() {
+    return transport.dialled().stream()
+        .map(link -> link.target().api())
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void aNodeDoesNotStart() {
+    Lifecycle lifecycle = new Lifecycle(new Readiness(), Ticker.system());
+    try {
+      StartException failed =
+          assertThrows(
+              StartException.class,
+              () -> new NodeServer(adapters).start(lifecycle, new Readiness()));
+
+      assertTrue(failed.toString().contains("cluster key is wrong"), failed::toString);
+      assertEquals(Set.of(Api.DATABASE), dialled());
+    } finally {
+      lifecycle.shutDown();
+    }
+  }
+
+  @Test
+  void theDoctorNamesTheKey() {
+    Checkup checkup = new Checkup();
+
+    new NodeDoctor(adapters).examine(checkup, true);
+
+    assertEquals("cluster key", checkup.findings().getLast().requirement());
+    assertEquals(Checkup.Verdict.FAIL, checkup.findings().getLast().verdict());
+    assertEquals(Set.of(Api.DATABASE), dialled());
+  }
+}
