@@ -122,6 +122,7 @@
                 <include>network/wcn/domain/operation/*.java</include>
                 <include>network/wcn/domain/record/Expiration.java</include>
                 <include>network/wcn/domain/record/RecordVersion.java</include>
+                <include>network/wcn/wire/encryption/EncryptionMode.java</include>
                 <include>network/wcn/wire/encryption/Unreadable*.java</include>
                 <include>network/wcn/wire/identity/SecretKey.java</include>
               </sourceFileIncludes>

@@ -228,5 +228,15 @@ class DevnetIT {
     assertEquals("for all\n", network.owner("client", "get", "old", plain).out());
     String stored = network.owner("client", "get", "new", plain).out();
     assertTrue(stored.startsWith("hex:") && !stored.contains(Bytes.utf8("for us").toHex()), stored);
+
+    String next =
+        "--secret-file=" + Files.writeString(keys.resolve("next"), SecretKey.random().secretText());
+    network.owner("client", "hset", "box", "a", "1", encrypted, "--encryption-mode=reference");
+    network.owner("client", "hset", "box", "b", "2", encrypted, next);
+    assertEquals(
+        "a\t1\nb\t2\n",
+        network.owner("client", "hscan", "box", encrypted, next, "--secret-file=" + file).out());
+    assertEquals(
+        "b\t2\n", network.owner("client", "hscan", "box", encrypted, next, "--skip-unreadable").out());
   }
 }

@@ -4,7 +4,14 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.wcn.domain.membership.Ipv4Address;
@@ -47,6 +54,23 @@ final class Addresses {
     } catch (UnknownHostException _) {
       return Optional.empty();
     }
+  }
+
+  /** Looks the host names of all nodes up at once; one that takes too long has no address. */
+  static Map<ClientNode, Optional<ClientNode>> resolveAll(
+      List<ClientNode> nodes, Duration timeout) {
+    Executor threads = task -> Thread.ofPlatform().daemon().name("wcn-client-lookup").start(task);
+    Map<ClientNode, CompletableFuture<Optional<ClientNode>>> lookups = new LinkedHashMap<>();
+    for (ClientNode node : nodes) {
+      lookups.put(
+          node,
+          CompletableFuture.supplyAsync(
+                  node::resolve, node.address().isUnresolved() ? threads : Runnable::run)
+              .completeOnTimeout(Optional.empty(), timeout.toNanos(), TimeUnit.NANOSECONDS));
+    }
+    Map<ClientNode, Optional<ClientNode>> found = new LinkedHashMap<>();
+    lookups.forEach((node, lookup) -> found.put(node, lookup.join()));
+    return found;
   }
 
   private static int checked(int port) {

@@ -18,9 +18,9 @@ import network.wcn.domain.record.Expiration;
  * Reads and writes the records of one namespace without waiting: each method returns a future.
  * {@link Records} says what the operations do, and with what they fail.
  *
- * <p>Each future completes on a virtual thread of its own. So a callback may block, throw, call the
- * client or close it, and delays no other operation. Callbacks of different operations run in any
- * order. Cancelling a future does not take back a write.
+ * <p>Each callback runs on a virtual thread of its own, also if its future is done already. So it
+ * may block, throw, call the client or close it, and delays no other operation. Callbacks of
+ * different operations run in any order. Cancelling a future does not take back a write.
  */
 public final class AsyncRecords {
   private final NamespaceOperations operations;
@@ -305,7 +305,7 @@ public final class AsyncRecords {
    * throws.
    */
   public CompletableFuture<Long> scan(Bytes key, Consumer<? super MapEntry> consumer) {
-    CompletableFuture<Long> result = new CompletableFuture<>();
+    CompletableFuture<Long> result = new CallbackFuture<>();
     return result.completeAsync(
         () -> {
           MapScan entries = new MapScan(operations, key);
@@ -329,10 +329,8 @@ public final class AsyncRecords {
     return scan(Bytes.of(key), consumer);
   }
 
-  /** Returns a future whose callbacks never run on a thread of the transport. */
+  /** Returns a future whose callbacks run neither on a thread of the transport nor the caller's. */
   private static <T> CompletableFuture<T> handOver(CompletableFuture<T> internal) {
-    return internal.isDone()
-        ? internal
-        : internal.whenCompleteAsync((_, _) -> {}, Futures.CALLBACKS);
+    return CallbackFuture.of(internal);
   }
 }

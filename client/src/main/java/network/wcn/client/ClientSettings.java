@@ -7,7 +7,6 @@ import network.wcn.domain.client.RetryPolicy;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.rpc.LinkSettings;
-import network.wcn.wire.encryption.ValueCipher;
 
 /**
  * All settings of a client, as {@link WcnClientBuilder} collected them.
@@ -25,7 +24,7 @@ record ClientSettings(
     LinkSettings linkSettings,
     Set<OperatorId> trusted,
     Set<OperatorId> ignored,
-    Optional<ValueCipher> cipher,
+    Encryption encryption,
     Optional<AttemptObserver> observer,
     int maxConcurrentOperations,
     boolean makesDirectCalls) {

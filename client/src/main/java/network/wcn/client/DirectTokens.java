@@ -67,9 +67,9 @@ final class DirectTokens {
     return token;
   }
 
-  /** Returns whether the current token opens all of the client's private namespaces. */
+  /** Returns whether the current token opens the private namespaces that direct calls serve. */
   boolean isComplete() {
-    return token.opens().containsAll(namespaces.all());
+    return token.opens().containsAll(namespaces.first());
   }
 
   /** Notes that a node did not accept {@code presented}. */
@@ -96,7 +96,7 @@ final class DirectTokens {
     Optional<AccessToken> fresh = Optional.empty();
     try {
       fresh = Optional.of(namespaces.request(issuer));
-    } catch (LinkException | MalformedMessageException e) {
+    } catch (LinkException | MalformedMessageException | TokenIssuer.ThrottledException e) {
       LOG.log(Level.DEBUG, "{0} gave no token for direct calls: {1}", issuer, e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

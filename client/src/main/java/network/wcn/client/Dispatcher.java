@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import network.wcn.wire.identity.SecretKey;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -47,6 +48,9 @@ import network.wcn.wire.storage.StorageCodec;
 final class Dispatcher implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Dispatcher.class.getName());
   private static final long TIMER_STEP_NANOS = 20_000_000L;
+
+  /** For one attempt: another namespace's token may displace its own before the node has it. */
+  private static final int MAX_OPENINGS = 8;
 
   private final ClientSettings settings;
   private final LinkPool<ClientNode> links;
@@ -103,6 +107,10 @@ final class Dispatcher implements AutoCloseable {
     listeners.add(listener);
   }
 
+  int maxConcurrentOperations() {
+    return settings.maxConcurrentOperations();
+  }
+
   int inFlightCount() {
     return inFlight.size();
   }
@@ -130,12 +138,12 @@ final class Dispatcher implements AutoCloseable {
   }
 
   /** Begins {@code operation}; the future fails with {@link OperationException}. */
-  CompletableFuture<Answer> submit(Operation operation) {
+  CompletableFuture<Answer> submit(Operation operation, Optional<SecretKey> namespaceKey) {
     if (listeners.isEmpty()) {
-      return begin(operation);
+      return begin(operation, namespaceKey);
     }
     long startNanos = ticker.nanos();
-    return begin(operation)
+    return begin(operation, namespaceKey)
         .whenComplete((_, error) -> {
           Duration took = Duration.ofNanos(ticker.nanos() - startNanos);
           Optional<Kind> failure =
@@ -157,7 +165,7 @@ final class Dispatcher implements AutoCloseable {
     }
   }
 
-  private CompletableFuture<Answer> begin(Operation operation) {
+  private CompletableFuture<Answer> begin(Operation operation, Optional<SecretKey> namespaceKey) {
     if (closed) {
       return refused(Kind.CLOSED, "this client is closed");
     }
@@ -171,6 +179,7 @@ final class Dispatcher implements AutoCloseable {
     PendingOperation pending =
         PendingOperation.of(
             operation,
+            namespaceKey,
             new ClientCall<>(
                 settings.retryPolicy(), choiceForCalls(), links::isOpen, links::roundTrip, now));
     inFlight.add(pending);
@@ -324,22 +333,19 @@ final class Dispatcher implements AutoCloseable {
       link.call(pending.method(), pending.request(), deadline, this);
     }
 
-    /**
-     * Opens the operation's private namespace at the node, and sends the operation again. Twice at
-     * most: the first time may share a token that was asked for before this namespace was known.
-     */
+    /** Opens the operation's private namespace at the node, and sends the operation again. */
     private boolean tryOpenNamespace() {
       Optional<RpcLink> link = links.link(node);
-      if (link.isEmpty()
-          || !privateNamespaces.contains(pending.operation().namespace())
-          || openings++ == 2) {
+      Optional<SecretKey> key =
+          pending.namespaceKey().or(() -> privateNamespaces.keyOf(pending.operation().namespace()));
+      if (link.isEmpty() || key.isEmpty() || openings++ == MAX_OPENINGS) {
         return false;
       }
-      var _ =
-          privateNamespaces
-              .open(node, link.get())
-              .whenComplete(
-                  (fault, _) -> fault.ifPresentOrElse(this::failed, () -> send(link.get())));
+      privateNamespaces.open(
+          node,
+          link.get(),
+          key.get(),
+          failure -> failure.ifPresentOrElse(this::fail, () -> send(link.get())));
       return true;
     }
 
@@ -359,7 +365,7 @@ final class Dispatcher implements AutoCloseable {
           feed(pending, () -> pending.call().answered(number, answer, now));
         }
         case StorageResponse.Refused(Refusal refusal) -> {
-          if (refusal.code() == Refusal.Code.UNAUTHORIZED && tryOpenNamespace()) {
+          if (refusal.equals(Refusal.unauthorized()) && tryOpenNamespace()) {
             return;
           }
           clock.refused(pending.operation(), refusal);

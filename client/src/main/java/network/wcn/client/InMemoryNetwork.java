@@ -1,5 +1,11 @@
 package network.wcn.client;
 
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import java.util.Deque;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import network.wcn.domain.identity.OperatorId;
+import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -45,13 +51,21 @@ import network.wcn.wire.storage.TimeCodec;
  * }</pre>
  */
 public final class InMemoryNetwork {
+  private static final String STAGED = "staged by the test";
+
   private final InMemoryStore store = new InMemoryStore();
 
   /** Only a name: nothing is sent there. */
-  private final ClientNode node = ClientNode.of(SecretKey.random().peerId(), "127.0.0.1", 1);
+  private final ClientNode node = new ClientNode(Optional.of(OperatorId.ZERO), SecretKey.random().peerId(), Addresses.parse("127.0.0.1", 1));
 
   private final AtomicLong unixMicros = new AtomicLong(WallClock.system().unixMicros());
   private volatile boolean isAvailable = true;
+
+  @GuardedBy("itself")
+  private final Deque<Staged> staged = new ArrayDeque<>();
+
+  /** A failure that waits for a request: for any, or for a write that it lets take effect. */
+  private record Staged(Consumer<CallOutcome> failure, boolean appliesWrite) {}
 
   /** Makes an empty network, whose clock starts at the present time. */
   public InMemoryNetwork() {}
@@ -95,6 +109,73 @@ public final class InMemoryNetwork {
    */
   public void setAvailable(boolean available) {
     isAvailable = available;
+  }
+
+  /**
+   * Lets the next request of any client fail, and change nothing. Failures are used up in the order
+   * of these calls, one for each request; a retry is a request, too. A timeout takes no time.
+   *
+   * @param kind {@code UNAUTHORIZED}, {@code INVALID}, {@code NETWORK}, {@code INTERNAL}, {@code
+   *     KEYSPACE_VERSION_MISMATCH}, {@code CONNECTION} or {@code TIMEOUT}
+   * @throws IllegalArgumentException for another kind, which no request ends with
+   */
+  public void failNext(OperationException.Kind kind) {
+    stage(new Staged(failure(kind), /* appliesWrite= */ false));
+  }
+
+  /**
+   * Lets the next write take effect and fail all the same, as when its answer is lost. Reads before
+   * it succeed.
+   *
+   * @param kind as for {@link #failNext}
+   */
+  public void failNextWriteAfterApplying(OperationException.Kind kind) {
+    stage(new Staged(failure(kind), /* appliesWrite= */ true));
+  }
+
+  private void stage(Staged failure) {
+    synchronized (staged) {
+      staged.add(failure);
+    }
+  }
+
+  private Optional<Staged> takeStaged(Operation operation) {
+    synchronized (staged) {
+      return Optional.ofNullable(staged.peek())
+          .filter(next -> !next.appliesWrite || operation instanceof Operation.Write)
+          .map(_ -> staged.remove());
+    }
+  }
+
+  private static Consumer<CallOutcome> failure(OperationException.Kind kind) {
+    return switch (kind) {
+      case UNAUTHORIZED -> refusal(Refusal.unauthorized(STAGED));
+      case INVALID -> refusal(Refusal.invalid(STAGED));
+      case NETWORK -> refusal(Refusal.network(STAGED));
+      case INTERNAL -> refusal(Refusal.internal(STAGED));
+      case KEYSPACE_VERSION_MISMATCH -> refusal(Refusal.keyspaceVersionMismatch());
+      case CONNECTION -> call -> call.failed(new LinkException(LinkException.Kind.IO, STAGED));
+      case TIMEOUT -> call -> call.failed(new LinkException(LinkException.Kind.TIMEOUT, STAGED));
+      case NO_NODE, OVERLOADED, CLOSED, THROTTLED ->
+          throw new IllegalArgumentException(
+              kind + " cannot be staged: it is no node's answer to an operation");
+    };
+  }
+
+  private static Consumer<CallOutcome> refusal(Refusal refusal) {
+    return call -> call.answered(StorageCodec.encodeResponse(StorageResponse.of(refusal)));
+  }
+
+  private void serve(Operation operation, CallOutcome outcome) {
+    Optional<Staged> failure = takeStaged(operation);
+    if (failure.isEmpty()) {
+      outcome.answered(StorageCodec.encodeResponse(answer(operation)));
+      return;
+    }
+    if (failure.get().appliesWrite) {
+      StorageResponse _ = answer(operation);
+    }
+    failure.get().failure.accept(outcome);
   }
 
   private StorageResponse answer(Operation operation) {
@@ -147,8 +228,7 @@ public final class InMemoryNetwork {
         outcome.answered(TimeCodec.encode(OptionalLong.empty()));
         return;
       }
-      Operation operation = StorageCodec.decodeRequest(method, request).operation();
-      outcome.answered(StorageCodec.encodeResponse(answer(operation)));
+      serve(StorageCodec.decodeRequest(method, request).operation(), outcome);
     }
 
     @Override

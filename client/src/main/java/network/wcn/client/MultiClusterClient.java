@@ -1,8 +1,10 @@
 package network.wcn.client;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.wire.identity.SecretKey;
 
@@ -48,9 +50,14 @@ public final class MultiClusterClient implements AutoCloseable {
     return clientOf(namespaceOf(key)).namespace(key);
   }
 
-  /** As {@link WcnClient#privateNamespace}, in the namespace's cluster. */
+  /** As {@link WcnClient#privateNamespace(SecretKey)}, in the namespace's cluster. */
   public Records privateNamespace(SecretKey key) {
     return clientOf(namespaceOf(key)).privateNamespace(key);
+  }
+
+  /** As {@link WcnClient#privateNamespace(SecretKey, List)}, in the namespace's cluster. */
+  public Records privateNamespace(SecretKey key, List<Bytes> secrets) {
+    return clientOf(namespaceOf(key)).privateNamespace(key, secrets);
   }
 
   private WcnClient clientOf(Namespace namespace) {

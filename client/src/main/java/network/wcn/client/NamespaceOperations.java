@@ -1,12 +1,15 @@
 package network.wcn.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
@@ -14,6 +17,7 @@ import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -21,7 +25,9 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.RequestLimits;
-import network.wcn.wire.encryption.ValueCipher;
+import network.wcn.wire.encryption.RecordCipher;
+import network.wcn.wire.encryption.UnreadableValueException;
+import network.wcn.wire.identity.SecretKey;
 
 /**
  * Turns calls for one namespace into operations: gives them versions, encrypts and checks them, and
@@ -34,20 +40,33 @@ final class NamespaceOperations {
   private final Dispatcher dispatcher;
   private final WriteClock clock;
   private final Namespace namespace;
-  private final Optional<ValueCipher> cipher;
-  private final int batchInFlight;
+  private final Optional<SecretKey> namespaceKey;
+  private final Optional<RecordCipher> cipher;
+  private final Optional<Consumer<? super UnreadableValueException>> whenSkipped;
 
+  /**
+   * @param namespaceKey of a private namespace
+   * @param whenSkipped hears of unreadable values that reads of several records leave out; without
+   *     it they fail
+   */
   NamespaceOperations(
       Dispatcher dispatcher,
       WriteClock clock,
       Namespace namespace,
-      Optional<ValueCipher> cipher,
-      int maxConcurrentOperations) {
+      Optional<SecretKey> namespaceKey,
+      Optional<RecordCipher> cipher,
+      Optional<Consumer<? super UnreadableValueException>> whenSkipped) {
     this.dispatcher = dispatcher;
     this.clock = clock;
     this.namespace = namespace;
+    this.namespaceKey = namespaceKey;
     this.cipher = cipher;
-    this.batchInFlight = Math.min(MAX_BATCH_IN_FLIGHT, maxConcurrentOperations);
+    this.whenSkipped = whenSkipped;
+  }
+
+  NamespaceOperations skippingUnreadable(Consumer<? super UnreadableValueException> listener) {
+    return new NamespaceOperations(
+        dispatcher, clock, namespace, namespaceKey, cipher, Optional.of(listener));
   }
 
   Namespace namespace() {
@@ -63,7 +82,7 @@ final class NamespaceOperations {
   }
 
   CompletableFuture<Optional<LiveRecord>> get(RecordKey key) {
-    return run(() -> new Operation.Get(key)).thenApply(this::found);
+    return run(() -> new Operation.Get(key)).thenApply(answer -> found(key, answer));
   }
 
   CompletableFuture<Void> set(RecordKey key, Bytes value, Duration ttl) {
@@ -90,21 +109,72 @@ final class NamespaceOperations {
   }
 
   CompletableFuture<MapPage> hscan(Bytes key, int count, Optional<Bytes> cursor) {
+    return storedPage(key, count, cursor)
+        .thenComposeAsync(stored -> readablePage(key, count, stored), listenerThread());
+  }
+
+  /** Returns a page with its values as they are stored. */
+  CompletableFuture<MapPage> storedPage(Bytes key, int count, Optional<Bytes> cursor) {
     return run(() -> new Operation.HScan(new MapKey(namespace, key), count, cursor))
-        .thenApply(answer -> ((Answer.Page) decrypt(answer)).page());
+        .thenApply(answer -> ((Answer.Page) answer).page());
+  }
+
+  /** Goes on behind a page of which nothing is readable: the caller would have no cursor. */
+  private CompletableFuture<MapPage> readablePage(Bytes key, int count, MapPage stored) {
+    List<MapEntry> readable = new ArrayList<>();
+    List<UnreadableValueException> trailing = new ArrayList<>();
+    for (MapEntry entry : stored.entries()) {
+      decrypt(key, entry, trailing::add)
+          .ifPresent(opened -> {
+            trailing.forEach(this::skipOrThrow);
+            trailing.clear();
+            readable.add(opened);
+          });
+    }
+    // The caller's next page begins behind the last readable field, and meets those after it again.
+    if (whenSkipped.isEmpty() || readable.isEmpty() || !stored.hasNext()) {
+      trailing.forEach(this::skipOrThrow);
+    }
+    return readable.isEmpty() && !trailing.isEmpty() && stored.hasNext()
+        ? hscan(key, count, Optional.of(stored.entries().getLast().field()))
+        : CompletableFuture.completedFuture(new MapPage(readable, stored.hasNext()));
   }
 
   /** Returns the live records among {@code names}, in their order. */
   <N> CompletableFuture<Map<N, LiveRecord>> getAll(List<N> names, Function<N, RecordKey> keyOf) {
     return runAll(names, name -> new Operation.Get(keyOf.apply(name)))
-        .thenApply(answers -> {
-          Map<N, LiveRecord> records = new LinkedHashMap<>();
-          for (int i = 0; i < names.size(); i++) {
-            N name = names.get(i);
-            found(answers.get(i)).ifPresent(record -> records.put(name, record));
-          }
-          return Collections.unmodifiableMap(records);
-        });
+        .thenApplyAsync(
+            answers -> {
+              Map<N, LiveRecord> records = new LinkedHashMap<>();
+              for (int i = 0; i < names.size(); i++) {
+                N name = names.get(i);
+                try {
+                  found(keyOf.apply(name), answers.get(i))
+                      .ifPresent(record -> records.put(name, record));
+                } catch (UnreadableValueException e) {
+                  skipOrThrow(e);
+                }
+              }
+              return Collections.unmodifiableMap(records);
+            },
+            listenerThread());
+  }
+
+  /** Returns where a step runs that may call the program's listener: not on the transport. */
+  private Executor listenerThread() {
+    return whenSkipped.isPresent() ? Futures.CALLBACKS : Runnable::run;
+  }
+
+  /** Tells the program's listener of an unreadable value, and returns whether there is one. */
+  boolean trySkip(UnreadableValueException unreadable) {
+    whenSkipped.ifPresent(listener -> listener.accept(unreadable));
+    return whenSkipped.isPresent();
+  }
+
+  private void skipOrThrow(UnreadableValueException unreadable) {
+    if (!trySkip(unreadable)) {
+      throw unreadable;
+    }
   }
 
   CompletableFuture<Void> setAll(
@@ -120,7 +190,7 @@ final class NamespaceOperations {
   }
 
   private Operation newSet(RecordKey key, Bytes value, Duration ttl) {
-    Bytes stored = cipher.map(present -> present.seal(value)).orElse(value);
+    Bytes stored = cipher.map(present -> present.seal(key, value)).orElse(value);
     return new Operation.Set(key, stored, clock.expiration(ttl), clock.nextVersion(key));
   }
 
@@ -128,17 +198,37 @@ final class NamespaceOperations {
     return new Operation.Del(key, clock.nextVersion(key));
   }
 
-  private Optional<LiveRecord> found(Answer answer) {
-    return ((Answer.Found) decrypt(answer)).record();
+  private Optional<LiveRecord> found(RecordKey key, Answer answer) {
+    return ((Answer.Found) answer).record().map(stored -> decrypt(key, stored));
   }
 
-  private Answer decrypt(Answer answer) {
-    return cipher.map(present -> present.open(answer)).orElse(answer);
+  /** Returns a field of the map under {@code key} decrypted, or tells why it cannot be. */
+  Optional<MapEntry> decrypt(
+      Bytes key, MapEntry stored, Consumer<UnreadableValueException> whenUnreadable) {
+    try {
+      return Optional.of(
+          new MapEntry(stored.field(), decrypt(field(key, stored.field()), stored.record())));
+    } catch (UnreadableValueException e) {
+      whenUnreadable.accept(e);
+      return Optional.empty();
+    }
+  }
+
+  private LiveRecord decrypt(RecordKey key, LiveRecord stored) {
+    return cipher
+        .map(present ->
+            new LiveRecord(
+                present.open(key, stored.value()), stored.expiration(), stored.version()))
+        .orElse(stored);
+  }
+
+  private CompletableFuture<Answer> submit(Operation operation) {
+    return dispatcher.submit(operation, namespaceKey);
   }
 
   private CompletableFuture<Answer> run(Supplier<Operation> operation) {
     try {
-      return dispatcher.submit(checked(operation.get()));
+      return submit(checked(operation.get()));
     } catch (OperationException invalid) {
       return CompletableFuture.failedFuture(invalid);
     }
@@ -150,7 +240,8 @@ final class NamespaceOperations {
     try {
       List<Operation> operations =
           names.stream().map(operationOf).map(NamespaceOperations::checked).toList();
-      return Batch.run(operations, batchInFlight, dispatcher::submit);
+      int maxInFlight = Math.min(MAX_BATCH_IN_FLIGHT, dispatcher.maxConcurrentOperations());
+      return Batch.run(operations, maxInFlight, this::submit);
     } catch (OperationException invalid) {
       return CompletableFuture.failedFuture(invalid);
     }

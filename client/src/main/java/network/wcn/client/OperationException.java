@@ -35,7 +35,9 @@ public abstract sealed class OperationException extends RuntimeException permits
     /** This client has as many operations in flight as it may. */
     OVERLOADED("Overloaded"),
     /** This client was closed. */
-    CLOSED("Closed");
+    CLOSED("Closed"),
+    /** Nodes give no token for a private namespace, as this client's key has asked for too many. */
+    THROTTLED("Throttled");
 
     private final String label;
 
@@ -82,6 +84,7 @@ public abstract sealed class OperationException extends RuntimeException permits
     return switch (failure) {
       case AttemptFailure.Refused(Refusal refusal) -> kindOf(refusal);
       case AttemptFailure.Broken _, AttemptFailure.Unreadable _ -> Kind.CONNECTION;
+      case AttemptFailure.Throttled _ -> Kind.THROTTLED;
       case AttemptFailure.Unanswered _ -> Kind.TIMEOUT;
       case AttemptFailure.NobodyReachable _ -> Kind.NO_NODE;
     };

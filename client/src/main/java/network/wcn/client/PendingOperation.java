@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.domain.Bytes;
@@ -8,24 +9,29 @@ import network.wcn.domain.client.ClientCall;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.StorageRequest;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.StorageCodec;
 
 /**
  * An operation that a client has begun, kept until its answer comes so that it can be sent again.
  * It is encoded once: every attempt sends the same bytes.
  *
+ * @param namespaceKey proves the operation's namespace, if that is a private one
  * @param call decides whom to ask and when; used only under the lock of {@link Dispatcher}
  */
 record PendingOperation(
     Operation operation,
+    Optional<SecretKey> namespaceKey,
     RpcMethod method,
     Bytes request,
     ClientCall<ClientNode> call,
     CompletableFuture<Answer> outcome,
     AtomicLong wakeAtNanos) {
-  static PendingOperation of(Operation operation, ClientCall<ClientNode> call) {
+  static PendingOperation of(
+      Operation operation, Optional<SecretKey> namespaceKey, ClientCall<ClientNode> call) {
     return new PendingOperation(
         operation,
+        namespaceKey,
         StorageCodec.method(operation),
         StorageCodec.encodeRequest(StorageRequest.ofClient(operation)),
         call,

@@ -1,57 +1,70 @@
 package network.wcn.client;
 
+import network.wcn.wire.json.ApiResult;
+import java.util.ArrayList;
+import network.wcn.domain.client.AttemptFailure;
+import network.wcn.wire.json.AuthJson;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
+import network.wcn.port.time.Deadline;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import network.wcn.domain.Bytes;
-import network.wcn.domain.api.Api;
-import network.wcn.domain.api.AuthMethod;
-import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.auth.TokenClaims;
-import network.wcn.domain.auth.TokenRequest;
-import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.identity.PeerId;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.HashMap;
 import network.wcn.port.rpc.LinkException;
-import network.wcn.port.rpc.LinkTarget;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.List;
+import network.wcn.wire.MalformedMessageException;
+import java.util.Map;
+import network.wcn.domain.identity.Namespace;
+import java.util.Optional;
+import network.wcn.domain.identity.PeerId;
+import java.util.function.Predicate;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
-import network.wcn.port.time.Deadline;
-import network.wcn.port.time.Ticker;
-import network.wcn.wire.MalformedMessageException;
-import network.wcn.wire.identity.Nonce;
 import network.wcn.wire.identity.SecretKey;
-import network.wcn.wire.json.ApiResult;
-import network.wcn.wire.json.AuthJson;
+import java.util.Set;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.port.time.Ticker;
+import java.util.concurrent.TimeUnit;
+import network.wcn.domain.auth.TokenRequest;
 
 /**
  * Gives a client access to its private namespaces: gets access tokens, and shows them to nodes.
  *
  * <p>A node refuses a private namespace until it has seen a token on the same connection, and again
- * when the token is over. Each refusal leads here, so tokens need neither a timer nor equal clocks.
- * Safe for use by many threads.
+ * when the token is over or has made room for others. Each refusal leads here, so tokens need
+ * neither a timer nor equal clocks. One thread for each node serves the operations that wait, many
+ * with one token. Safe for use by many threads.
  *
  * @see "docs/protocol.md#authentication-api"
  */
 final class PrivateNamespaces {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** Added to the timeout: a connection for the token, and up to three calls. */
+  /** Added to the timeout: a connection for the token, and up to four calls. */
   private static final int ROUND_TRIPS = 6;
+
+  /** A new token takes so many calls. For more namespaces it is faster than their known tokens. */
+  private static final int CALLS_PER_TOKEN = 3;
+
+  /** How long a node's thread and its connection for tokens wait for more work. */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(1);
 
   private final ClientSettings settings;
   private final RpcTransport transport;
   private final Ticker ticker;
-  private final Map<Namespace, SecretKey> keys = new ConcurrentHashMap<>();
-  private final Map<ClientNode, CompletableFuture<Optional<LinkException>>> inFlight =
-      new ConcurrentHashMap<>();
+  private final NamespaceKeys keys = new NamespaceKeys();
 
-  /** The newest token: every node accepts it. */
-  private volatile AccessToken newest = AccessToken.NONE;
+  /** Of the nodes whose thread runs. They hold no more than the operations in flight. */
+  @GuardedBy("this")
+  private final Map<ClientNode, BlockingQueue<Waiter>> queues = new HashMap<>();
+
+  /** An operation that waits for its namespace to be opened on a connection. */
+  private record Waiter(
+      Namespace namespace,
+      SecretKey key,
+      RpcLink coordinator,
+      Consumer<Optional<AttemptFailure>> whenEnded) {}
 
   PrivateNamespaces(ClientSettings settings, RpcTransport transport, Ticker ticker) {
     this.settings = settings;
@@ -59,16 +72,11 @@ final class PrivateNamespaces {
     this.ticker = ticker;
   }
 
-  /** Returns the namespace of {@code key}, which further tokens will open. */
-  synchronized Namespace add(SecretKey key) {
+  /** Notes {@code key}, and returns its namespace. */
+  Namespace add(SecretKey key) {
     PeerId _ = self();
     Namespace namespace = Namespace.ofKey(key.publicKey());
-    if (keys.size() == TokenRequest.MAX_NAMESPACES && !contains(namespace)) {
-      // Nodes would refuse the next token, and with it the namespaces that work now.
-      throw new IllegalStateException(
-          "a client has at most 64 private namespaces; use another one");
-    }
-    keys.put(namespace, key);
+    keys.add(namespace, key);
     return namespace;
   }
 
@@ -79,56 +87,135 @@ final class PrivateNamespaces {
             new IllegalStateException("a private namespace needs a client with a secret key"));
   }
 
-  Set<Namespace> all() {
-    return Collections.unmodifiableSet(keys.keySet());
+  Optional<SecretKey> keyOf(Namespace namespace) {
+    return keys.keyOf(namespace);
   }
 
-  boolean contains(Namespace namespace) {
-    return keys.containsKey(namespace);
+  /** Returns the namespaces that {@link #request} asks for. */
+  Set<Namespace> first() {
+    return keys.first().keySet();
+  }
+
+  /** Gets a token for the first 64 namespaces from {@code node}; blocks. */
+  AccessToken request(ClientNode node) throws InterruptedException, TokenIssuer.ThrottledException {
+    try (TokenIssuer issuer = issuer(node)) {
+      return issuer.request(keys.first(), Deadline.after(ticker, TIMEOUT.multipliedBy(2)));
+    }
+  }
+
+  private TokenIssuer issuer(ClientNode node) {
+    return new TokenIssuer(node, self(), target -> transport.dial(target, settings.linkSettings()));
   }
 
   /**
-   * Opens all namespaces on a connection to {@code node}, and tells what went wrong, if anything.
-   * Calls that come while one is in flight share its result.
+   * Opens the namespace of {@code key} on a connection to {@code node}. Never blocks.
+   *
+   * @param whenEnded hears once what went wrong, if anything; must not block
    */
-  CompletableFuture<Optional<LinkException>> open(ClientNode node, RpcLink coordinator) {
-    CompletableFuture<Optional<LinkException>> opened = new CompletableFuture<>();
-    CompletableFuture<Optional<LinkException>> earlier = inFlight.putIfAbsent(node, opened);
-    if (earlier != null) {
-      return earlier;
-    }
-    // Not virtual: callbacks of the program that compute could keep all carriers busy.
-    Thread.ofPlatform()
-        .daemon()
-        .name("wcn-client-token")
-        .start(() -> {
-          Optional<LinkException> fault = tryOpen(node, coordinator);
-          inFlight.remove(node);
-          opened.complete(fault);
-        });
-    return opened;
+  synchronized void open(
+      ClientNode node,
+      RpcLink coordinator,
+      SecretKey key,
+      Consumer<Optional<AttemptFailure>> whenEnded) {
+    queues
+        .computeIfAbsent(node, this::startThread)
+        .add(new Waiter(Namespace.ofKey(key.publicKey()), key, coordinator, whenEnded));
   }
 
-  private Optional<LinkException> tryOpen(ClientNode node, RpcLink coordinator) {
-    Deadline deadline =
-        Deadline.after(ticker, TIMEOUT.plus(coordinator.roundTrip().multipliedBy(ROUND_TRIPS)));
-    try {
-      AccessToken known = newest;
-      if (!known.opens().containsAll(keys.keySet())
-          || present(known, coordinator, deadline) instanceof ApiResult.Err) {
-        AccessToken fresh = request(node, deadline);
-        valueOf(present(fresh, coordinator, deadline));
-        newest = fresh;
+  private BlockingQueue<Waiter> startThread(ClientNode node) {
+    BlockingQueue<Waiter> queue = new LinkedBlockingQueue<>();
+    // Not virtual: callbacks of the program that compute could keep all carriers busy.
+    Thread.ofPlatform().daemon().name("wcn-client-token").start(() -> serve(node, queue));
+    return queue;
+  }
+
+  private void serve(ClientNode node, BlockingQueue<Waiter> queue) {
+    List<Waiter> waiting = new ArrayList<>();
+    try (TokenIssuer issuer = issuer(node)) {
+      while (!waiting.isEmpty() || !tryRetire(node, queue, waiting)) {
+        queue.drainTo(waiting);
+        if (!waiting.isEmpty()) {
+          serveOldest(issuer, waiting);
+        }
       }
-      return Optional.empty();
-    } catch (LinkException fault) {
-      return Optional.of(fault);
-    } catch (MalformedMessageException e) {
-      return Optional.of(
-          new LinkException(LinkException.Kind.CODEC, "an answer makes no sense", e));
-    } catch (InterruptedException e) {
-      return Optional.of(new LinkException(LinkException.Kind.CLOSED, "interrupted", e));
+    } catch (InterruptedException _) {
+      // Operations that still wait end by their timeouts.
+      Thread.currentThread().interrupt();
+    } finally {
+      synchronized (this) {
+        queues.remove(node, queue);
+      }
     }
+  }
+
+  /** Waits for the next operation. If none comes, the node's thread is to end. */
+  private boolean tryRetire(ClientNode node, BlockingQueue<Waiter> queue, List<Waiter> waiting)
+      throws InterruptedException {
+    Waiter next = queue.poll(IDLE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    if (next != null) {
+      waiting.add(next);
+      return false;
+    }
+    synchronized (this) {
+      return queue.isEmpty() && queues.remove(node, queue);
+    }
+  }
+
+  /** Ends the wait of the first operation and of all that its token serves, or fails all. */
+  private void serveOldest(TokenIssuer issuer, List<Waiter> waiting) throws InterruptedException {
+    try {
+      Set<Namespace> opened = openOldest(issuer, waiting).opens();
+      end(waiting, waiter -> opened.contains(waiter.namespace), Optional.empty());
+    } catch (TokenIssuer.ThrottledException _) {
+      end(waiting, _ -> true, Optional.of(new AttemptFailure.Throttled()));
+    } catch (LinkException fault) {
+      end(waiting, _ -> true, Optional.of(Dispatcher.failureOf(fault)));
+    } catch (MalformedMessageException e) {
+      String reason = String.valueOf(e.getMessage());
+      end(waiting, _ -> true, Optional.of(new AttemptFailure.Unreadable(reason)));
+    }
+  }
+
+  private static void end(
+      List<Waiter> waiting, Predicate<Waiter> which, Optional<AttemptFailure> failure) {
+    List<Waiter> ended = waiting.stream().filter(which).toList();
+    waiting.removeIf(which);
+    ended.forEach(waiter -> waiter.whenEnded.accept(failure));
+  }
+
+  /** Presents a token for the namespace of the first operation, and returns it. */
+  private AccessToken openOldest(TokenIssuer issuer, List<Waiter> waiting)
+      throws InterruptedException, TokenIssuer.ThrottledException {
+    Waiter oldest = waiting.getFirst();
+    Duration timeout = TIMEOUT.plus(oldest.coordinator.roundTrip().multipliedBy(ROUND_TRIPS));
+    Deadline deadline = Deadline.after(ticker, timeout);
+    Map<Namespace, SecretKey> wanted = keysForToken(waiting);
+    AccessToken known = keys.tokenOf(oldest.namespace);
+    long missing = wanted.keySet().stream().filter(each -> !known.opens().contains(each)).count();
+    if (!known.equals(AccessToken.NONE)
+        && missing < CALLS_PER_TOKEN
+        && present(known, oldest.coordinator, deadline) instanceof ApiResult.Ok) {
+      return known;
+    }
+    AccessToken fresh = issuer.request(wanted, deadline);
+    var _ = TokenIssuer.valueOf(present(fresh, oldest.coordinator, deadline));
+    keys.add(wanted, fresh);
+    return fresh;
+  }
+
+  /** Returns the first operation's namespace, and those that should share a new token with it. */
+  private Map<Namespace, SecretKey> keysForToken(List<Waiter> waiting) {
+    Map<Namespace, SecretKey> first = keys.first();
+    if (first.containsKey(waiting.getFirst().namespace)) {
+      return first;
+    }
+    Map<Namespace, SecretKey> others = new HashMap<>();
+    for (Waiter waiter : waiting) {
+      if (others.size() < TokenRequest.MAX_NAMESPACES && !first.containsKey(waiter.namespace)) {
+        others.put(waiter.namespace, waiter.key);
+      }
+    }
+    return others;
   }
 
   private static ApiResult<?> present(AccessToken token, RpcLink coordinator, Deadline deadline)
@@ -136,46 +223,5 @@ final class PrivateNamespaces {
     return AuthJson.OPENED.decode(
         coordinator.callAndWait(
             StorageMethod.PRESENT_TOKEN, AuthJson.PRESENTATION.encode(token.text()), deadline));
-  }
-
-  /** Gets a token for all namespaces from {@code node}; blocks. */
-  AccessToken request(ClientNode node) throws InterruptedException {
-    return request(node, Deadline.after(ticker, TIMEOUT.multipliedBy(2)));
-  }
-
-  private AccessToken request(ClientNode node, Deadline deadline) throws InterruptedException {
-    LinkTarget target = new LinkTarget(node.peer(), node.address(), Api.AUTH);
-    try (RpcLink link = transport.dial(target, settings.linkSettings())) {
-      if (!link.awaitOpen(deadline)) {
-        throw new LinkException(
-            LinkException.Kind.CONNECT, "the node does not let this client ask for tokens");
-      }
-      Nonce nonce =
-          valueOf(
-              AuthJson.NONCE.decode(
-                  link.callAndWait(AuthMethod.CREATE_NONCE, Bytes.utf8("{}"), deadline)));
-      if (!nonce.server().equals(node.peer())) {
-        throw new LinkException(
-            LinkException.Kind.REJECTED, "the node gave a nonce of " + nonce.server());
-      }
-      Map<Namespace, SecretKey> proven = Map.copyOf(keys);
-      List<TokenRequest.Proof> proofs =
-          proven.values().stream().map(key -> nonce.prove(key, self())).toList();
-      Bytes request =
-          AuthJson.TOKEN_REQUEST.encode(
-              new TokenRequest(TokenClaims.STORAGE, Optional.empty(), proofs));
-      Bytes answer = link.callAndWait(AuthMethod.CREATE_TOKEN, request, deadline);
-      return new AccessToken(valueOf(AuthJson.TOKEN.decode(answer)).text(), proven.keySet());
-    }
-  }
-
-  private static <T> T valueOf(ApiResult<T> result) {
-    return switch (result) {
-      case ApiResult.Ok<T>(T value) -> value;
-      case ApiResult.Err<T>(var error) ->
-          throw new LinkException(
-              LinkException.Kind.REJECTED,
-              "no token for the private namespace: " + error.message().orElse("no reason given"));
-    };
   }
 }

@@ -5,11 +5,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
+import network.wcn.wire.encryption.UnreadableValueException;
 
 /**
  * Reads and writes the records of one namespace. Safe for use by many threads.
@@ -27,10 +29,9 @@ import network.wcn.domain.record.Expiration;
  * operation breaks a limit, none is sent.
  *
  * <p>Methods block until a majority of the replicas answered. They throw {@link OperationException}
- * when the operation breaks a limit or was given up, {@link
- * network.wcn.wire.encryption.UnreadableValueException} when a value cannot be decrypted, and
- * {@link java.util.concurrent.CancellationException} (with the thread's interrupt flag set) when
- * interrupted.
+ * when the operation breaks a limit or was given up, {@link UnreadableValueException} when a value
+ * cannot be decrypted, and {@link java.util.concurrent.CancellationException} (with the thread's
+ * interrupt flag set) when interrupted.
  */
 public final class Records {
   private final NamespaceOperations operations;
@@ -44,6 +45,16 @@ public final class Records {
   /** Returns the same operations without waiting. */
   public AsyncRecords async() {
     return async;
+  }
+
+  /**
+   * Returns the same records, but {@code scan}, {@code hscan}, {@code mget} and {@code hmget} leave
+   * out values that cannot be decrypted, and tell {@code listener} of each. Reads of one record
+   * still throw. The listener may block and use the client, for example to delete the record; what
+   * it throws fails the read.
+   */
+  public Records skippingUnreadable(Consumer<? super UnreadableValueException> listener) {
+    return new Records(operations.skippingUnreadable(listener));
   }
 
   /** Returns the single record under {@code key}, if it is alive. */
@@ -322,7 +333,9 @@ public final class Records {
    * Returns all live fields of the map under {@code key}, read page by page as the caller goes on.
    *
    * <p>A field that is alive during the whole scan is met exactly once; one that is written or
-   * deleted meanwhile may be met or not.
+   * deleted meanwhile may be met or not. If fields cannot be decrypted, all others are met first.
+   * Then the iterator throws the {@link UnreadableValueException} of the first, with up to 100 more
+   * as suppressed ones.
    */
   public Iterable<MapEntry> scan(Bytes key) {
     return () -> new MapScan(operations, key);

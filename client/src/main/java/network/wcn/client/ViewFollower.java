@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import network.wcn.domain.Backoff;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.membership.ContractView;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps a client's list of nodes current: one node tells it each change of the network. If that
  * node fails, the next one is asked.
  *
+ * <p>All bootstrap nodes are asked at once, each by a thread of its own. The thread that gets the
+ * first view goes on as the follower, and the others end.
+ *
  * @see "client/README.md"
  */
 final class ViewFollower implements AutoCloseable {
@@ -39,115 +43,134 @@ final class ViewFollower implements AutoCloseable {
   private final RpcTransport transport;
   private final LinkSettings settings;
   private final Ticker ticker;
-  private final Consumer<ContractView> heard;
-  private final CompletableFuture<ContractView> first = new CompletableFuture<>();
+  private final Function<ContractView, List<ClientNode>> heard;
+  private final List<ClientNode> bootstrap;
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
+  private final AtomicReference<@Nullable Thread> follower = new AtomicReference<>();
   private final Map<ClientNode, LinkException> faults = new ConcurrentHashMap<>();
   private volatile List<ClientNode> sources;
   private volatile boolean closed;
-  private @Nullable Thread thread;
-  private int cursor;
-  private int failuresInARow;
 
   /**
-   * @param heard is given every view that was read
-   * @param sources whom to ask until {@link #ask} names others, at least one
+   * @param heard is given every view that counts, and returns whom to ask from now on; ignored if
+   *     that is nobody
+   * @param bootstrap whom to ask first, at least one
    */
   ViewFollower(
       RpcTransport transport,
       LinkSettings settings,
       Ticker ticker,
-      RandomGenerator random,
-      Consumer<ContractView> heard,
-      List<ClientNode> sources) {
+      Function<ContractView, List<ClientNode>> heard,
+      List<ClientNode> bootstrap) {
     this.transport = transport;
     this.settings = settings;
     this.ticker = ticker;
     this.heard = heard;
-    this.sources = List.copyOf(sources);
-    this.cursor = random.nextInt(sources.size());
+    this.bootstrap = List.copyOf(bootstrap);
+    this.sources = this.bootstrap;
   }
 
   void start() {
-    thread = Thread.ofPlatform().daemon().name("wcn-client-view").start(this::follow);
-  }
-
-  /** Names whom to ask from now on; ignored if empty. */
-  void ask(List<ClientNode> nodes) {
-    if (!nodes.isEmpty()) {
-      sources = List.copyOf(nodes);
+    for (ClientNode node : bootstrap) {
+      threads.add(Thread.ofPlatform().daemon().name("wcn-client-view").unstarted(() -> run(node)));
     }
-  }
-
-  /** Returns what is done once the first view was read. */
-  CompletableFuture<ContractView> first() {
-    return first;
+    threads.forEach(Thread::start);
   }
 
   /** Returns why each bootstrap node has not told the first view. */
   List<NodeFailure> failures() {
-    return sources.stream()
+    return bootstrap.stream()
         .map(node -> NodeFailure.of(node, Optional.ofNullable(faults.get(node)), Optional.empty()))
         .toList();
   }
 
+  private void run(ClientNode first) {
+    try {
+      for (int round = 1; !closed && follower.get() == null; round++) {
+        boolean _ = tryListen(first, round);
+        Thread.sleep(PAUSE);
+      }
+      if (isFollower()) {
+        follow();
+      }
+    } catch (InterruptedException _) {
+      // Closed, or another thread follows: nothing is left to do.
+    }
+  }
+
+  private void follow() throws InterruptedException {
+    int cursor = ThreadLocalRandom.current().nextInt(sources.size());
+    int failuresInARow = 0;
+    while (!closed) {
+      List<ClientNode> nodes = sources;
+      ClientNode node = nodes.get(Math.floorMod(cursor++, nodes.size()));
+      failuresInARow = tryListen(node, 1 + failuresInARow / nodes.size()) ? 0 : failuresInARow + 1;
+      Thread.sleep(PAUSE);
+    }
+  }
+
+  private boolean isFollower() {
+    return Thread.currentThread().equals(follower.get());
+  }
+
+  /** Returns whether the node could be reached. */
+  private boolean tryListen(ClientNode node, int round) throws InterruptedException {
+    LinkTarget target = new LinkTarget(node.peer(), node.address(), Api.CLUSTER);
+    boolean isReached = false;
+    try (RpcLink link = transport.dial(target, settings)) {
+      isReached = link.awaitOpen(Deadline.after(ticker, OPEN_TIMEOUT.after(round)));
+      if (!isReached) {
+        throw link.lastFailure()
+            .orElseGet(() -> new LinkException(LinkException.Kind.TIMEOUT, "no answer in time"));
+      }
+      listenTo(node, new ClusterReader(link));
+    } catch (LinkException e) {
+      failed(node, e);
+    } catch (MalformedMessageException e) {
+      failed(
+          node,
+          new LinkException(LinkException.Kind.CODEC, "unreadable view: " + e.getMessage(), e));
+    }
+    return isReached;
+  }
+
   private void failed(ClientNode node, LinkException fault) {
-    if (!first.isDone()) {
+    if (follower.get() == null) {
       faults.merge(node, fault, (earlier, _) -> earlier.kind().isRefusal() ? earlier : fault);
     }
   }
 
-  private void follow() {
-    try {
+  /** Reads the view, and again after every event, until the node fails or may not tell it. */
+  private void listenTo(ClientNode node, ClusterReader reader) throws InterruptedException {
+    try (FrameStream events = reader.events(Deadline.after(ticker, VIEW_TIMEOUT))) {
       while (!closed) {
-        List<ClientNode> nodes = sources;
-        ClientNode node = nodes.get(Math.floorMod(cursor++, nodes.size()));
-        try {
-          listenTo(node);
-        } catch (LinkException e) {
-          failed(node, e);
-        } catch (MalformedMessageException e) {
-          failed(
-              node,
-              new LinkException(LinkException.Kind.CODEC, "unreadable view: " + e.getMessage(), e));
+        ContractView view = reader.view(Deadline.after(ticker, VIEW_TIMEOUT));
+        if (!tryBecomeFollower()) {
+          return;
         }
-        if (first.isDone()) {
-          Thread.sleep(PAUSE);
+        List<ClientNode> next = heard.apply(view);
+        if (!next.isEmpty()) {
+          sources = List.copyOf(next);
         }
+        if (sources.stream().map(ClientNode::peer).noneMatch(node.peer()::equals)) {
+          return;
+        }
+        ClusterReader.nextEvent(events);
       }
-    } catch (InterruptedException _) {
-      // Closed: nothing is left to do.
     }
   }
 
-  /** Reads the view, and again after every event, until the node fails. */
-  private void listenTo(ClientNode node) throws InterruptedException {
-    LinkTarget target = new LinkTarget(node.peer(), node.address(), Api.CLUSTER);
-    try (RpcLink link = transport.dial(target, settings)) {
-      Duration timeout = OPEN_TIMEOUT.after(1 + failuresInARow / sources.size());
-      if (!link.awaitOpen(Deadline.after(ticker, timeout))) {
-        failuresInARow++;
-        throw link.lastFailure()
-            .orElseGet(() -> new LinkException(LinkException.Kind.TIMEOUT, "no answer in time"));
-      }
-      failuresInARow = 0;
-      ClusterReader reader = new ClusterReader(link);
-      try (FrameStream events = reader.events(Deadline.after(ticker, VIEW_TIMEOUT))) {
-        while (!closed) {
-          ContractView view = reader.view(Deadline.after(ticker, VIEW_TIMEOUT));
-          heard.accept(view);
-          first.complete(view);
-          ClusterReader.nextEvent(events);
-        }
-      }
+  private boolean tryBecomeFollower() {
+    Thread self = Thread.currentThread();
+    if (follower.compareAndSet(null, self)) {
+      threads.stream().filter(thread -> !thread.equals(self)).forEach(Thread::interrupt);
     }
+    return isFollower();
   }
 
   @Override
   public void close() {
     closed = true;
-    Thread running = thread;
-    if (running != null) {
-      running.interrupt();
-    }
+    threads.forEach(Thread::interrupt);
   }
 }

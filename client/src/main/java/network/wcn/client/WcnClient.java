@@ -6,23 +6,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
-import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
-import network.wcn.wire.encryption.ValueCipher;
+import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.identity.SecretKey;
 
 /**
@@ -49,6 +47,7 @@ public final class WcnClient implements AutoCloseable {
   private final Optional<DirectCalls> direct;
   private final Dispatcher dispatcher;
   private final Optional<ObserverQueue> observerQueue;
+  private final CompletableFuture<NodeSelection.Selected> first = new CompletableFuture<>();
   private volatile Optional<ViewFollower> follower = Optional.empty();
 
   /**
@@ -101,24 +100,42 @@ public final class WcnClient implements AutoCloseable {
   void connect(List<ClientNode> bootstrap) {
     List<ClientNode> resolved = new ArrayList<>();
     List<NodeFailure> unknownHosts = new ArrayList<>();
-    for (ClientNode node : bootstrap) {
-      node.resolve()
-          .ifPresentOrElse(resolved::add, () -> unknownHosts.add(NodeFailure.unknownHost(node)));
-    }
+    Addresses.resolveAll(bootstrap, settings.connectTimeout())
+        .forEach((node, found) ->
+            found.ifPresentOrElse(
+                resolved::add, () -> unknownHosts.add(NodeFailure.unknownHost(node))));
     if (resolved.isEmpty()) {
       throw notConnected("no bootstrap node has an address", unknownHosts, List.of());
     }
+    connect(resolved, unknownHosts);
+  }
+
+  private void connect(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
     Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
     dispatcher.start();
     direct.ifPresent(DirectCalls::start);
-    if (contractData.isPresent()) {
-      ViewFollower views = follow(resolved, contractData.get());
-      if (!await(deadline, () -> views.first().isDone(), views::failures)) {
+    NodeSelection selection = new NodeSelection(settings, contractData, bootstrap);
+    if (selection.needsView()) {
+      ViewFollower views =
+          new ViewFollower(
+              transport,
+              settings.linkSettings(),
+              ticker,
+              view -> apply(view, selection),
+              bootstrap);
+      follower = Optional.of(views);
+      views.start();
+      if (!await(deadline, first::isDone, views::failures)) {
         throw notConnected(
             "no bootstrap node told the cluster view", views.failures(), unknownHosts);
       }
     } else {
-      install(resolved);
+      first.complete(selection.withoutView());
+      install(first.join().asked());
+    }
+    Optional<String> problem = first.join().problem();
+    if (problem.isPresent()) {
+      throw notConnected(problem.get(), List.of(), List.of());
     }
     if (!await(deadline, () -> links.openCount() > 0, dispatcher::nodeFailures)) {
       throw notConnected("no node accepted a connection", dispatcher.nodeFailures(), unknownHosts);
@@ -126,48 +143,17 @@ public final class WcnClient implements AutoCloseable {
     time.synchronize(deadline);
   }
 
-  private ViewFollower follow(List<ClientNode> bootstrap, ContractDataReader reader) {
-    ViewFollower views =
-        new ViewFollower(
-            transport,
-            settings.linkSettings(),
-            ticker,
-            new Random(),
-            view -> apply(view, reader),
-            bootstrap);
-    follower = Optional.of(views);
-    views.start();
-    return views;
-  }
-
-  private void apply(ContractView view, ContractDataReader reader) {
-    List<ClientNode> asked = new ArrayList<>();
-    List<ClientNode> trusted = new ArrayList<>();
-    for (Optional<OperatorEntry> slot : view.operatorSlots()) {
-      if (slot.isEmpty()) {
-        continue;
-      }
-      OperatorId operator = slot.get().id();
-      for (NodeEndpoint endpoint : reader.operator(slot.get()).nodes()) {
-        if (endpoint.primaryPort() == 0) {
-          continue;
-        }
-        ClientNode node =
-            new ClientNode(
-                Optional.of(operator),
-                endpoint.peerId(),
-                Addresses.of(endpoint.address(), endpoint.primaryPort()));
-        if (!settings.ignored().contains(operator)) {
-          asked.add(node);
-        }
-        if (settings.trusted().isEmpty() || settings.trusted().contains(operator)) {
-          trusted.add(node);
-        }
-      }
+  /** Uses the nodes of a view, and returns those that may tell the next one. */
+  private List<ClientNode> apply(ContractView view, NodeSelection selection) {
+    NodeSelection.Selected selected = selection.select(view);
+    if (first.isDone() || selected.problem().isEmpty()) {
+      install(selected.asked());
+      direct
+          .filter(_ -> selected.isWholeNetwork())
+          .ifPresent(calls -> calls.network().follow(view, selected.asked()));
     }
-    follower.ifPresent(views -> views.ask(trusted));
-    install(asked);
-    direct.ifPresent(calls -> calls.network().follow(view, asked));
+    first.complete(selected);
+    return selected.trusted();
   }
 
   private void install(List<ClientNode> nodes) {
@@ -209,40 +195,60 @@ public final class WcnClient implements AutoCloseable {
 
   /** Returns the operations of a namespace, which its operator must have opened to this client. */
   public Records namespace(Namespace namespace) {
-    return records(namespace, settings.cipher());
+    return privateNamespaces
+        .keyOf(namespace)
+        .map(this::namespace)
+        .orElseGet(() ->
+            records(namespace, Optional.empty(), settings.encryption().ofOperatorNamespace()));
   }
 
   /**
-   * Returns the operations of the private namespace of {@code key}, like {@link #privateNamespace},
-   * but operators can read its values unless {@link WcnClientBuilder#encryptValues} is set.
+   * Returns the operations of the private namespace of {@code key}, like {@link
+   * #privateNamespace(SecretKey)}, but operators can read its values unless {@link
+   * WcnClientBuilder#encryptValues(Bytes)} is set.
    *
-   * @throws IllegalStateException if this client was built without a secret key of its own, or has
-   *     64 private namespaces already
+   * @throws IllegalStateException if this client was built without a secret key of its own
    */
   public Records namespace(SecretKey key) {
-    return namespace(privateNamespaces.add(key));
+    return records(key, settings.encryption().ofPrivateNamespace());
   }
 
   /**
    * Returns the operations of the private namespace that belongs to the holders of {@code key},
-   * with encrypted values. The client gets the tokens that open it by itself.
+   * with encrypted values. The client gets the tokens that open it by itself, and may have any
+   * number of such namespaces.
    *
    * <p>Values are encrypted under a key derived from {@code key}, or from the secret of {@link
-   * WcnClientBuilder#encryptValues} if that is set. Keys, fields and sizes stay visible.
+   * WcnClientBuilder#encryptValues(Bytes)} if that is set. Keys, fields and sizes stay visible.
    *
-   * @throws IllegalStateException if this client was built without a secret key of its own, or has
-   *     64 private namespaces already
+   * @throws IllegalStateException if this client was built without a secret key of its own
+   * @see WcnClientBuilder#encryptionMode
    */
   public Records privateNamespace(SecretKey key) {
-    return records(
-        privateNamespaces.add(key),
-        settings.cipher().or(() -> Optional.of(ValueCipher.ofNamespaceKey(key))));
+    return settings.encryption().shared().isPresent()
+        ? namespace(key)
+        : privateNamespace(key, List.of(key.secretBytes()));
   }
 
-  private Records records(Namespace namespace, Optional<ValueCipher> cipher) {
+  /**
+   * As {@link #privateNamespace(SecretKey)}, with secrets of its own. So the secret can change
+   * while the namespace stays: name the new one first, and then {@link SecretKey#secretBytes}.
+   *
+   * @param secrets the first encrypts, and all decrypt
+   * @throws IllegalArgumentException if there is no secret, or one is empty
+   */
+  public Records privateNamespace(SecretKey key, List<Bytes> secrets) {
+    return records(key, Optional.of(settings.encryption().ofPrivateNamespace(secrets)));
+  }
+
+  private Records records(SecretKey key, Optional<RecordCipher> cipher) {
+    return records(privateNamespaces.add(key), Optional.of(key), cipher);
+  }
+
+  private Records records(
+      Namespace namespace, Optional<SecretKey> key, Optional<RecordCipher> cipher) {
     return new Records(
-        new NamespaceOperations(
-            dispatcher, clock, namespace, cipher, settings.maxConcurrentOperations()));
+        new NamespaceOperations(dispatcher, clock, namespace, key, cipher, Optional.empty()));
   }
 
   Dispatcher dispatcher() {
@@ -261,7 +267,9 @@ public final class WcnClient implements AutoCloseable {
       return false;
     }
     DirectNetwork network = direct.get().network();
-    boolean _ = await(Deadline.after(ticker, timeout), network::isSettled, List::of);
+    boolean _ =
+        await(
+            Deadline.after(ticker, WcnClientBuilder.capped(timeout)), network::isSettled, List::of);
     return network.reachesMajority();
   }
 

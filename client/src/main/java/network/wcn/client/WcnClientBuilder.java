@@ -1,9 +1,10 @@
 package network.wcn.client;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.WallClock;
-import network.wcn.wire.encryption.ValueCipher;
+import network.wcn.wire.encryption.EncryptionMode;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OnChainData;
 
@@ -29,7 +30,15 @@ import network.wcn.wire.onchain.OnChainData;
  * from the network and follows their changes; without one it asks the bootstrap nodes only.
  */
 public final class WcnClientBuilder {
-  private final List<ClientNode> bootstrap = new ArrayList<>();
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
+
+  /** Room on a link beside the operations: for tokens, the time, the view, and late attempts. */
+  private static final int SPARE_CALLS = 64;
+
+  /** Far more than a node takes from one connection. */
+  private static final int MAX_CALLS_PER_LINK = 1_000_000;
+
+  private final Set<ClientNode> bootstrap = new LinkedHashSet<>();
   private final Set<OperatorId> trusted = new HashSet<>();
   private final Set<OperatorId> ignored = new HashSet<>();
   private RetryPolicy retryPolicy = RetryPolicy.DEFAULT;
@@ -38,7 +47,7 @@ public final class WcnClientBuilder {
   private Optional<RpcTransport> transport = Optional.empty();
   private Optional<SecretKey> secretKey = Optional.empty();
   private Optional<ContractDataReader> contractData = Optional.empty();
-  private Optional<ValueCipher> cipher = Optional.empty();
+  private Encryption encryption = Encryption.DEFAULT;
   private Optional<AttemptObserver> observer = Optional.empty();
   private boolean directCalls;
   private WallClock clock = WallClock.system();
@@ -47,7 +56,7 @@ public final class WcnClientBuilder {
 
   /** The client's identity, which operators list with the namespaces it may use. */
   public WcnClientBuilder secretKey(SecretKey key) {
-    secretKey = Optional.of(key);
+    secretKey = Optional.of(Objects.requireNonNull(key, "the secret key"));
     return this;
   }
 
@@ -69,7 +78,7 @@ public final class WcnClientBuilder {
    * @throws IllegalArgumentException if one is malformed
    */
   public WcnClientBuilder bootstrap(String... nodes) {
-    bootstrap.addAll(Stream.of(nodes).map(ClientNode::parseUnresolved).toList());
+    bootstrap.addAll(Stream.of(nodes).map(String::strip).map(ClientNode::parseUnresolved).toList());
     return this;
   }
 
@@ -81,7 +90,7 @@ public final class WcnClientBuilder {
 
   /** The key of the nodes' addresses: lets the client find every node of the network. */
   public WcnClientBuilder clusterKey(ClusterKey key) {
-    return contractData(new OnChainData(key));
+    return contractData(new OnChainData(Objects.requireNonNull(key, "the cluster key")));
   }
 
   WcnClientBuilder contractData(ContractDataReader reader) {
@@ -94,37 +103,69 @@ public final class WcnClientBuilder {
     return this;
   }
 
-  /** Operators whose nodes may tell who belongs to the network; all if none is named. */
+  /**
+   * Operators whose nodes may tell who belongs to the network, once a bootstrap node has; all if
+   * none is named. {@link #connect} fails if none of them is in the network.
+   */
   public WcnClientBuilder trust(OperatorId... operators) {
     trusted.addAll(List.of(operators));
     return this;
   }
 
-  /** Operators whose nodes are never asked. */
+  /** Operators whose nodes get no operation, not even those that are bootstrap nodes. */
   public WcnClientBuilder ignore(OperatorId... operators) {
     ignored.addAll(List.of(operators));
     return this;
   }
 
-  /** How long an operation may take, attempts and pauses together; 10 seconds if not set. */
+  /**
+   * How long an operation may take, attempts and pauses together; 10 seconds if not set. More than
+   * a year counts as a year.
+   *
+   * @throws IllegalArgumentException if it is not positive
+   */
   public WcnClientBuilder operationTimeout(Duration timeout) {
-    retryPolicy = retryPolicy.withOperationTimeout(timeout);
+    retryPolicy = retryPolicy.withOperationTimeout(positive("the operation timeout", timeout));
     return this;
   }
 
-  /** How many more requests one operation may send after its first, 0 or more; 9 if not set. */
+  /**
+   * How many more requests one operation may send after its first; 9 if not set.
+   *
+   * @throws IllegalArgumentException if it is negative
+   */
   public WcnClientBuilder maxRetries(int retries) {
-    retryPolicy = retryPolicy.withMaxAttempts(Math.addExact(retries, 1));
+    if (retries < 0) {
+      throw new IllegalArgumentException("the number of retries is 0 or more, got " + retries);
+    }
+    retryPolicy = retryPolicy.withMaxAttempts(Math.clamp(retries + 1L, 1, Integer.MAX_VALUE));
     return this;
   }
 
-  /** How long {@link #connect} may take; 5 seconds if not set. */
+  /**
+   * How long {@link #connect} may take, and as long again to look host names up; 5 seconds if not
+   * set. More than a year counts as a year.
+   *
+   * @throws IllegalArgumentException if it is not positive
+   */
   public WcnClientBuilder connectTimeout(Duration timeout) {
-    if (!timeout.isPositive()) {
-      throw new IllegalArgumentException("the connect timeout must be positive, got " + timeout);
-    }
-    connectTimeout = timeout;
+    connectTimeout = positive("the connect timeout", timeout);
     return this;
+  }
+
+  private static Duration positive(String name, Duration timeout) {
+    if (!Objects.requireNonNull(timeout, name).isPositive()) {
+      throw new IllegalArgumentException(name + " must be positive, got " + timeout);
+    }
+    return capped(timeout);
+  }
+
+  /** Returns a timeout from which a deadline can be computed. */
+  static Duration capped(Duration timeout) {
+    if (timeout.isNegative()) {
+      return Duration.ZERO;
+    }
+    return timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
   }
 
   /** How many operations may be in flight, more fail at once; 10,000 if not set. */
@@ -149,15 +190,39 @@ public final class WcnClientBuilder {
     return this;
   }
 
-  /** Encrypts values under a key derived from {@code secret}, which nodes never see. */
+  /**
+   * Encrypts the values of all namespaces under a key derived from {@code secret}, which nodes
+   * never see.
+   *
+   * @throws IllegalArgumentException if it is empty
+   */
   public WcnClientBuilder encryptValues(Bytes secret) {
-    cipher = Optional.of(ValueCipher.ofSecret(secret));
+    return encryptValues(List.of(Objects.requireNonNull(secret, "the encryption secret")));
+  }
+
+  /**
+   * As {@link #encryptValues(Bytes)}, while the secret is being changed.
+   *
+   * @param secrets the first encrypts, and all decrypt
+   * @throws IllegalArgumentException if there is none, or one is empty
+   */
+  public WcnClientBuilder encryptValues(List<Bytes> secrets) {
+    encryption = encryption.withSecrets(secrets);
+    return this;
+  }
+
+  /**
+   * The formats of encrypted values in all namespaces. If not set, it is {@link
+   * EncryptionMode#STANDARD} in private ones and {@link EncryptionMode#REFERENCE} in the others.
+   */
+  public WcnClientBuilder encryptionMode(EncryptionMode mode) {
+    encryption = encryption.withMode(Objects.requireNonNull(mode, "the encryption mode"));
     return this;
   }
 
   /** Receives the result of every request. */
   public WcnClientBuilder observer(AttemptObserver attemptObserver) {
-    observer = Optional.of(attemptObserver);
+    observer = Optional.of(Objects.requireNonNull(attemptObserver, "the observer"));
     return this;
   }
 
@@ -165,7 +230,7 @@ public final class WcnClientBuilder {
    * How calls travel, instead of QUIC with {@link #secretKey(SecretKey)}; closed with the client.
    */
   public WcnClientBuilder transport(RpcTransport rpcTransport) {
-    transport = Optional.of(rpcTransport);
+    transport = Optional.of(Objects.requireNonNull(rpcTransport, "the transport"));
     return this;
   }
 
@@ -175,7 +240,7 @@ public final class WcnClientBuilder {
    * @throws IllegalStateException if there is no key or no bootstrap node, or direct calls lack the
    *     cluster key
    * @throws OperationException of kind {@link OperationException.Kind#NO_NODE} if none did in time,
-   *     or all refused
+   *     all refused, or the cluster key is wrong
    */
   public WcnClient connect() {
     if (bootstrap.isEmpty()) {
@@ -194,14 +259,14 @@ public final class WcnClientBuilder {
                 linkSettings(),
                 trusted,
                 ignored,
-                cipher,
+                encryption,
                 observer,
                 maxConcurrentOperations,
                 directCalls),
             openTransport(),
             contractData,
             clock);
-    client.connect(bootstrap);
+    client.connect(List.copyOf(bootstrap));
     return client;
   }
 
@@ -209,7 +274,7 @@ public final class WcnClientBuilder {
     return new LinkSettings(
         Duration.ofSeconds(2),
         Duration.ofMillis(100),
-        maxConcurrentOperations,
+        Math.min(maxConcurrentOperations, MAX_CALLS_PER_LINK) + SPARE_CALLS,
         Duration.ofSeconds(2),
         Priority.HIGH);
   }

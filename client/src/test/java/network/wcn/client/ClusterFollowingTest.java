@@ -1,18 +1,22 @@
 package network.wcn.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractMigration;
@@ -25,11 +29,16 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.json.ClusterStreamItem;
+import network.wcn.wire.onchain.OperatorDataCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Checks that a client follows changes of the cluster's operators and nodes. */
+@Timeout(120)
 class ClusterFollowingTest {
+  private static final ClusterKey KEY = ClusterKey.parse("22".repeat(32));
   private static final OperatorId ALICE = operator("a1");
   private static final OperatorId BOB = operator("b0");
   private static final OperatorId CAROL = operator("c0");
@@ -76,6 +85,84 @@ class ClusterFollowingTest {
     }
   }
 
+  @Test
+  void allBootstrapNodesAreAskedAtOnce() {
+    network.show(view(ALICE, BOB));
+    WcnClientBuilder builder = builder().connectTimeout(Duration.ofMinutes(1));
+    for (int i = 2; i <= 7; i++) {
+      builder.bootstrap(FakeNodes.node(i));
+      network.silent.add(FakeNodes.node(i).address());
+    }
+    // The one node that works answers only while the client waits for all others.
+    network.awaitedSilent = new CountDownLatch(6);
+
+    try (WcnClient client = builder.connect()) {
+      assertEquals(4, client.openLinkCount());
+    }
+  }
+
+  @Test
+  void theViewIsFollowedAtATrustedOperator() {
+    network.show(view(ALICE, BOB));
+    Set<InetSocketAddress> ofBob = Set.of(address(BOB, 1), address(BOB, 2));
+    try (WcnClient client = builder().trust(BOB).connect()) {
+      while (network.viewSource.filter(ofBob::contains).isEmpty()) {
+        Thread.onSpinWait();
+      }
+      assertEquals(4, client.openLinkCount());
+    }
+  }
+
+  private static void assertRefused(WcnClientBuilder builder, String cause) {
+    OperationException failed = assertThrows(OperationException.class, builder::connect);
+    assertEquals(OperationException.Kind.NO_NODE, failed.kind());
+    assertTrue(failed.toString().contains(cause), failed::toString);
+  }
+
+  @Test
+  void trustingNobodyOfTheNetworkOrIgnoringEverybodyIsRefused() {
+    network.show(view(ALICE, BOB));
+
+    assertRefused(builder().trust(CAROL), "none of the trusted operators");
+    assertRefused(builder().ignore(ALICE, BOB), "ignored operator");
+  }
+
+  /** Returns a builder without a cluster key, whose bootstrap nodes are of Alice and Bob. */
+  private WcnClientBuilder builderOfEncryptedView() {
+    List<Optional<OperatorEntry>> slots = new ArrayList<>();
+    WcnClientBuilder builder = WcnClient.builder().secretKey(SecretKey.random()).transport(network);
+    for (OperatorId id : List.of(ALICE, BOB)) {
+      NodeOperator operator = new TwoNodesEach().operator(new OperatorEntry(id, Bytes.empty()));
+      slots.add(Optional.of(new OperatorEntry(id, new OperatorDataCodec(KEY).encode(operator))));
+      builder.bootstrap(
+          new ClientNode(Optional.empty(), operator.nodes().getFirst().peerId(), address(id, 1)));
+    }
+    network.show(view(slots));
+    return builder;
+  }
+
+  @Test
+  void aWrongClusterKeyIsNamedAndNoAddressMadeFromItIsDialled() {
+    ClusterKey wrong = ClusterKey.parse("11".repeat(32));
+
+    assertRefused(
+        builderOfEncryptedView().clusterKey(wrong).directCalls(true), "cluster key is wrong");
+
+    assertTrue(Set.of(address(ALICE, 1), address(BOB, 1)).containsAll(network.dialled));
+    try (WcnClient client = builderOfEncryptedView().clusterKey(KEY).connect()) {
+      assertEquals(4, client.openLinkCount());
+    }
+  }
+
+  @Test
+  void anOperatorIsIgnoredWithoutAClusterKeyToo() {
+    try (WcnClient client = builderOfEncryptedView().ignore(ALICE).connect()) {
+      assertEquals(
+          List.of(address(BOB, 1)),
+          client.dispatcher().openNodes().stream().map(ClientNode::address).toList());
+    }
+  }
+
   private static InetSocketAddress address(OperatorId operator, int node) {
     return Addresses.parse("10.1." + lastByte(operator) + "." + node, 3010);
   }
@@ -95,6 +182,10 @@ class ClusterFollowingTest {
     for (OperatorId operator : operators) {
       slots.add(Optional.of(new OperatorEntry(operator, Bytes.empty())));
     }
+    return view(slots);
+  }
+
+  private static ContractView view(List<Optional<OperatorEntry>> slots) {
     KeyspaceSpec keyspace = new KeyspaceSpec(SlotMask.EMPTY, 0);
     return new ContractView(
         ALICE,
@@ -104,13 +195,13 @@ class ClusterFollowingTest {
         0,
         new ContractMigration(0, 0, 0, SlotMask.EMPTY),
         Optional.empty(),
-        BigInteger.valueOf(operators.length));
+        BigInteger.valueOf(slots.size()));
   }
 
   /** Reads two nodes out of any operator's ID. */
   private static final class TwoNodesEach implements ContractDataReader {
     @Override
-    public ClusterOperator operator(OperatorEntry entry) {
+    public NodeOperator operator(OperatorEntry entry) {
       int letter = lastByte(entry.id());
       List<NodeEndpoint> nodes = new ArrayList<>();
       for (int i = 1; i <= 2; i++) {

@@ -39,7 +39,7 @@ class DispatcherTest {
             links,
             Set.of(),
             Set.of(),
-            Optional.empty(),
+            Encryption.DEFAULT,
             Optional.empty(),
             10,
             false);
@@ -64,7 +64,7 @@ class DispatcherTest {
     dispatcher.install(List.of());
     meanwhile.set(dispatcher::close);
 
-    CompletableFuture<?> begun = dispatcher.submit(READ);
+    CompletableFuture<?> begun = dispatcher.submit(READ, Optional.empty());
 
     assertTrue(begun.isCompletedExceptionally());
   }

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
@@ -57,6 +58,17 @@ final class FakeNodes implements RpcTransport {
   /** Whether nodes tell their time, which those of the reference do not. */
   volatile boolean tellsTime = true;
 
+  final Set<InetSocketAddress> dialled = ConcurrentHashMap.newKeySet();
+
+  /** Nodes that keep a client waiting for the connection until it gives up. */
+  final Set<InetSocketAddress> silent = ConcurrentHashMap.newKeySet();
+
+  /** Counted down whenever a client begins to wait for a silent node. */
+  volatile CountDownLatch awaitedSilent = new CountDownLatch(0);
+
+  /** The node that was asked for the view last. */
+  volatile Optional<InetSocketAddress> viewSource = Optional.empty();
+
   private final InMemoryStore store = new InMemoryStore();
   private final BlockingQueue<Bytes> events = new LinkedBlockingQueue<>();
   private volatile @Nullable ContractView view;
@@ -85,6 +97,7 @@ final class FakeNodes implements RpcTransport {
 
   @Override
   public RpcLink dial(LinkTarget target, LinkSettings settings) {
+    dialled.add(target.address());
     return new Link(target);
   }
 
@@ -128,6 +141,9 @@ final class FakeNodes implements RpcTransport {
         tellTime(outcome);
         return;
       }
+      if (target.api() == Api.CLUSTER) {
+        viewSource = Optional.of(target.address());
+      }
       asked.put(target.address(), request);
       Refusal refusal = refusing.get(target.address());
       if (!isOpen()) {
@@ -158,6 +174,16 @@ final class FakeNodes implements RpcTransport {
 
     @Override
     public boolean awaitOpen(Deadline deadline) {
+      try {
+        if (silent.contains(target.address())) {
+          awaitedSilent.countDown();
+          new CountDownLatch(1).await();
+        }
+        awaitedSilent.await();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
       return isOpen();
     }
 

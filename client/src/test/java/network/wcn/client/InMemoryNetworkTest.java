@@ -1,5 +1,9 @@
 package network.wcn.client;
 
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -99,5 +103,51 @@ class InMemoryNetworkTest extends RecordsSuite {
       assertEquals(Optional.of("value"), same.namespace(key).getString("key"));
       assertThrows(UnreadableValueException.class, () -> other.privateNamespace(key).get("key"));
     }
+  }
+
+  @Test
+  void noCallbackRunsOnTheCallersThreadAlthoughTheAnswerIsThere() {
+    CompletableFuture<?> done = records.async().getString("key");
+    var _ = done.join();
+    List<CompletableFuture<Thread>> threads =
+        List.of(
+            done.thenApply(_ -> Thread.currentThread()),
+            done.handle((_, _) -> Thread.currentThread()),
+            done.thenRun(() -> {}).thenCombine(done, (_, _) -> Thread.currentThread()));
+
+    threads.forEach(thread -> assertEquals("wcn-client-callback", thread.join().getName()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NO_NODE", "OVERLOADED", "CLOSED", "THROTTLED"})
+  void aStagedFailureHitsOneRequestAndChangesNothing(Kind kind) {
+    Records ours = client.privateNamespace(SecretKey.random());
+    network.failNext(kind);
+
+    OperationException failed = assertThrows(OperationException.class, () -> ours.set("key", "value", HOUR));
+
+    assertEquals(kind, failed.kind());
+    assertEquals(Optional.empty(), ours.get("key"));
+  }
+
+  @Test
+  void aWriteCanFailAndTakeEffect() {
+    network.failNextWriteAfterApplying(Kind.TIMEOUT);
+    assertEquals(Optional.empty(), records.get("key"));
+
+    OperationException failed = assertThrows(OperationException.class, () -> records.set("key", "value", HOUR));
+
+    assertEquals(Kind.TIMEOUT, failed.kind());
+    assertEquals(Optional.of("value"), records.getString("key"));
+  }
+
+  @Test
+  void aClientThatRetriesGetsPastAStagedFailure() {
+    try (WcnClient patient = network.builder().maxRetries(1).connect()) {
+      network.failNext(Kind.CONNECTION);
+      patient.namespace(namespace()).set("key", "value", HOUR);
+    }
+    assertEquals(Optional.of("value"), records.getString("key"));
+    assertThrows(IllegalArgumentException.class, () -> network.failNext(Kind.CLOSED));
   }
 }

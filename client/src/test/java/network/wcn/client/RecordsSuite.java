@@ -229,4 +229,19 @@ public abstract class RecordsSuite {
     assertThrows(UnreadableValueException.class, () -> encrypted.get("plain"));
     assertEquals(Optional.empty(), client().privateNamespace(SecretKey.random()).get(key));
   }
+
+  @Test
+  void aValueThatWasMovedOrEmptiedIsNotTakenForGenuine() {
+    Records encrypted = client().privateNamespace(namespaceKey);
+    Records asStored = client().namespace(namespaceKey);
+    encrypted.set("role/alice", "admin", HOUR);
+    encrypted.set("role/carol", "", HOUR);
+
+    asStored.set(Bytes.utf8("role/bob"), asStored.get("role/alice").orElseThrow().value(), HOUR);
+    asStored.set("role/alice", "", HOUR);
+
+    assertThrows(UnreadableValueException.class, () -> encrypted.get("role/bob"));
+    assertThrows(UnreadableValueException.class, () -> encrypted.get("role/alice"));
+    assertEquals(Optional.of(""), encrypted.getString("role/carol"));
+  }
 }

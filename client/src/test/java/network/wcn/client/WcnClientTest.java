@@ -67,20 +67,6 @@ class WcnClientTest {
   }
 
   @Test
-  void theNamespaceThatATokenHasNoRoomForIsRefusedAtOnce() {
-    Records _ = connect(WcnClient.builder().secretKey(SecretKey.random()).bootstrap(node(1)));
-    WcnClient client = clients.getFirst();
-    SecretKey first = SecretKey.random();
-    Records _ = client.namespace(first);
-    for (int i = 1; i < 64; i++) {
-      Records _ = client.namespace(SecretKey.random());
-    }
-
-    assertThrows(IllegalStateException.class, () -> client.namespace(SecretKey.random()));
-    client.namespace(first).set(KEY, VALUE, HOUR);
-  }
-
-  @Test
   void aWriterOverridesWhatItRead() {
     Records writer = connectToThreeNodes();
     Records other = connectToThreeNodes();

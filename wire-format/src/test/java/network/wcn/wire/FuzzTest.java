@@ -44,8 +44,9 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.ShardPage;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.wire.encryption.EncryptionMode;
+import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
-import network.wcn.wire.encryption.ValueCipher;
 import network.wcn.wire.handshake.Libp2pCertificate;
 import network.wcn.wire.handshake.Preamble;
 import network.wcn.wire.identity.SecretKey;
@@ -60,6 +61,7 @@ import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.ForwardRequest;
 import network.wcn.wire.storage.ShardPageCodec;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.TimeCodec;
 import network.wcn.wire.stored.StoredKeyCodec;
 import network.wcn.wire.stored.StoredValue;
 import org.junit.jupiter.api.DynamicTest;
@@ -133,13 +135,19 @@ class FuzzTest {
         "SecretKey.verify",
         signature -> SecretKey.verify(IDENTITY.publicKey(), message, signature),
         List.of(IDENTITY.sign(message)));
-    ValueCipher cipher = ValueCipher.ofSecret(message);
-    add("ValueCipher.open", sealed -> tryOpen(cipher, sealed), List.of(cipher.seal(message)));
+    RecordCipher cipher = RecordCipher.of(EncryptionMode.STANDARD, List.of(message));
+    RecordKey place = new RecordKey.Single(Namespace.SHARED, message);
+    add(
+        "RecordCipher.open",
+        sealed -> tryOpen(cipher, place, sealed),
+        List.of(
+            cipher.seal(place, message),
+            cipher.withMode(EncryptionMode.REFERENCE).seal(place, message)));
   }
 
-  private static Optional<Bytes> tryOpen(ValueCipher cipher, Bytes sealed) {
+  private static Optional<Bytes> tryOpen(RecordCipher cipher, RecordKey place, Bytes sealed) {
     try {
-      return Optional.of(cipher.open(sealed));
+      return Optional.of(cipher.open(place, sealed));
     } catch (UnreadableValueException _) {
       return Optional.empty();
     }
@@ -248,6 +256,10 @@ class FuzzTest {
         "DirectCodec.decodeRequest",
         again(r -> DirectCodec.decodeRequest(StorageMethod.GET, r), DirectCodec::encodeRequest),
         sample.apply("get"));
+    add(
+        "TimeCodec.decode",
+        again(TimeCodec::decode, TimeCodec::encode),
+        List.of(TimeCodec.encode(OptionalLong.of(1_800_000_000_000_000L))));
     add(
         "DirectCodec.decodeHello",
         again(DirectCodec::decodeHello, DirectCodec::encodeHello),

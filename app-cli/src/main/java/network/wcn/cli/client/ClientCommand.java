@@ -5,9 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
@@ -151,18 +153,27 @@ public final class ClientCommand extends CommandGroup {
               paramLabel = "FIELD",
               converter = ValueText.class,
               description = "Begin after this field (with --count).")
-          @Nullable Bytes cursor) {
+          @Nullable Bytes cursor,
+      @Option(
+              names = "--skip-unreadable",
+              description = "Leave out fields that cannot be decrypted, and name them.")
+          boolean skipsUnreadable) {
     if (count != null) {
       client.requireRange("--count", count, 0, Integer.MAX_VALUE);
     } else {
       client.warnUnused("--cursor", "without --count");
     }
-    return client.run(records -> {
+    List<String> skipped = new CopyOnWriteArrayList<>();
+    return client.run(all -> {
+      Records records =
+          skipsUnreadable
+              ? all.skippingUnreadable(e -> skipped.add(ValueText.of(e.field().orElseThrow())))
+              : all;
       if (count == null) {
-        return printEntries(client, records.scan(at.key), false);
+        return printEntries(client, records.scan(at.key), false, skipped);
       }
       MapPage page = records.hscan(at.key, count, Optional.ofNullable(cursor));
-      return printEntries(client, page.entries(), page.hasNext());
+      return printEntries(client, page.entries(), page.hasNext(), skipped);
     });
   }
 
@@ -192,8 +203,9 @@ public final class ClientCommand extends CommandGroup {
     return ExitStatus.DONE;
   }
 
+  /** Prints {@code entries}, and then the fields that were {@code skipped} while they were read. */
   private static int printEntries(
-      ClientOptions client, Iterable<MapEntry> entries, boolean hasNext) {
+      ClientOptions client, Iterable<MapEntry> entries, boolean hasNext, List<String> skipped) {
     List<JsonObject> objects = new ArrayList<>();
     for (MapEntry entry : entries) {
       String field = ValueText.of(entry.field());
@@ -204,8 +216,16 @@ public final class ClientCommand extends CommandGroup {
       }
     }
     if (client.isJson()) {
-      client.answer("", new JsonObject().put("entries", objects).put("has_next", hasNext));
-    } else if (hasNext) {
+      client.answer(
+          "",
+          new JsonObject()
+              .put("entries", objects)
+              .put("has_next", hasNext)
+              .put("unreadable", skipped));
+      return ExitStatus.DONE;
+    }
+    skipped.forEach(field -> client.note("Warning: field " + field + " cannot be decrypted"));
+    if (hasNext) {
       client.note("More fields follow: give the last one as --cursor.");
     }
     return ExitStatus.DONE;

@@ -81,6 +81,8 @@ final class ClientOptions extends Output {
 
   @Mixin private NamespaceOptions namespace = new NamespaceOptions();
 
+  @Mixin private EncryptionOptions encryption = new EncryptionOptions();
+
   @Option(
       names = "--timeout",
       converter = DurationText.Timeout.class,
@@ -99,8 +101,10 @@ final class ClientOptions extends Output {
     List<ClientNode> nodes = named.map(List::of).orElseGet(() -> file.orElseThrow().clientNodes());
     SecretKey key = secretKey(file);
     Function<WcnClient, Records> records = namespace.opener(file, this);
+    Consumer<WcnClientBuilder> settings =
+        encryption.settings(namespace.isEncrypted(), this).andThen(builder -> builder.secretKey(key));
     try (WcnClient client =
-        isDirect ? connectDirectly(nodes, key, clusterKey(file)) : connect(nodes, key)) {
+        isDirect ? connectDirectly(nodes, settings, clusterKey(file)) : connect(nodes, settings)) {
       Records opened = records.apply(client);
       boolean _ = client.awaitDirectCalls(timeout);
       int status = task.applyAsInt(opened);
@@ -109,7 +113,9 @@ final class ClientOptions extends Output {
       }
       return status;
     } catch (UnreadableValueException e) {
-      String advice = "; if it was written without encryption, read it with --namespace-key";
+      String advice =
+          "; see --secret-file and --encryption-mode, and --skip-unreadable of hscan. If it was"
+              + " written without encryption, read it with --namespace-key";
       throw new CommandException(ExitStatus.FAILED, "UnreadableValue", e.getMessage() + advice, e);
     }
   }
@@ -131,23 +137,23 @@ final class ClientOptions extends Output {
   }
 
   /** Connects to a few nodes, which is faster, or to all if none of them answers. */
-  private WcnClient connect(List<ClientNode> nodes, SecretKey key) {
+  private WcnClient connect(List<ClientNode> nodes, Consumer<WcnClientBuilder> settings) {
     if (nodes.size() > FEW_NODES) {
       List<ClientNode> shuffled = new ArrayList<>(nodes);
       Collections.shuffle(shuffled);
       try {
-        return client(shuffled.subList(0, FEW_NODES), key)
+        return client(shuffled.subList(0, FEW_NODES), settings)
             .connectTimeout(Duration.ofSeconds(1))
             .connect();
       } catch (OperationException _) {
         // All are asked below.
       }
     }
-    return client(nodes, key).connectTimeout(timeout).connect();
+    return client(nodes, settings).connectTimeout(timeout).connect();
   }
 
-  private WcnClient connectDirectly(List<ClientNode> nodes, SecretKey key, ClusterKey clusterKey) {
-    return client(nodes, key)
+  private WcnClient connectDirectly(List<ClientNode> nodes, Consumer<WcnClientBuilder> settings, ClusterKey clusterKey) {
+    return client(nodes, settings)
         .clusterKey(clusterKey)
         .directCalls(true)
         .connectTimeout(timeout)
@@ -166,11 +172,11 @@ final class ClientOptions extends Output {
                     + " or a --config with /encryption_key"));
   }
 
-  private WcnClientBuilder client(List<ClientNode> nodes, SecretKey key) {
-    return WcnClient.builder()
-        .operationTimeout(timeout)
-        .secretKey(key)
-        .bootstrap(nodes.toArray(ClientNode[]::new));
+  private WcnClientBuilder client(List<ClientNode> nodes, Consumer<WcnClientBuilder> settings) {
+    WcnClientBuilder builder =
+        WcnClient.builder().operationTimeout(timeout).bootstrap(nodes.toArray(ClientNode[]::new));
+    settings.accept(builder);
+    return builder;
   }
 
   private Optional<ClientNode> namedNode() {

@@ -71,6 +71,14 @@ final class NamespaceOptions {
                     + " /client/namespaces"));
   }
 
+  /** Returns whether the namespace of {@link #opener} has encrypted values without a secret. */
+  boolean isEncrypted() {
+    return keyFile != null
+        || (namespace == null
+            && plainKey == null
+            && GivenVariables.lookUp(ENCRYPTED_VARIABLE) != null);
+  }
+
   private static Optional<Function<WcnClient, Records>> ofVariables(Output output) {
     Optional<SecretKey> encrypted = variable(ENCRYPTED_VARIABLE, output);
     Optional<SecretKey> plain = variable(PLAIN_VARIABLE, output);

@@ -28,6 +28,14 @@ public sealed interface AttemptFailure {
     }
   }
 
+  /** The node gives this client no token for now, as it has asked for too many. */
+  record Throttled() implements AttemptFailure {
+    @Override
+    public String toString() {
+      return "the node gives this client's key no more tokens for now; keep one client for all calls, or wait";
+    }
+  }
+
   /** No answer came in time. */
   record Unanswered() implements AttemptFailure {
     @Override

@@ -209,7 +209,8 @@ public final class ClientCall<N> {
     if (over.hedged) {
       return wakeAt(nowNanos); // The node that was asked because this one was silent may answer.
     }
-    if (failure instanceof Refused && ++refusals >= REFUSALS_UNTIL_PAUSES) {
+    boolean isRefusal = failure instanceof Refused || failure instanceof AttemptFailure.Throttled;
+    if (isRefusal && ++refusals >= REFUSALS_UNTIL_PAUSES) {
       pause(RetryPolicy.ROUNDS.after(refusals).toNanos(), nowNanos);
     }
     return proceed(nowNanos);

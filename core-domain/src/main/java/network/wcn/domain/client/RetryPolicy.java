@@ -57,6 +57,7 @@ public record RetryPolicy(int maxAttempts, Duration operationTimeout, Duration s
       case AttemptFailure.Refused(Refusal refusal) -> refusal.isRetryable();
       case AttemptFailure.Unreadable _, AttemptFailure.Broken _ -> true;
       case AttemptFailure.Unanswered _, AttemptFailure.NobodyReachable _ -> true;
+      case AttemptFailure.Throttled _ -> true;
     };
   }
 
@@ -69,7 +70,7 @@ public record RetryPolicy(int maxAttempts, Duration operationTimeout, Duration s
       case AttemptFailure.Refused(Refusal refusal) -> refusal.isNetwork();
       case AttemptFailure.Unreadable _, AttemptFailure.Broken _ -> true;
       case AttemptFailure.Unanswered _ -> true;
-      case AttemptFailure.NobodyReachable _ -> false;
+      case AttemptFailure.NobodyReachable _, AttemptFailure.Throttled _ -> false;
     };
   }
 }

@@ -1,5 +1,7 @@
 package com.example.mailbox;
 
+import java.lang.System.Logger.Level;
+import java.lang.System.Logger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,8 @@ final class Mailbox {
   /** A message that waits. */
   record Message(String id, String text) {}
 
+  private static final Logger LOG = System.getLogger(Mailbox.class.getName());
+
   private final Records records;
   private final AtomicLong lastMillis = new AtomicLong();
 
@@ -33,9 +37,13 @@ final class Mailbox {
     return id;
   }
 
-  /** Returns up to {@code maxCount} of the oldest messages. They stay until acknowledged. */
+  /**
+   * Returns up to {@code maxCount} of the oldest messages. They stay until acknowledged. One that
+   * cannot be decrypted is logged, and holds up no other.
+   */
   List<Message> fetch(String topic, int maxCount) {
-    return records.hscan(topic, maxCount, Optional.empty()).entries().stream()
+    Records readable = records.skippingUnreadable(e -> LOG.log(Level.WARNING, e.getMessage()));
+    return readable.hscan(topic, maxCount, Optional.empty()).entries().stream()
         .map(entry -> new Message(entry.field().toUtf8(), entry.record().value().toUtf8()))
         .toList();
   }

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class MailboxTest {
   private final InMemoryNetwork network = new InMemoryNetwork();
   private final WcnClient client = network.connect();
-  private final Mailbox mailbox = new Mailbox(client.privateNamespace(SecretKey.random()));
+  private final SecretKey key = SecretKey.random();
+  private final Mailbox mailbox = new Mailbox(client.privateNamespace(key));
 
   @AfterEach
   void closeClient() {
@@ -44,5 +45,15 @@ class MailboxTest {
     network.advance(Duration.ofDays(1));
 
     assertEquals(List.of("lasting"), waiting());
+  }
+
+  @Test
+  void aMessageThatWasTamperedWithHoldsUpNoOther() {
+    String first = mailbox.send("topic", "first", Duration.ofHours(1));
+    mailbox.send("topic", "second", Duration.ofHours(1));
+
+    client.namespace(key).hset("topic", first, "forged", Duration.ofHours(1));
+
+    assertEquals(List.of("second"), waiting());
   }
 }

@@ -12,8 +12,4 @@ public abstract class UnreadableValue extends RuntimeException {
   UnreadableValue(String message) {
     super(message);
   }
-
-  UnreadableValue(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

@@ -1,15 +1,50 @@
 package network.wcn.wire.encryption;
 
-/** Thrown when a stored value cannot be decrypted with the client's secret; a retry cannot help. */
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.RecordKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thrown when a stored value cannot be decrypted with the client's secrets; a retry cannot help. It
+ * names the record, so that a program can delete or replace it.
+ */
 @SuppressWarnings("deprecation") // Programs may catch it by its former name.
 public final class UnreadableValueException extends UnreadableValue {
   private static final long serialVersionUID = 1L;
 
-  UnreadableValueException(String message) {
-    super(message);
+  /** A name of up to this many printable ASCII characters is shown as text. */
+  private static final int MAX_TEXT_BYTES = 200;
+
+  private final byte[] key;
+  private final byte @Nullable [] field;
+
+  UnreadableValueException(RecordKey place, String problem) {
+    super("the value of " + describe(place) + " " + problem);
+    this.key = place.key().toArray();
+    this.field = place instanceof RecordKey.Field inMap ? inMap.field().toArray() : null;
   }
 
-  UnreadableValueException(String message, Throwable cause) {
-    super(message, cause);
+  /** Returns the key of the single record, or of the map. */
+  public Bytes key() {
+    return Bytes.of(key);
+  }
+
+  /** Returns the field, if the value is in a map. */
+  public Optional<Bytes> field() {
+    return field == null ? Optional.empty() : Optional.of(Bytes.of(field));
+  }
+
+  private static String describe(RecordKey place) {
+    return switch (place) {
+      case RecordKey.Single single -> "key " + describe(single.key());
+      case RecordKey.Field inMap ->
+          "field " + describe(inMap.field()) + " of map " + describe(inMap.key());
+    };
+  }
+
+  private static String describe(Bytes name) {
+    boolean isText = name.size() <= MAX_TEXT_BYTES && name.toUtf8().matches("\\p{Print}*");
+    return isText ? '"' + name.toUtf8() + '"' : "hex:" + name;
   }
 }

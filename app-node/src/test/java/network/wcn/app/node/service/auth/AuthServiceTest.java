@@ -1,5 +1,12 @@
 package network.wcn.app.node.service.auth;
 
+import network.wcn.client.ClientNode;
+import java.util.stream.Gatherers;
+import network.wcn.client.OperationException;
+import network.wcn.client.Records;
+import network.wcn.client.WcnClient;
+import network.wcn.client.WcnClientBuilder;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static network.wcn.app.node.service.auth.TokenCalls.assertRefused;
 import static network.wcn.app.node.service.auth.TokenCalls.granted;
 import static network.wcn.app.node.service.auth.TokenCalls.mayUse;
@@ -58,9 +65,11 @@ class AuthServiceTest {
   private static final SecretKey OWNER = key(3);
   private static final Namespace NAMESPACE = Namespace.ofKey(OWNER.publicKey());
   private static final PeerId CLIENT = TestNetwork.CLIENT;
-  private static final PeerId LISTED = TestNetwork.peer(88, 0);
+  private static final SecretKey LISTED_KEY = key(88);
+  private static final PeerId LISTED = LISTED_KEY.peerId();
 
   private final AtomicLong seconds = new AtomicLong(TestNetwork.NOW_SECONDS);
+  private final AtomicLong tickNanos = new AtomicLong();
   private final WallClock clock = () -> seconds.get() * 1_000_000;
   private final TestNetwork network = new TestNetwork();
   private final FakeRpcNetwork rpc = new FakeRpcNetwork();
@@ -107,7 +116,7 @@ class AuthServiceTest {
             TestNetwork.CLOCKS,
             Ticker.system(),
             Metrics.none());
-    AuthService auth = new AuthService(() -> view, access, node, clock, Ticker.system());
+    AuthService auth = new AuthService(() -> view, access, node, clock, tickNanos::get);
     return rpc.transport(node.peerId())
         .serve(
             new ServerSettings("primary", 0, TIMEOUT, 10, 10, 10, 10, TIMEOUT, Priority.HIGH),
@@ -268,12 +277,78 @@ class AuthServiceTest {
   void aClientThatAsksAllTheTimeIsThrottled() throws InterruptedException {
     RpcLink auth = link(CLIENT, NODE, Api.AUTH);
     ApiResult<IssuedToken> last = token(auth, 300);
-    for (int i = 0; i < 600 && last instanceof ApiResult.Ok; i++) {
+    for (int i = 0; i < 1_000 && last instanceof ApiResult.Ok; i++) {
       last = token(auth, 300);
     }
 
     assertRefused(AuthRefusal.THROTTLED, last);
     assertInstanceOf(ApiResult.Ok.class, token(link(LISTED, NODE, Api.AUTH), 300));
+  }
+
+  /** Returns a client of the library, which knows one node. */
+  private WcnClientBuilder client() {
+    int port = Objects.requireNonNull(servers.get(NODE)).port();
+    return WcnClient.builder()
+        .secretKey(LISTED_KEY)
+        .transport(rpc.transport(LISTED))
+        .operationTimeout(Duration.ofMinutes(1))
+        .bootstrap(ClientNode.of(NODE.peerId(), "127.0.0.1", port));
+  }
+
+  @Test
+  void manyShortLivedClientsOfOneKeyAllGetTheirToken() {
+    for (int i = 0; i < 320; i++) {
+      try (WcnClient client = client().maxRetries(0).connect()) {
+        assertEquals(Optional.empty(), client.privateNamespace(OWNER).get("key"));
+      }
+      tickNanos.addAndGet(Duration.ofMillis(230).toNanos());
+    }
+  }
+
+  @Test
+  void aClientHasAPrivateNamespaceForEachOfItsUsers() {
+    try (WcnClient client = client().maxRetries(0).connect()) {
+      List<Records> users =
+          Stream.generate(SecretKey::random).limit(1_200).map(client::privateNamespace).toList();
+      for (List<Records> some : users.stream().gather(Gatherers.windowFixed(300)).toList()) {
+        var reads = some.stream().map(user -> user.async().get("key")).toList();
+        reads.forEach(read -> assertEquals(Optional.empty(), read.join()));
+        tickNanos.addAndGet(Duration.ofSeconds(1).toNanos());
+      }
+
+      // The node has forgotten their tokens by now.
+      assertEquals(Optional.empty(), users.get(0).get("key"));
+      assertEquals(Optional.empty(), users.get(64).get("key"));
+    }
+  }
+
+  @Test
+  void aClientThatIsThrottledIsToldSoAndRecovers() throws InterruptedException {
+    RpcLink auth = link(LISTED, NODE, Api.AUTH);
+    for (int i = 0; i < 1_000; i++) {
+      Nonce _ = nonce(auth);
+    }
+    try (WcnClient client = client().maxRetries(1).connect()) {
+      Records records = client.privateNamespace(OWNER);
+
+      OperationException failed = assertThrows(OperationException.class, () -> records.get("key"));
+      assertEquals(OperationException.Kind.THROTTLED, failed.kind());
+
+      tickNanos.addAndGet(Duration.ofSeconds(1).toNanos());
+      assertEquals(Optional.empty(), records.get("key"));
+    }
+  }
+
+  @Test
+  void aSecondTokenLeavesTheNamespacesOfTheFirstOpen() throws InterruptedException {
+    RpcLink coordinator = opened(tokenFor(CLIENT));
+    RpcLink auth = link(CLIENT, NODE, Api.AUTH);
+    IssuedToken second = granted(token(auth, 1_800, nonce(auth).prove(key(4), CLIENT)));
+
+    assertInstanceOf(ApiResult.Ok.class, present(coordinator, second.text()));
+
+    assertTrue(mayUse(coordinator, NAMESPACE));
+    assertTrue(mayUse(coordinator, Namespace.ofKey(key(4).publicKey())));
   }
 
   @Test
