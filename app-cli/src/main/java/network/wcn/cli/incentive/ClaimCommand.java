@@ -29,7 +29,9 @@ import picocli.CommandLine.Option;
     name = "claim",
     description = "Collects all rewards that are due, for performance and for staking.")
 public final class ClaimCommand implements Runnable {
-  /** A claim of 52 weeks at the distributor of OP Mainnet. */
+  /**
+   * 52 weeks at WalletConnect's distributor take 3,000,000, and more on a chain with many stakers.
+   */
   private static final long STAKING_CLAIM_GAS = 6_000_000;
 
   @Mixin private ChangeOptions change = new ChangeOptions();

@@ -8,11 +8,9 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
-import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.ReportRules;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
@@ -30,6 +28,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {
       DeployIncentivesCommand.class,
       UpgradeCommand.class,
+      RegisterCommand.class,
       RoleCommands.SetRole.class,
       RoleCommands.ShowRoles.class,
       RoleCommands.TransferAdmin.class,
@@ -44,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "--dry-run --json checks a change and prints the calls to propose there."
     })
 public final class IncentivesCommand extends CommandGroup {
-  private static final String OPERATOR = "The operator's address in the cluster.";
+  static final String OPERATOR = "The operator's address in the cluster.";
   private static final String CONTRACT =
       "stake_weight, distributor, registry, performance_manager or rewards.";
 
@@ -139,71 +138,6 @@ public final class IncentivesCommand extends CommandGroup {
                           : ", which pays performance rewards."),
                   new JsonObject().put("amount_wei", amount.toString()));
         });
-  }
-
-  @Command(
-      name = "register",
-      description = "Registers an operator, as wcn operator registration printed it.")
-  void register(
-      @Mixin ChangeOptions change,
-      @Mixin IncentiveOptions incentives,
-      @Mixin SignatureOptions proof,
-      @Option(names = "--operator", required = true, paramLabel = "ADDRESS", description = OPERATOR)
-          OperatorId operator,
-      @Option(
-              names = "--owner",
-              required = true,
-              paramLabel = "ADDRESS",
-              description = "The account that stakes and is paid.")
-          OperatorId owner,
-      @Option(
-              names = "--network-key",
-              required = true,
-              paramLabel = "PEER_ID",
-              description = "The key that signed.")
-          PeerId peer,
-      @Option(
-              names = "--force",
-              description = "Also if the cluster does not list the operator yet.")
-          boolean isForced) {
-    requireSeparate(operator, owner);
-    if (!isForced) {
-      requireInCluster(change, operator);
-    }
-    NetworkKey key =
-        new NetworkKey(
-            peer.publicKey()
-                .orElseThrow(
-                    () -> change.wrongUsage("--network-key is the peer ID of an Ed25519 key")));
-    send(
-        change,
-        incentives,
-        new IncentiveCall.Register(
-            operator, owner, key, proof.signature(change), proof.deadline(change)),
-        "Registers the operator "
-            + operator
-            + " with the key "
-            + key
-            + ".\nFrom the next epoch on, its uptime is paid to "
-            + owner
-            + ": be sure that this is its account.");
-  }
-
-  /** The oracle finds no nodes for an address that the cluster does not list. */
-  private static void requireInCluster(ContractOptions options, OperatorId operator) {
-    if (!options.hasAddress()) {
-      options.note(
-          "Warning: without --contract-address it is not checked that the cluster lists "
-              + operator);
-      return;
-    }
-    options.run(cluster -> {
-      if (cluster.view().slotOf(operator).isEmpty()) {
-        throw new CommandException(
-            operator
-                + " is no operator of the cluster, so the oracle cannot measure it: see wcn admin view, or give --force if it joins later");
-      }
-    });
   }
 
   @Command(name = "remove", description = "Takes an operator out; it loses the running epoch.")
@@ -305,7 +239,7 @@ public final class IncentivesCommand extends CommandGroup {
   }
 
   /** Makes one call on a network that has performance rewards. */
-  private static void send(
+  static void send(
       ChangeOptions change, IncentiveOptions incentives, IncentiveCall call, String text) {
     incentives.run(
         change,
