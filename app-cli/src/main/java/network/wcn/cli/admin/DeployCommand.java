@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -188,7 +190,16 @@ final class DeployCommand implements Runnable {
               + members.size());
     }
     Set<OperatorId> seen = new HashSet<>();
+    Map<PeerId, OperatorId> listers = new HashMap<>();
     for (NodeOperator member : members) {
+      for (NodeEndpoint node : member.nodes()) {
+        OperatorId first = listers.computeIfAbsent(node.peerId(), _ -> member.id());
+        if (!first.equals(member.id())) {
+          throw contract.wrongUsage(
+              "operators %s and %s both list the node %s; a node counts for one operator only"
+                  .formatted(first, member.id(), node.peerId()));
+        }
+      }
       if (member.id().isZero()) {
         throw contract.wrongUsage("the zero address is no operator");
       }

@@ -4,6 +4,8 @@ import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -11,6 +13,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.membership.ClusterKeyCheck;
@@ -20,6 +23,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.CorruptedOperator;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.cluster.ClusterContract;
@@ -146,8 +150,29 @@ public final class ContractSession {
     return operator instanceof NodeOperator readable ? readable.name() : "(corrupted)";
   }
 
-  /** Returns {@code operator} as the contract stores it. */
+  /** Refuses a node that is new to {@code changed} if another operator lists it. */
+  private void requireOwnNodes(NodeOperator changed) {
+    Set<PeerId> added = new HashSet<>(peersOf(changed));
+    at(view().slotOf(changed.id()).orElse(Integer.MAX_VALUE))
+        .ifPresent(old -> added.removeAll(peersOf(old)));
+    for (int slot = 0; slot < view().operatorSlots().size(); slot++) {
+      for (PeerId peer : at(slot).map(ContractSession::peersOf).orElse(List.of())) {
+        if (added.contains(peer)) {
+          throw new CommandException(
+              "%s is a node of %s, and a node counts for one operator only. Give your node a key of its own: wcn key generate"
+                  .formatted(peer, label(slot)));
+        }
+      }
+    }
+  }
+
+  private static List<PeerId> peersOf(ClusterOperator operator) {
+    return operator.nodes().stream().map(NodeEndpoint::peerId).toList();
+  }
+
+  /** Returns {@code operator} as the contract stores it, unless it takes another's node. */
   public OperatorEntry entry(NodeOperator operator) {
+    requireOwnNodes(operator);
     OperatorDataCodec codec = new OperatorDataCodec(clusterKey());
     if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
       // A check value would confirm the key from now on, also a wrong one.

@@ -43,6 +43,12 @@ public final class StorageMethod {
   /** Asks a node to pass an operation on to a replica that the caller cannot reach. */
   public static final RpcMethod FORWARD = RpcMethod.unary(15, "Forward");
 
+  /** Tells a database whose node the caller is, and asks whether it may be used. */
+  public static final RpcMethod CLAIM = RpcMethod.unary(17, "Claim");
+
+  /** Tells a node the latest heartbeats of the caller's database, and asks which it knows. */
+  public static final RpcMethod HEARTBEATS = RpcMethod.unary(16, "Heartbeats");
+
   /** The twelve operations on records and maps; the index of each is its ID. */
   public static final List<RpcMethod> OPERATIONS =
       List.of(GET, SET, DEL, SET_EXP, GET_EXP, HGET, HSET, HDEL, HSET_EXP, HGET_EXP, HCARD, HSCAN);
@@ -56,11 +62,11 @@ public final class StorageMethod {
 
   /** What nodes may ask of each other. */
   static final List<RpcMethod> OF_REPLICA =
-      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORWARD)).toList();
+      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORWARD, HEARTBEATS)).toList();
 
   /** What nodes may ask of their own database. */
   static final List<RpcMethod> OF_DATABASE =
-      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORGET, MISSING_SHARDS)).toList();
+      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORGET, MISSING_SHARDS, CLAIM)).toList();
 
   private StorageMethod() {}
 }

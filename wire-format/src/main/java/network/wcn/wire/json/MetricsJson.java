@@ -18,6 +18,9 @@ public final class MetricsJson {
   /** Asks a node for its clock and the caller's ports that it cannot reach; only ours answer. */
   public static final String CALLER = "caller";
 
+  /** Asks a node of ours for its operator, and who first listed the nodes that several list. */
+  public static final String OWNERS = "owners";
+
   /** A request: one of the texts above, or any other that a peer sends. */
   public static final JsonMessage<String> REQUEST = new JsonMessage<>(JsonType.STRING);
 

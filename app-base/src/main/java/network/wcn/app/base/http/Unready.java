@@ -21,6 +21,13 @@ public enum Unready {
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
   DISK_STALLED("check the disk and its link: dmesg says why calls do not return"),
   CORRUPT("see docs/runbooks.md, Damaged files"),
+  WRONG_DIRECTORY(
+      "start the database on its own directory, or correct the node's settings: see"
+          + " docs/runbooks.md, Wrong directories and copies"),
+  TWIN_DATABASE(
+      "stop one of the two databases, and let all nodes use the other: see docs/runbooks.md,"
+          + " Wrong directories and copies"),
+  DB_UNCONFIRMED("wait a moment: the node has to make sure that its database is the right one"),
   CONNECTING("wait a moment: it has just started, and does not reach the other operators yet");
 
   private final String advice;

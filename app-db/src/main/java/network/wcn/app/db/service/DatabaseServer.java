@@ -98,10 +98,12 @@ public final class DatabaseServer {
     RestorableStore store = openStore(watch);
     lifecycle.onClose("store", store);
     lifecycle.onClose("store watch", watch);
+    InstanceGuard guard = guard(store, readiness);
     FillWatch fill = new FillWatch(store.missing(), readiness, ticker);
     watch.start(store);
     fill.show();
     watch.alsoRun(fill::show);
+    watch.alsoRun(guard::show);
     ReaderThreads readers =
         new ReaderThreads(settings.readers(), MAX_QUEUED_READS, ticker, metrics);
     lifecycle.onClose("readers", readers);
@@ -138,15 +140,17 @@ public final class DatabaseServer {
             clock,
             ticker,
             DatabaseService.metricsIn(metrics));
+    GuardedService guarded = new GuardedService(storage, guard);
+    lifecycle.onClose("claims", guarded);
     DatabaseMetricsService metricsService = new DatabaseMetricsService(allowed, metrics, readers);
     ports.openRpc(
         transport,
         server("primary", settings.common().primaryPort(), Priority.HIGH),
-        List.of(storage));
+        List.of(guarded));
     ports.openRpc(
         transport,
         server("secondary", settings.common().secondaryPort(), Priority.LOW),
-        List.of(storage, metricsService));
+        List.of(guarded, metricsService));
   }
 
   private LiveSwitch liveSwitch(
@@ -175,6 +179,15 @@ public final class DatabaseServer {
     } catch (StoreException fault) {
       throw new StartException(
           "Failed to open the database in " + settings.storage().directory(), fault);
+    }
+  }
+
+  private InstanceGuard guard(RestorableStore store, Readiness readiness) {
+    Path directory = settings.storage().directory();
+    try {
+      return new InstanceGuard(directory, store.missing(), readiness, metrics, clock, ticker);
+    } catch (StoreException fault) {
+      throw new StartException("Failed to open the database in " + directory, fault);
     }
   }
 

@@ -40,6 +40,7 @@ import picocli.CommandLine.Mixin;
       SwitchCommand.class,
       ImportCommand.class,
       ExportCommand.class,
+      AdoptCommand.class,
       ReleaseCommand.class
     },
     footer = {

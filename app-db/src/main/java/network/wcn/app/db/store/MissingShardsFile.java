@@ -2,6 +2,7 @@ package network.wcn.app.db.store;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,8 @@ public final class MissingShardsFile {
   @GuardedBy("this")
   private long savedAtSeconds;
 
+  private final long lastUseBeforeOpening;
+
   /** Read without the lock, because its holder may be writing to the disk. */
   private volatile Completeness completeness;
 
@@ -71,7 +74,21 @@ public final class MissingShardsFile {
       // Before the first record is written: it would make this a directory of the first release.
       trySave(usedAt);
     }
+    lastUseBeforeOpening = readLastUse();
     withdrawRelease(directory); // It was meant for an earlier process.
+  }
+
+  private long readLastUse() {
+    try {
+      return ByteBuffer.wrap(Files.readAllBytes(directory.resolve(SHARDS_FILE))).getLong();
+    } catch (IOException | BufferUnderflowException _) {
+      return clock.unixSeconds(); // Then it lacks everything, and is refilled from now on.
+    }
+  }
+
+  /** Returns when the database was last in use before it was opened, in Unix seconds. */
+  public long lastUseBeforeOpening() {
+    return lastUseBeforeOpening;
   }
 
   /** Returns whether {@code directory} says which shards are missing, or has done so. */

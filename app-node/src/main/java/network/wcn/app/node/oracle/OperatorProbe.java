@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeAddresses;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
@@ -36,7 +37,8 @@ import network.wcn.wire.storage.StorageCodec;
 
 /**
  * Finds out which operators are up: those of which a node passes a read on to its database and
- * answers it. The call is {@code Get} of the replica API, which nodes of the reference serve too.
+ * answers it. The call is {@code Get} of the replica API, which nodes of the reference serve too. A
+ * node that several operators list counts for one of them.
  */
 final class OperatorProbe implements AutoCloseable {
   private static final LinkSettings LINKS =
@@ -48,6 +50,7 @@ final class OperatorProbe implements AutoCloseable {
       new Operation.Get(new RecordKey.Single(Namespace.OF_NODES, Bytes.utf8("oracle-probe")));
 
   private final LinkPool<NodeEndpoint> links;
+  private final DisputedNodes disputes;
   private final Duration timeout;
   private final WallClock clock;
   private final Ticker ticker;
@@ -55,10 +58,12 @@ final class OperatorProbe implements AutoCloseable {
   OperatorProbe(
       RpcTransport transport,
       NodeAddresses addresses,
+      DisputedNodes disputes,
       Duration timeout,
       WallClock clock,
       Ticker ticker) {
     this.links = new LinkPool<>(transport, LINKS, node -> addresses.primary(node, Api.REPLICA));
+    this.disputes = disputes;
     this.timeout = timeout;
     this.clock = clock;
     this.ticker = ticker;
@@ -70,6 +75,7 @@ final class OperatorProbe implements AutoCloseable {
    * @return for each operator that is up, the round trip of its fastest node in microseconds
    */
   Map<OperatorId, Long> round(ClusterView view) throws InterruptedException {
+    disputes.follow(view);
     List<ClusterOperator> operators = view.operators().stream().flatMap(Optional::stream).toList();
     links.keep(
         operators.stream()
@@ -80,7 +86,7 @@ final class OperatorProbe implements AutoCloseable {
     Map<OperatorId, Long> latencyMicros = new ConcurrentHashMap<>();
     List<Thread> calls = new ArrayList<>();
     for (ClusterOperator operator : operators) {
-      for (NodeEndpoint node : operator.nodes()) {
+      for (NodeEndpoint node : disputes.nodesOf(view, view.slotOf(operator.id()).orElseThrow())) {
         links
             .link(node)
             .ifPresent(link ->

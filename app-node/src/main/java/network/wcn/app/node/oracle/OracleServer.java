@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import network.wcn.app.base.disk.DiskWatchdog;
+import java.util.function.Supplier;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.Readiness;
@@ -21,7 +22,9 @@ import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.OracleSettings;
 import network.wcn.app.node.ProbeSettings;
+import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeAddresses;
+import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OwnClusterKey;
 import network.wcn.app.node.wiring.OracleAdapters;
 import network.wcn.domain.Backoff;
@@ -104,9 +107,12 @@ public final class OracleServer {
     try {
       contracts = OracleAdapters.incentives(settings, metrics);
       lifecycle.onClose("contracts", contracts);
+      store.bind(contracts.chainId(), settings.rewards());
       readChain(contracts, cluster);
     } catch (ChainException e) {
       throw new StartException("Failed to read the contracts", e);
+    } catch (UncheckedIOException e) {
+      throw new StartException("Failed to open ORACLE_DIR " + settings.directory(), e);
     }
     new OwnClusterKey(
             new OnChainData(probeSettings.encryptionKey()),
@@ -115,13 +121,16 @@ public final class OracleServer {
         .require(targets.get().orElseThrow().view().contract());
     RpcTransport transport = OracleAdapters.transport(probeSettings);
     lifecycle.onClose("transport", transport);
+    NodeAddresses addresses = new NodeAddresses(probeSettings.publicAddress());
+    DisputedNodes disputes =
+        new DisputedNodes(new NodeInspector(transport, addresses, ticker), ticker);
+    lifecycle.onClose("disputed nodes", disputes);
+    Supplier<ClusterView> views = () -> targets.get().orElseThrow().view();
+    disputes.ask(views.get());
+    disputes.start(views, () -> {});
     OperatorProbe probe =
         new OperatorProbe(
-            transport,
-            new NodeAddresses(probeSettings.publicAddress()),
-            probeSettings.timeout(),
-            systemClock,
-            ticker);
+            transport, addresses, disputes, probeSettings.timeout(), systemClock, ticker);
     lifecycle.onClose("probe", probe);
     lifecycle.onClose("http", openHttp(store, disk, readiness));
 

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import network.wcn.app.base.disk.DiskCalls;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.HourSamples;
@@ -25,7 +26,8 @@ import network.wcn.wire.incentive.SamplesCodec;
  *
  * <p>{@code samples/EPOCH/HOUR.txt} holds one hour of all operators. It is replaced atomically and
  * synced after each round, so a crash loses at most the running round. {@code reports/HASH.txt}
- * holds the samples of all oracles from which the report with that hash was computed.
+ * holds the samples of all oracles from which the report with that hash was computed. {@code
+ * NETWORK} names the network of all of them.
  *
  * <p>One thread records; any thread or process may read. Methods throw {@link UncheckedIOException}
  * if the disk fails or a file is damaged, or if an hour has fewer rounds than its {@link
@@ -51,6 +53,39 @@ public final class SampleStore {
   void create() throws IOException {
     Files.createDirectories(directory.resolve("samples"));
     Files.createDirectories(directory.resolve("reports"));
+  }
+
+  /** Binds a directory that is new or of an earlier release, and else {@link #requireOf} holds. */
+  void bind(long chainId, OperatorId rewards) {
+    requireOf(chainId, rewards);
+    if (!Files.exists(networkFile())) {
+      write(networkFile(), networkText(chainId, rewards) + "\n");
+    }
+  }
+
+  /**
+   * Refuses a directory of another network. Its samples name operators by their numbers in another
+   * registry, and would pay the wrong ones.
+   */
+  public void requireOf(long chainId, OperatorId rewards) {
+    String ours = networkText(chainId, rewards);
+    Optional<String> other =
+        read(networkFile()).map(String::strip).filter(text -> !text.equals(ours));
+    if (other.isPresent()) {
+      IOException wrong =
+          new IOException(
+              "%s holds the samples of \"%s\", but this is %s. Correct ORACLE_DIR; if they are this network's after all, delete %s"
+                  .formatted(directory, other.get(), ours, networkFile()));
+      throw new UncheckedIOException(wrong.getMessage(), wrong);
+    }
+  }
+
+  private Path networkFile() {
+    return directory.resolve("NETWORK");
+  }
+
+  private static String networkText(long chainId, OperatorId rewards) {
+    return "rewards contract " + rewards + " on chain " + Long.toUnsignedString(chainId);
   }
 
   /**
@@ -144,9 +179,13 @@ public final class SampleStore {
   }
 
   private static void write(Path file, List<EpochSamples> oracles) {
+    write(file, SamplesCodec.encode(oracles));
+  }
+
+  private static void write(Path file, String text) {
     try {
       Files.createDirectories(file.resolveSibling(""));
-      FileTree.replace(file, Bytes.utf8(SamplesCodec.encode(oracles)));
+      FileTree.replace(file, Bytes.utf8(text));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + InputException.describe(e), e);
     }

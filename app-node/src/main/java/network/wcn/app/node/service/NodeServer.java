@@ -25,10 +25,15 @@ import network.wcn.app.node.service.coordination.Forwarder;
 import network.wcn.app.node.service.coordination.ForwardingLinks;
 import network.wcn.app.node.service.coordination.ReplicaService;
 import network.wcn.app.node.service.coordination.WarmUp;
+import network.wcn.app.node.service.instance.DatabaseClaims;
+import network.wcn.app.node.service.instance.DatabaseGate;
+import network.wcn.app.node.service.instance.DatabaseWatch;
+import network.wcn.app.node.service.instance.HeartbeatExchange;
 import network.wcn.app.node.service.membership.ClockWatch;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterService;
 import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeAddresses;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OperatorLink;
@@ -110,25 +115,28 @@ public final class NodeServer {
 
     RpcTransport transport = adapters.transports().get();
     lifecycle.onClose("transport", transport);
-    OperatorLink database =
-        new OperatorLink(
-            List.of(
-                transport.dialPerThread(settings.database().primary(Api.DATABASE), DATABASE_LINK)),
-            DATABASE_CALL,
-            ticker);
+    RpcLink unguarded =
+        transport.dialPerThread(settings.database().primary(Api.DATABASE), DATABASE_LINK);
+    DatabaseGate gate = new DatabaseGate(ticker);
+    OperatorLink database = new OperatorLink(List.of(gate.guard(unguarded)), DATABASE_CALL, ticker);
     ClusterContract contract = adapters.contracts().get();
     NodeAddresses addresses = new NodeAddresses(settings.addressCalledAtLoopback());
     NodeInspector inspector =
         new NodeInspector(transport, addresses, settings.database().secondary(Api.METRICS), ticker);
-    ClusterTracker tracker = follow(contract, adapters, inspector::views);
+    DisputedNodes disputes = new DisputedNodes(inspector, ticker);
+    ClusterTracker tracker =
+        follow(contract, adapters, view -> inspector.views(view, disputes::nodesOf));
     lifecycle.onClose("cluster", tracker);
+    tracker.follow((view, _) -> disputes.follow(view));
 
     PeerId self = settings.common().secretKey().peerId();
-    OwnOperator operator = new OwnOperator(self, settings.operator().or(contract::signer));
+    OwnOperator operator =
+        new OwnOperator(self, settings.operator().or(contract::signer), disputes);
     ClusterLinks links =
         new ClusterLinks(
             new PeerConnectionPolicy(settings.outgoingConnections()),
             operator::slotIn,
+            disputes::nodesOf,
             database,
             node -> addresses.primary(node, Api.REPLICA),
             transport,
@@ -138,6 +146,16 @@ public final class NodeServer {
     tracker.follow(links);
     timer.every(LINK_CHECK, links::renew);
     tracker.start();
+    lifecycle.onClose("disputed nodes", disputes);
+    disputes.start(tracker::view, links::refresh);
+    HeartbeatExchange heartbeats =
+        new HeartbeatExchange(tracker, links, transport, settings, ticker);
+    lifecycle.onClose("heartbeats", heartbeats);
+    DatabaseClaims claims = new DatabaseClaims(unguarded, settings, ticker);
+    DatabaseWatch watch =
+        new DatabaseWatch(tracker, operator, claims, heartbeats, gate, readiness, metrics);
+    lifecycle.onClose("database watch", watch);
+    watch.start();
     ForwardingLinks replicas = new ForwardingLinks(links, tracker, clock, ticker, metrics);
     timer.every(DETOUR_PROBE, replicas::probe);
     RewardsWatch rewards = new RewardsWatch(settings.rewards(), adapters.incentives()::get, ticker);
@@ -150,7 +168,8 @@ public final class NodeServer {
             self, settings.common().primaryPort(), tracker, metrics, inspector, ticker);
 
     ClockWatch clockWatch = new ClockWatch(clock, ticker, readiness, metrics);
-    RpcLink bulk = transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK);
+    RpcLink bulk =
+        gate.guard(transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK));
     Supplier<MigrationProgress> progress =
         copyShards(
             lifecycle,
@@ -161,6 +180,7 @@ public final class NodeServer {
                 bulk,
                 contract,
                 operator,
+                disputes,
                 clockWatch,
                 stallWatch(timer, STREAM_TIMEOUT)));
     MaintenanceWatch maintenance = new MaintenanceWatch(tracker, ticker, metrics);
@@ -175,6 +195,8 @@ public final class NodeServer {
             transport,
             tracker,
             operator,
+            disputes,
+            heartbeats,
             replicas,
             database,
             bulk,
@@ -196,7 +218,7 @@ public final class NodeServer {
             self,
             tracker,
             replicas,
-            database,
+            new OperatorLink(List.of(unguarded), DATABASE_CALL, ticker),
             readiness,
             settings.viewMaxAge(),
             new Isolation(settings.isolationGrace()),
@@ -211,6 +233,8 @@ public final class NodeServer {
       RpcTransport transport,
       ClusterTracker tracker,
       OwnOperator operator,
+      DisputedNodes disputes,
+      HeartbeatExchange heartbeats,
       OperatorLinks links,
       OperatorLink database,
       RpcLink bulk,
@@ -256,7 +280,14 @@ public final class NodeServer {
             ticker);
     Forwarder forwarder = new Forwarder(parts.tracker, parts.links, clock, metrics);
     ReplicaService replica =
-        new ReplicaService(parts.tracker, parts.database, relay, forwarder, clock, ticker);
+        new ReplicaService(
+            parts.tracker,
+            parts.database,
+            relay,
+            forwarder,
+            parts.heartbeats::serve,
+            clock,
+            ticker);
     DirectService direct =
         new DirectService(
             parts.tracker,
@@ -278,7 +309,15 @@ public final class NodeServer {
     AuthService auth =
         new AuthService(parts.tracker, access, settings.common().secretKey(), clock, ticker);
     NodeMetricsService metricsService =
-        new NodeMetricsService(parts.tracker, metrics, parts.inspector, parts.status, clock);
+        new NodeMetricsService(
+            parts.tracker,
+            metrics,
+            parts.inspector,
+            parts.status,
+            () ->
+                parts.disputes.answer(
+                    parts.tracker.view(), parts.operator.idIn(parts.tracker.view())),
+            clock);
     int secondary =
         ports.openRpc(
             parts.transport,

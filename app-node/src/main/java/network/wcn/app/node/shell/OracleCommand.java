@@ -84,7 +84,7 @@ final class OracleCommand extends CommandGroup {
       PerformanceReader chain = contracts.performance().orElseThrow();
       Epoch running = Epoch.at(contracts.now());
       Epoch next = chain.nextEpoch();
-      List<EpochSamples> samples = List.of(new SampleStore(settings.directory()).samples(running));
+      List<EpochSamples> samples = List.of(store(settings, contracts).samples(running));
       List<JsonObject> operators = new ArrayList<>();
       for (RegisteredOperator operator : chain.registry().active()) {
         OperatorUptime uptime = new OperatorUptime(running, operator.id(), samples);
@@ -146,7 +146,7 @@ final class OracleCommand extends CommandGroup {
               ? SamplesCodec.decode(epoch, TextFile.read(file).text())
               : publisher
                   .map(oracle -> published(oracle, epoch, accepted))
-                  .orElseGet(() -> kept(settings, epoch, accepted));
+                  .orElseGet(() -> kept(settings, contracts, epoch, accepted));
       EpochReport report = reporter(settings, contracts).compute(epoch, samples);
       return show(output, report, chain.hash(report), accepted);
     }
@@ -164,8 +164,12 @@ final class OracleCommand extends CommandGroup {
   }
 
   private static List<EpochSamples> kept(
-      OracleSettings settings, Epoch epoch, Optional<AcceptedReport> accepted) {
-    SampleStore store = existingStore(settings);
+      OracleSettings settings,
+      IncentiveContracts contracts,
+      Epoch epoch,
+      Optional<AcceptedReport> accepted) {
+    requireDirectory(settings);
+    SampleStore store = store(settings, contracts);
     return accepted
         .flatMap(report -> store.evidence(report.hash()))
         .map(text -> SamplesCodec.decode(epoch, text))
@@ -173,11 +177,10 @@ final class OracleCommand extends CommandGroup {
   }
 
   /** A wrong directory must not pass for a week without samples, which pays everybody in full. */
-  private static SampleStore existingStore(OracleSettings settings) {
+  private static void requireDirectory(OracleSettings settings) {
     if (!Files.isDirectory(settings.directory())) {
       throw new CommandException("no oracle has run in ORACLE_DIR " + settings.directory());
     }
-    return new SampleStore(settings.directory());
   }
 
   private static int show(
@@ -244,8 +247,9 @@ final class OracleCommand extends CommandGroup {
     if (!settings.canSign()) {
       throw output.wrongUsage("no account: set ORACLE_SIGNER_PRIVATE_KEY or ORACLE_SIGNER_URL");
     }
-    SampleStore _ = existingStore(settings);
+    requireDirectory(settings);
     try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      SampleStore _ = store(settings, contracts);
       Reporter reporter = reporter(settings, contracts);
       List<Epoch> sent =
           output.during(
@@ -265,6 +269,12 @@ final class OracleCommand extends CommandGroup {
   private OracleSettings settings() {
     Environment in = new Environment(node.variables());
     return in.finish(OracleSettings.read(in));
+  }
+
+  private static SampleStore store(OracleSettings settings, IncentiveContracts contracts) {
+    SampleStore store = new SampleStore(settings.directory());
+    store.requireOf(contracts.chainId(), settings.rewards());
+    return store;
   }
 
   private static Reporter reporter(OracleSettings settings, IncentiveContracts contracts) {

@@ -1,6 +1,7 @@
 package network.wcn.app.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,16 +11,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.DatabaseSettings;
@@ -34,6 +41,9 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.AuthorizedClient;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ClusterViewReader;
+import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NetworkSettings;
@@ -78,7 +88,8 @@ public final class LocalNetwork implements AutoCloseable {
   private final Path directory;
   private final WallClock clock;
   private final Ticker ticker = Ticker.system();
-  private final Lifecycle lifecycle = new Lifecycle(new Readiness(), ticker);
+  private final Map<String, Server> servers = new LinkedHashMap<>();
+  private final FakeCluster cluster;
   private final RpcTransport inspector = transport(key(19));
   private final List<Operator> operators = new ArrayList<>();
 
@@ -89,20 +100,25 @@ public final class LocalNetwork implements AutoCloseable {
    */
   private record Operator(
       int nodePort,
+      int secondaryPort,
       int databasePort,
       int bulkPort,
       RpcLink database,
       PrometheusMetrics metrics,
       Set<PeerId> cut) {}
 
+  private record Server(Lifecycle lifecycle, Readiness readiness) {}
+
   /** Starts {@code running} operators. A node lists the clients in its {@link #clientsFile}. */
   public LocalNetwork(Path directory, int running, WallClock clock) throws IOException {
     this.directory = directory;
     this.clock = clock;
     for (int slot = 0; slot < running; slot++) {
-      operators.add(startDatabase(slot));
+      operators.add(newOperator(slot));
+      startDatabase(slot, directoryOf(slot));
+      nothingIsMissing(database(slot));
     }
-    FakeCluster cluster =
+    cluster =
         new FakeCluster(
             new Genesis(
                 TestNetwork.OWNER,
@@ -110,9 +126,68 @@ public final class LocalNetwork implements AutoCloseable {
                 IntStream.range(0, OPERATORS).mapToObj(this::entry).toList()),
             clock);
     for (int slot = 0; slot < running; slot++) {
-      startNode(slot, cluster);
+      startNode(slot);
     }
+    for (int slot = 0; slot < running; slot++) {
+      String node = "node" + slot;
+      await(() -> !reasons(node).contains(Unready.DB_UNCONFIRMED));
+    }
+  }
+
+  /** Waits until {@code condition} holds, or the test's time is over. */
+  public static void await(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      assertFalse(Thread.currentThread().isInterrupted(), "the test's time is over");
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+    }
+  }
+
+  private void start(String name, BiConsumer<Lifecycle, Readiness> starting) {
+    Readiness readiness = new Readiness();
+    Lifecycle lifecycle = new Lifecycle(readiness, ticker);
+    servers.put(name, new Server(lifecycle, readiness));
+    starting.accept(lifecycle, readiness);
     lifecycle.serving();
+  }
+
+  /** Stops servers, named like {@code db2}, {@code node2}, {@code twin-db} or {@code twin-node}. */
+  public void stop(String... names) {
+    for (String name : names) {
+      Objects.requireNonNull(servers.remove(name)).lifecycle.shutDown();
+    }
+  }
+
+  /** Returns why a server is not ready. */
+  public List<Unready> reasons(String name) {
+    return Objects.requireNonNull(servers.get(name)).readiness.reasons();
+  }
+
+  public Path directoryOf(int slot) {
+    return directory.resolve("db" + slot);
+  }
+
+  public ClusterView view() {
+    return new ClusterViewReader(new OnChainData(CLUSTER_KEY))
+        .read(cluster.ledger().view())
+        .orElseThrow();
+  }
+
+  /** Lets an operator list these nodes, by a call that no command has checked. */
+  public void list(int slot, List<NodeEndpoint> nodes) {
+    OperatorEntry entry = entry(slot, nodes);
+    cluster.apply(entry.id(), new ContractCall.UpdateNodeOperatorData(entry.id(), entry.data()));
+  }
+
+  /** Starts a second node of an operator, with a second database on {@code data}. */
+  public void startTwin(int slot, Path data) throws IOException {
+    Operator twin = newOperator(slot);
+    list(
+        slot,
+        List.of(
+            view().nodes(slot).getFirst(),
+            endpoint(key(slot + 100), twin.nodePort, twin.secondaryPort)));
+    startDatabase("twin-db", slot, twin, data);
+    startNode("twin-node", slot, key(slot + 100), twin);
   }
 
   public static SecretKey key(int number) {
@@ -178,58 +253,72 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   private OperatorEntry entry(int slot) {
-    int port = slot < operators.size() ? operators.get(slot).nodePort : CLOSED_PORT;
-    List<NodeEndpoint> nodes =
-        List.of(endpoint(nodeKey(slot), port), endpoint(key(slot + 100), CLOSED_PORT));
+    NodeEndpoint first =
+        slot < operators.size()
+            ? endpoint(
+                nodeKey(slot), operators.get(slot).nodePort, operators.get(slot).secondaryPort)
+            : endpoint(nodeKey(slot), CLOSED_PORT, CLOSED_PORT);
+    return entry(slot, List.of(first, endpoint(key(slot + 100), CLOSED_PORT, CLOSED_PORT)));
+  }
+
+  private static OperatorEntry entry(int slot, List<NodeEndpoint> nodes) {
     List<AuthorizedClient> clients = List.of(AuthorizedClient.of(CLIENT.peerId(), 0));
     NodeOperator operator =
         new NodeOperator(TestNetwork.operator(slot), "operator " + slot, nodes, clients);
     return new OperatorEntry(operator.id(), new OperatorDataCodec(CLUSTER_KEY).encode(operator));
   }
 
-  private static NodeEndpoint endpoint(SecretKey key, int port) {
+  private static NodeEndpoint endpoint(SecretKey key, int port, int secondaryPort) {
     return new NodeEndpoint(
-        key.peerId(), Ipv4Address.parse("127.0.0.1"), Optional.empty(), port, port);
+        key.peerId(), Ipv4Address.parse("127.0.0.1"), Optional.empty(), port, secondaryPort);
   }
 
   private static SecretKey databaseKey(int slot) {
     return key(slot + 10);
   }
 
-  private Operator startDatabase(int slot) throws IOException {
+  private Operator newOperator(int slot) {
     int port = TestPorts.reserve();
-    int bulkPort = TestPorts.reserve();
+    return new Operator(
+        TestPorts.reserve(),
+        TestPorts.reserve(),
+        port,
+        TestPorts.reserve(),
+        inspector.dial(
+            new LinkTarget(databaseKey(slot).peerId(), loopback(port), Api.DATABASE), PATIENT),
+        new PrometheusMetrics(ticker),
+        ConcurrentHashMap.newKeySet());
+  }
+
+  /** Starts an operator's database on {@code data}. */
+  public void startDatabase(int slot, Path data) {
+    startDatabase("db" + slot, slot, operators.get(slot), data);
+  }
+
+  private void startDatabase(String name, int slot, Operator operator, Path data) {
     SecretKey key = databaseKey(slot);
     PrometheusMetrics metrics = new PrometheusMetrics(ticker);
     DatabaseSettings settings =
         DatabaseSettings.from(
             Map.of(
                 "SECRET_KEY", key.secretText(),
-                "PRIMARY_RPC_SERVER_PORT", String.valueOf(port),
-                "SECONDARY_RPC_SERVER_PORT", String.valueOf(bulkPort),
+                "PRIMARY_RPC_SERVER_PORT", String.valueOf(operator.databasePort),
+                "SECONDARY_RPC_SERVER_PORT", String.valueOf(operator.bulkPort),
                 "METRICS_SERVER_PORT", "0",
                 "ADMIN_SERVER_PORT", "0",
                 "DB_MAX_IDLE_CONNECTION_TIMEOUT_MS", "20000",
-                "ROCKSDB_DIR", directory.resolve("db" + slot).toString()));
-    new DatabaseServer(
-            settings,
-            settings.storage().engine().engine(false, clock, metrics),
-            () -> transport(key),
-            metrics,
-            clock,
-            new ConfirmedClock(clock),
-            ticker)
-        .start(lifecycle, new Readiness());
-    RpcLink link =
-        inspector.dial(new LinkTarget(key.peerId(), loopback(port), Api.DATABASE), PATIENT);
-    nothingIsMissing(link);
-    return new Operator(
-        TestPorts.reserve(),
-        port,
-        bulkPort,
-        link,
-        new PrometheusMetrics(ticker),
-        ConcurrentHashMap.newKeySet());
+                "ROCKSDB_DIR", data.toString()));
+    start(
+        name,
+        new DatabaseServer(
+                settings,
+                settings.storage().engine().engine(false, clock, metrics),
+                () -> transport(key),
+                metrics,
+                clock,
+                new ConfirmedClock(clock),
+                ticker)
+            ::start);
   }
 
   /** A new database answers no reads until it is told that there is nothing to copy. */
@@ -240,19 +329,22 @@ public final class LocalNetwork implements AutoCloseable {
     assertEquals(Optional.of(nothing), shards.missing(nothing));
   }
 
-  private void startNode(int slot, FakeCluster cluster) throws IOException {
+  public void startNode(int slot) throws IOException {
+    startNode("node" + slot, slot, nodeKey(slot), operators.get(slot));
+  }
+
+  private void startNode(String name, int slot, SecretKey key, Operator operator)
+      throws IOException {
     Path clients = clientsFile(directory, slot);
     if (!Files.exists(clients)) {
       Files.createFile(clients);
     }
-    Operator operator = operators.get(slot);
-    SecretKey key = nodeKey(slot);
     NodeSettings settings =
         NodeSettings.from(
             Map.ofEntries(
                 Map.entry("SECRET_KEY", key.secretText()),
                 Map.entry("PRIMARY_RPC_SERVER_PORT", String.valueOf(operator.nodePort)),
-                Map.entry("SECONDARY_RPC_SERVER_PORT", "0"),
+                Map.entry("SECONDARY_RPC_SERVER_PORT", String.valueOf(operator.secondaryPort)),
                 Map.entry("METRICS_SERVER_PORT", "0"),
                 Map.entry("MAX_IDLE_CONNECTION_TIMEOUT_MS", "20000"),
                 Map.entry("DATABASE_RPC_SERVER_ADDRESS", "127.0.0.1"),
@@ -264,21 +356,23 @@ public final class LocalNetwork implements AutoCloseable {
                 Map.entry("SMART_CONTRACT_ENCRYPTION_KEY", CLUSTER_KEY.secretText()),
                 Map.entry("RPC_PROVIDER_URL", "http://127.0.0.1:9"),
                 Map.entry("AUTHORIZED_CLIENTS_FILE", clients.toString())));
-    new NodeServer(
-            new TestAdapters(
-                settings,
-                () -> new CuttableTransport(transport(key), operator.cut, Set.of()),
-                () -> cluster.connect(Optional.empty()),
-                new OnChainData(CLUSTER_KEY),
-                operator.metrics,
-                clock,
-                ticker))
-        .start(lifecycle, new Readiness());
+    start(
+        name,
+        new NodeServer(
+                new TestAdapters(
+                    settings,
+                    () -> new CuttableTransport(transport(key), operator.cut, Set.of()),
+                    () -> cluster.connect(Optional.empty()),
+                    new OnChainData(CLUSTER_KEY),
+                    operator.metrics,
+                    clock,
+                    ticker))
+            ::start);
   }
 
   @Override
   public void close() {
     inspector.close();
-    lifecycle.shutDown();
+    stop(new ArrayList<>(servers.keySet()).reversed().toArray(String[]::new));
   }
 }

@@ -1,6 +1,7 @@
 package network.wcn.app.node.service;
 
 import static network.wcn.app.node.service.LocalNetwork.CLIENT;
+import static network.wcn.app.node.service.LocalNetwork.await;
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -112,13 +113,6 @@ class RoutesIT {
 
   private WcnClient connectDirectly(SecretKey key) {
     return builder(key).clusterKey(LocalNetwork.CLUSTER_KEY).directCalls(true).connect();
-  }
-
-  private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertFalse(Thread.currentThread().isInterrupted(), "the test's time is over");
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-    }
   }
 
   /** Repeats {@code operation} until the client has completed it without a coordinator. */

@@ -90,7 +90,7 @@ public final class ForwardingLinks implements OperatorLinks {
 
   @Override
   public boolean isReachedByDetour(int slot) {
-    if (operator(slot).isReachable()) {
+    if (operator(slot).isReachable() || links.listsForeignNodes(slot)) {
       return false;
     }
     synchronized (detours) {
@@ -191,7 +191,8 @@ public final class ForwardingLinks implements OperatorLinks {
     private boolean tryForward() {
       ClusterView view = views.view();
       Optional<ClusterOperator> replica = view.operator(slot);
-      if (replica.isEmpty()) {
+      // A forwarder of an earlier release would call the foreign nodes.
+      if (replica.isEmpty() || links.listsForeignNodes(slot)) {
         return false;
       }
       List<Integer> forwarders =

@@ -19,6 +19,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.Admission;
+import network.wcn.port.rpc.CallHandler;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.RpcService;
@@ -38,6 +39,7 @@ public final class ReplicaService implements RpcService {
   private final OperatorLink database;
   private final DataRelay relay;
   private final Forwarder forwarder;
+  private final CallHandler heartbeats;
   private final WallClock clock;
   private final Ticker ticker;
 
@@ -46,12 +48,14 @@ public final class ReplicaService implements RpcService {
       OperatorLink database,
       DataRelay relay,
       Forwarder forwarder,
+      CallHandler heartbeats,
       WallClock clock,
       Ticker ticker) {
     this.views = views;
     this.database = database;
     this.relay = relay;
     this.forwarder = forwarder;
+    this.heartbeats = heartbeats;
     this.clock = clock;
     this.ticker = ticker;
   }
@@ -75,6 +79,10 @@ public final class ReplicaService implements RpcService {
   public void serve(InboundCall call) {
     if (call.method().equals(StorageMethod.FORWARD)) {
       forwarder.serve(call);
+      return;
+    }
+    if (call.method().equals(StorageMethod.HEARTBEATS)) {
+      heartbeats.serve(call);
       return;
     }
     OptionalLong version = StorageCodec.keyspaceVersion(call.method(), call.request());

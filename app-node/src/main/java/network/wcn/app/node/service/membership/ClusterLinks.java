@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -49,6 +50,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
 
   private final PeerConnectionPolicy policy;
   private final Function<ClusterView, OptionalInt> findOwnSlot;
+  private final BiFunction<ClusterView, Integer, List<NodeEndpoint>> nodesOfSlot;
   private final Function<NodeEndpoint, LinkTarget> targets;
   private final LinkPool<LinkTarget> links;
   private final OperatorLink database;
@@ -71,12 +73,18 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
   @GuardedBy("this")
   private long chosenNanos;
 
+  private volatile Optional<ClusterView> followed = Optional.empty();
+
   /** The links at one version of the view. */
   private record Known(OptionalInt ownSlot, List<OperatorLink> bySlot) {}
 
+  /**
+   * @param nodesOfSlot returns the nodes that count for an operator, as {@link DisputedNodes} does
+   */
   public ClusterLinks(
       PeerConnectionPolicy policy,
       Function<ClusterView, OptionalInt> findOwnSlot,
+      BiFunction<ClusterView, Integer, List<NodeEndpoint>> nodesOfSlot,
       OperatorLink database,
       Function<NodeEndpoint, LinkTarget> targets,
       RpcTransport transport,
@@ -84,6 +92,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
       Ticker ticker) {
     this.policy = policy;
     this.findOwnSlot = findOwnSlot;
+    this.nodesOfSlot = nodesOfSlot;
     this.database = database;
     this.targets = targets;
     this.links = new LinkPool<>(transport, settings, target -> target);
@@ -92,17 +101,32 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
 
   @Override
   public synchronized void onView(ClusterView view, Optional<ContractEvent> change) {
+    followed = Optional.of(view);
     OptionalInt ownSlot = findOwnSlot.apply(view);
+    nodes = targetsIn(view, ownSlot);
+    operators = view.operators();
+    connect(choose(chosen, 0), ownSlot);
+  }
+
+  /** Follows a change of whose a node is, which comes without a new view. */
+  public synchronized void refresh() {
+    if (followed.isPresent()) {
+      OptionalInt ownSlot = findOwnSlot.apply(followed.get());
+      if (!ownSlot.equals(known.ownSlot()) || !targetsIn(followed.get(), ownSlot).equals(nodes)) {
+        onView(followed.get(), Optional.empty());
+      }
+    }
+  }
+
+  private List<List<LinkTarget>> targetsIn(ClusterView view, OptionalInt ownSlot) {
     List<List<LinkTarget>> listed = new ArrayList<>();
     for (int slot = 0; slot < view.operators().size(); slot++) {
       boolean isOwn = ownSlot.equals(OptionalInt.of(slot));
       listed.add(
-          (isOwn ? List.<NodeEndpoint>of() : view.nodes(slot))
+          (isOwn ? List.<NodeEndpoint>of() : nodesOfSlot.apply(view, slot))
               .stream().map(targets).filter(target -> target.address().getPort() > 0).toList());
     }
-    nodes = listed;
-    operators = view.operators();
-    connect(choose(chosen, 0), ownSlot);
+    return listed;
   }
 
   /** Prefers operators by their stake from now on, where there is a choice. */
@@ -112,6 +136,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
 
   /** Gives up nodes that cannot be reached for others, if there are more than we connect to. */
   public synchronized void renew() {
+    refresh();
     Set<LinkTarget> open = chosen.stream().filter(links::isOpen).collect(Collectors.toSet());
     Set<LinkTarget> next = choose(open, (ticker.nanos() - chosenNanos) / 1e9);
     if (!next.equals(chosen)) {
@@ -153,6 +178,13 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
     // An operation may keep to a view that has more operators than the newest one.
     List<OperatorLink> bySlot = known.bySlot();
     return slot < bySlot.size() ? bySlot.get(slot) : OperatorLink.NOBODY;
+  }
+
+  @Override
+  public boolean listsForeignNodes(int slot) {
+    return followed
+        .filter(view -> !nodesOfSlot.apply(view, slot).equals(view.nodes(slot)))
+        .isPresent();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,11 +57,24 @@ public final class NodeInspector {
 
   private final RpcTransport transport;
   private final NodeAddresses addresses;
-  private final LinkTarget database;
+  private final Optional<LinkTarget> database;
   private final Ticker ticker;
 
   public NodeInspector(
       RpcTransport transport, NodeAddresses addresses, LinkTarget database, Ticker ticker) {
+    this(transport, addresses, Optional.of(database), ticker);
+  }
+
+  /** Makes one for a process without a database. */
+  public NodeInspector(RpcTransport transport, NodeAddresses addresses, Ticker ticker) {
+    this(transport, addresses, Optional.empty(), ticker);
+  }
+
+  private NodeInspector(
+      RpcTransport transport,
+      NodeAddresses addresses,
+      Optional<LinkTarget> database,
+      Ticker ticker) {
     this.transport = transport;
     this.addresses = addresses;
     this.database = database;
@@ -72,7 +86,7 @@ public final class NodeInspector {
   }
 
   public ApiResult<String> askDatabase(Deadline deadline) {
-    return ask(database, MetricsJson.DATABASE, deadline);
+    return ask(database.orElseThrow(), MetricsJson.DATABASE, deadline);
   }
 
   /** Returns what a node says about {@code what}, a name of {@link MetricsJson}. */
@@ -154,12 +168,13 @@ public final class NodeInspector {
    *
    * @see "docs/protocol.md#cluster-api"
    */
-  public Collection<ContractView> views(ClusterView view) {
+  public Collection<ContractView> views(
+      ClusterView view, BiFunction<ClusterView, Integer, List<NodeEndpoint>> nodesOfSlot) {
     Deadline deadline = within(SHORT);
     Map<Integer, ContractView> bySlot = new HashMap<>();
     IntStream.range(0, view.operators().size())
         .boxed()
-        .flatMap(slot -> view.nodes(slot).stream().map(node -> Map.entry(slot, node)))
+        .flatMap(slot -> nodesOfSlot.apply(view, slot).stream().map(node -> Map.entry(slot, node)))
         .gather(
             Gatherers.mapConcurrent(
                 MAX_CONCURRENT, node -> Map.entry(node.getKey(), view(node.getValue(), deadline))))

@@ -25,6 +25,11 @@ public interface OperatorLinks {
     operator(slot).call(method, request, deadline, listener);
   }
 
+  /** Returns whether the operator lists nodes that do not count for it. */
+  default boolean listsForeignNodes(int slot) {
+    return false;
+  }
+
   /** Returns whether {@link #call} gets through to an operator that is not connected. */
   default boolean isReachedByDetour(int slot) {
     return false;

@@ -67,7 +67,9 @@ public final class NodeDoctor {
         if (!tryClusterKey(checkup, view)) {
           return;
         }
-        OptionalInt own = view.ownSlot(self, adapters.settings().operator().or(contract::signer));
+        OptionalInt own =
+            new OwnershipChecks(adapters, transport, inspector)
+                .examine(checkup, view, adapters.settings().operator().or(contract::signer));
         listing(checkup, view, own);
         if (view.isNode(self)) {
           others(checkup, view, own, inspector, isRunning);

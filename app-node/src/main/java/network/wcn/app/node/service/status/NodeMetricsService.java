@@ -32,6 +32,7 @@ public final class NodeMetricsService implements RpcService {
   private final PrometheusMetrics metrics;
   private final NodeInspector inspector;
   private final StatusPage status;
+  private final Supplier<String> owners;
   private final WallClock clock;
 
   public NodeMetricsService(
@@ -39,11 +40,13 @@ public final class NodeMetricsService implements RpcService {
       PrometheusMetrics metrics,
       NodeInspector inspector,
       StatusPage status,
+      Supplier<String> owners,
       WallClock clock) {
     this.views = views;
     this.metrics = metrics;
     this.inspector = inspector;
     this.status = status;
+    this.owners = owners;
     this.clock = clock;
   }
 
@@ -68,6 +71,7 @@ public final class NodeMetricsService implements RpcService {
     switch (target) {
       case MetricsJson.NODE -> answer(call, new ApiResult.Ok<>(metrics.text()));
       case MetricsJson.MIGRATION -> answer(call, new ApiResult.Ok<>(status.ownPart().toString()));
+      case MetricsJson.OWNERS -> answer(call, new ApiResult.Ok<>(owners.get()));
       case MetricsJson.DATABASE -> later(call, () -> inspector.askDatabase(call.deadline()));
       case MetricsJson.CALLER -> later(call, () -> new ApiResult.Ok<>(see(call.peer())));
       default ->

@@ -11,6 +11,7 @@ import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.membership.ClockWatch;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeAddresses;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OperatorLink;
@@ -82,6 +83,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
       RpcLink database,
       ClusterContract contract,
       OwnOperator operator,
+      DisputedNodes disputes,
       ClockWatch clockWatch,
       StallWatch streams) {}
 
@@ -162,6 +164,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     return new ClusterLinks(
         new PeerConnectionPolicy(settings.outgoingConnections()),
         parts.operator::slotIn,
+        parts.disputes::nodesOf,
         OperatorLink.NOBODY,
         node -> addresses.secondary(node, Api.REPLICA),
         parts.transport,
@@ -233,7 +236,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   private void probe(MigrationEffect.Probe effect, TransferSchedule schedule) {
     ShardCopier open = copier();
     TransferSchedule.Probe probe = effect.probe();
-    List<NodeEndpoint> nodes = newest.orElseThrow().nodes(probe.source());
+    List<NodeEndpoint> nodes = parts.disputes.nodesOf(newest.orElseThrow(), probe.source());
     threads.start(
         "probe-" + probe.source(),
         () -> {

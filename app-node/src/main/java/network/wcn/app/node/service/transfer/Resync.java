@@ -2,6 +2,7 @@ package network.wcn.app.node.service.transfer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -11,9 +12,13 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.NodeServer;
 import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.instance.DatabaseClaims;
 import network.wcn.app.node.service.membership.ClockWatch;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.membership.NodeAddresses;
+import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
@@ -71,10 +76,13 @@ public final class Resync {
                 + " cannot be reached; it has to run, and DATABASE_* variables to name it");
       }
       tracker.start();
+      DisputedNodes disputes = disputes(transport, tracker);
       OwnOperator operator =
           new OwnOperator(
               adapters.settings().common().secretKey().peerId(),
-              adapters.settings().operator().or(contract::signer));
+              adapters.settings().operator().or(contract::signer),
+              disputes);
+      requireOwnDatabase(database, operator, tracker.view());
       int shards = shardsOf(operator, tracker.view());
       StallWatch streams = new StallWatch(NodeServer.STREAM_TIMEOUT, adapters.ticker());
       timer.every(Duration.ofSeconds(1), streams::breakStalled);
@@ -91,6 +99,7 @@ public final class Resync {
                   database,
                   contract,
                   operator,
+                  disputes,
                   new ClockWatch(
                       adapters.clock(), adapters.ticker(), new Readiness(), adapters.metrics()),
                   streams))) {
@@ -99,6 +108,28 @@ public final class Resync {
       }
     } catch (LinkException e) {
       throw new TransferException("the operator's database does not answer: " + e.getMessage(), e);
+    }
+  }
+
+  private DisputedNodes disputes(RpcTransport transport, ClusterTracker tracker) {
+    NodeInspector inspector =
+        new NodeInspector(
+            transport,
+            new NodeAddresses(adapters.settings().addressCalledAtLoopback()),
+            adapters.ticker());
+    DisputedNodes disputes = new DisputedNodes(inspector, adapters.ticker());
+    tracker.follow((view, _) -> disputes.follow(view));
+    disputes.ask(tracker.view());
+    return disputes;
+  }
+
+  private void requireOwnDatabase(RpcLink database, OwnOperator operator, ClusterView view) {
+    DatabaseClaims claims = new DatabaseClaims(database, adapters.settings(), adapters.ticker());
+    operator.ofDatabase(claims.operator());
+    Optional<String> problem = claims.problem(operator.idIn(view));
+    if (problem.isPresent()) {
+      throw new TransferException(
+          problem.get() + "; see docs/runbooks.md, Wrong directories and copies");
     }
   }
 

@@ -77,6 +77,7 @@ final class ShardCopier implements AutoCloseable {
   }
 
   private RpcLink anyNodeOf(int operator) throws MissedException {
+    sources.refresh();
     OperatorLink source = sources.operator(operator);
     source.awaitReachable(Deadline.after(ticker, CONNECT_TIMEOUT));
     return source

@@ -34,6 +34,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
+import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.PeerClass;
@@ -80,6 +81,7 @@ class ReplicaServiceTest {
               new StallWatch(Duration.ofMinutes(1), Ticker.system()),
               Ticker.system()),
           new Forwarder(views, new FakeReplicas(), TestNetwork.CLOCK, Metrics.none()),
+ InboundCall::fail,
           TestNetwork.CLOCK,
           Ticker.system());
 

@@ -16,6 +16,7 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.PeerConnectionPolicy;
@@ -48,6 +49,7 @@ class ClusterLinksTest {
     return new ClusterLinks(
         new PeerConnectionPolicy(20),
         view -> view.ownSlot(TestNetwork.peer(OWN, 1), Optional.empty()),
+        ClusterView::nodes,
         new OperatorLink(List.of(database), Duration.ofSeconds(1), FIRST_TURN),
         node -> addresses.primary(node, Api.REPLICA),
         transport,

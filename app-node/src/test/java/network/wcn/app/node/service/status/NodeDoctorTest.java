@@ -45,6 +45,7 @@ class NodeDoctorTest {
             new PrometheusMetrics(Ticker.system()),
             TestNetwork.inspector(wires.transport(node), slot, index),
             network.statusPage(node, slot),
+            () -> "{}",
             clock));
   }
 

@@ -34,6 +34,7 @@ class SignerWatchTest {
             metricsOfOther,
             inspector(1),
             network.statusPage(TestNetwork.peer(OWN, 1), OWN),
+            () -> "{}",
             TestNetwork.CLOCK));
     SignerWatch watch =
         new SignerWatch(

@@ -24,6 +24,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.PeerConnectionPolicy;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.PayloadKind;
@@ -104,6 +105,7 @@ class ShardCopierTest {
         new ClusterLinks(
             new PeerConnectionPolicy(1),
             _ -> OptionalInt.empty(),
+            ClusterView::nodes,
             OperatorLink.NOBODY,
             node -> new NodeAddresses(Optional.empty()).secondary(node, Api.REPLICA),
             new FakeTransport(),

@@ -1,0 +1,168 @@
+package network.wcn.app.db.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.instance.NetworkId;
+import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.StoreDirectory;
+
+/**
+ * Keeps a {@link DirectoryIdentity} in a database's directory, whichever engine that has. A backup
+ * has the same file with only the owner in it.
+ *
+ * <p>The file also holds its own creation time, or its inode number where the file system has no
+ * such time. A copy has another one, and so knows that it is a copy.
+ *
+ * @see "docs/runbooks.md#wrong-directories-and-copies"
+ */
+public final class IdentityFile {
+  private static final String NAME = "IDENTITY.json";
+
+  /** The version that is written, and the newest that is read. */
+  private static final int FORMAT = 1;
+
+  private static final String INODE = "inode ";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Path directory;
+  private final Path file;
+
+  /** What the file says. */
+  public sealed interface Content {
+    /** The directory is new, or of an earlier release. */
+    record Absent() implements Content {}
+
+    record Damaged(String reason) implements Content {}
+
+    /** It can be read; {@code isCopy} says whether it was copied since it was written. */
+    record Intact(DirectoryIdentity identity, boolean isCopy) implements Content {}
+  }
+
+  public IdentityFile(Path directory) {
+    this.directory = directory;
+    this.file = directory.resolve(NAME);
+  }
+
+  /**
+   * Reads the file.
+   *
+   * @throws StoreException if the disk fails, or a later release has written it
+   */
+  public Content read() {
+    byte[] bytes;
+    try {
+      bytes = Files.readAllBytes(file);
+    } catch (NoSuchFileException _) {
+      return new Content.Absent();
+    } catch (IOException e) {
+      throw StoreDirectory.failed("reading " + file, e);
+    }
+    try {
+      JsonNode root = JSON.readTree(bytes);
+      int format = root.required("format").asInt();
+      if (format > FORMAT) {
+        throw new StoreException(
+            StoreException.Kind.FOREIGN,
+            file + " has format " + format + ", the newest known here is " + FORMAT);
+      }
+      return new Content.Intact(
+          decode(root), root.has("file") && !isStill(root.get("file").asText()));
+    } catch (IOException | IllegalArgumentException e) {
+      return new Content.Damaged(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns whose directory this is, if it says so; throws like {@link #read}. */
+  public Optional<DirectoryOwner> owner() {
+    return read() instanceof Content.Intact intact ? intact.identity().owner() : Optional.empty();
+  }
+
+  /** Replaces the file durably. From now on the directory counts as the original. */
+  public void write(DirectoryIdentity identity) throws IOException {
+    Path partial = directory.resolve(NAME + ".partial");
+    Files.deleteIfExists(partial);
+    Files.createFile(partial);
+    Files.writeString(partial, encode(identity).put("file", describe(partial)) + "\n");
+    FileTree.sync(partial);
+    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    FileTree.sync(directory);
+  }
+
+  /** Gives this directory's owner, if it has one, to the copy from which a backup is made. */
+  public void copyOwnerTo(Path copy) throws IOException {
+    Optional<DirectoryOwner> owner = owner();
+    if (owner.isPresent()) {
+      DirectoryIdentity identity = DirectoryIdentity.adopted(0).withOwner(owner);
+      Files.writeString(copy.resolve(NAME), encode(identity) + "\n");
+    }
+  }
+
+  private static String describe(Path newFile) throws IOException {
+    // Without a creation time, Java returns the time of the last change.
+    Files.setLastModifiedTime(newFile, FileTime.fromMillis(0));
+    return createdAt(newFile).toMillis() == 0 ? inodeOf(newFile) : createdAt(newFile).toString();
+  }
+
+  private boolean isStill(String description) throws IOException {
+    return description.equals(
+        description.startsWith(INODE) ? inodeOf(file) : createdAt(file).toString());
+  }
+
+  private static FileTime createdAt(Path file) throws IOException {
+    return Files.readAttributes(file, BasicFileAttributes.class).creationTime();
+  }
+
+  private static String inodeOf(Path file) throws IOException {
+    return INODE + Files.getAttribute(file, "unix:ino");
+  }
+
+  private static ObjectNode encode(DirectoryIdentity identity) {
+    ObjectNode root = JSON.createObjectNode().put("format", FORMAT);
+    identity
+        .owner()
+        .ifPresent(owner ->
+            root.put("network", owner.network().toString())
+                .put("operator", owner.operator().toString()));
+    root.put("adopted_at", identity.adoptedAtUnixSeconds());
+    ArrayNode runs = root.putArray("runs");
+    for (DirectoryIdentity.Run run : identity.runs()) {
+      runs.addObject().put("id", run.id()).put("count", run.count()).put("own", run.isOwn());
+    }
+    return root;
+  }
+
+  private static DirectoryIdentity decode(JsonNode root) {
+    Optional<DirectoryOwner> owner =
+        root.has("network") || root.has("operator")
+            ? Optional.of(
+                new DirectoryOwner(
+                    NetworkId.parse(root.required("network").asText()),
+                    OperatorId.parse(root.required("operator").asText())))
+            : Optional.empty();
+    List<DirectoryIdentity.Run> runs = new ArrayList<>();
+    for (JsonNode run : root.required("runs")) {
+      runs.add(
+          new DirectoryIdentity.Run(
+              run.required("id").asLong(),
+              run.required("count").asLong(),
+              run.required("own").asBoolean()));
+    }
+    return new DirectoryIdentity(owner, root.required("adopted_at").asLong(), runs);
+  }
+}

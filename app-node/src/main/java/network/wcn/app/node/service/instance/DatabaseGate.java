@@ -1,0 +1,180 @@
+package network.wcn.app.node.service.instance;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.FrameStream;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.storage.InstanceCodec;
+import network.wcn.wire.storage.StorageCodec;
+
+/**
+ * Lets calls through to the operator's database only for the run that has accepted this node.
+ *
+ * <p>Links reconnect by themselves, maybe to a server that was started on another directory. So
+ * every request names the run, and a server refuses those of another. Safe for use by many threads.
+ */
+public final class DatabaseGate {
+  private static final Bytes OTHER_RUN =
+      StorageCodec.encodeResponse(StorageResponse.of(DatabaseInstance.OTHER_RUN));
+
+  /** A read of a record that nobody writes, which every kind of database answers. */
+  private static final Operation PROBE = new Operation.GetExp(Namespace.OF_NODES, Bytes.empty());
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  private final AtomicReference<OptionalLong> run = new AtomicReference<>(OptionalLong.empty());
+  private final Semaphore changes = new Semaphore(0);
+  private final Ticker ticker;
+
+  /** Makes a gate that is closed. */
+  public DatabaseGate(Ticker ticker) {
+    this.ticker = ticker;
+  }
+
+  /** Opens the gate for a run, or closes it. */
+  void admit(OptionalLong accepted) {
+    run.set(accepted);
+  }
+
+  boolean isOpen() {
+    return run.get().isPresent();
+  }
+
+  /** Ends the wait of {@link #awaitChange}. */
+  void noteChange() {
+    changes.release();
+  }
+
+  /** Waits until a new claim is needed, at most for {@code limit}. */
+  void awaitChange(Duration limit) throws InterruptedException {
+    boolean _ = changes.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS);
+    int _ = changes.drainPermits();
+  }
+
+  /** Returns a link that counts as connected only while the gate is open. */
+  public RpcLink guard(RpcLink database) {
+    return new GuardedLink(database);
+  }
+
+  private static LinkException closed() {
+    return new LinkException(
+        LinkException.Kind.NOT_CONNECTED, "the database has not accepted this node");
+  }
+
+  private final class GuardedLink implements RpcLink {
+    private final RpcLink link;
+
+    GuardedLink(RpcLink link) {
+      this.link = link;
+    }
+
+    @Override
+    public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+      OptionalLong accepted = run.get();
+      if (accepted.isEmpty()) {
+        outcome.failed(closed());
+        return;
+      }
+      link.call(
+          method,
+          InstanceCodec.withRun(request, accepted.getAsLong()),
+          deadline,
+          new CallOutcome() {
+            @Override
+            public void answered(Bytes response) {
+              if (!response.equals(OTHER_RUN)) {
+                outcome.answered(response);
+                return;
+              }
+              if (run.compareAndSet(accepted, OptionalLong.empty())) {
+                noteChange();
+              }
+              outcome.failed(closed());
+            }
+
+            @Override
+            public void failed(LinkException fault) {
+              outcome.failed(fault);
+            }
+          });
+    }
+
+    /** A stream names no run, so a read after it has opened shows which server it has reached. */
+    @Override
+    public FrameStream open(RpcMethod method, Deadline deadline) {
+      OptionalLong accepted = run.get();
+      if (accepted.isEmpty()) {
+        throw closed();
+      }
+      FrameStream stream = link.open(method, deadline);
+      try {
+        Bytes _ =
+            callAndWait(
+                StorageCodec.method(PROBE),
+                StorageCodec.encodeRequest(StorageRequest.ofClient(PROBE)),
+                deadline);
+        return stream;
+      } catch (LinkException fault) {
+        stream.close();
+        throw fault;
+      } catch (InterruptedException e) {
+        stream.close();
+        Thread.currentThread().interrupt();
+        throw new LinkException(LinkException.Kind.CLOSED, "interrupted", e);
+      }
+    }
+
+    @Override
+    public boolean isOpen() {
+      return DatabaseGate.this.isOpen() && link.isOpen();
+    }
+
+    @Override
+    public boolean awaitOpen(Deadline deadline) {
+      while (link.awaitOpen(deadline)
+          && !isOpen()
+          && !deadline.hasPassed(ticker)
+          && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(POLL_NANOS);
+      }
+      return isOpen();
+    }
+
+    @Override
+    public LinkTarget target() {
+      return link.target();
+    }
+
+    @Override
+    public Optional<LinkException> lastFailure() {
+      return link.lastFailure();
+    }
+
+    @Override
+    public Duration roundTrip() {
+      return link.roundTrip();
+    }
+
+    @Override
+    public void close() {
+      link.close();
+    }
+  }
+}

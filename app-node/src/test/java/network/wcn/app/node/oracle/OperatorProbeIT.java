@@ -1,0 +1,54 @@
+package network.wcn.app.node.oracle;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.node.service.LocalNetwork;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.membership.NodeAddresses;
+import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class OperatorProbeIT {
+  @TempDir private Path directory;
+
+  @Test
+  void anOperatorThatListsTheNodesOfAnotherIsNotUp() throws IOException, InterruptedException {
+    Ticker ticker = Ticker.system();
+    NodeAddresses addresses = new NodeAddresses(Optional.empty());
+    try (LocalNetwork network = new LocalNetwork(directory, 3, WallClock.system());
+        RpcTransport transport = LocalNetwork.transport(LocalNetwork.nodeKey(0))) {
+      network.list(3, network.view().nodes(1));
+      ClusterView view = network.view();
+      DisputedNodes disputes =
+          new DisputedNodes(new NodeInspector(transport, addresses, ticker), ticker);
+      LocalNetwork.await(() -> {
+        disputes.ask(view);
+        return disputes.ownerOf(view, view.nodes(1).getFirst()).isPresent();
+      });
+
+      try (OperatorProbe probe =
+          new OperatorProbe(
+              transport, addresses, disputes, Duration.ofSeconds(1), WallClock.system(), ticker)) {
+        Map<OperatorId, Long> up;
+        do {
+          up = probe.round(view);
+          assertFalse(up.containsKey(TestNetwork.operator(3)));
+        } while (!up.containsKey(TestNetwork.operator(1)));
+      }
+    }
+  }
+}

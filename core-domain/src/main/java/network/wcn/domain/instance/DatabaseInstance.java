@@ -1,0 +1,187 @@
+package network.wcn.domain.instance;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.instance.ClaimAnswer.Verdict;
+import network.wcn.domain.operation.Refusal;
+
+/**
+ * Decides whether one run of a database server may serve a node.
+ *
+ * <p>A database knows neither its network nor the other operators, so its nodes tell it in a {@link
+ * Claim}. The first claim binds the directory to its owner, and nodes of others are refused.
+ *
+ * <p>A copy has the right owner. What tells it from its original are {@linkplain Heartbeat
+ * heartbeats}, which a database makes while it is in use and other nodes {@linkplain
+ * HeartbeatWitness remember}. A directory that lacks one has missed writes that count as its
+ * operator's, so it is refilled. While such heartbeats keep coming it is a twin, and serves nobody.
+ *
+ * <pre>
+ *  the directory holds   the node knows of       result
+ *  A:90                  A:88                    accepted: the server has only restarted
+ *  A:90                  A:97, a minute ago      accepted, but refilled: an outdated copy
+ *  A:90                  A:90 and B:4, just now  refused, and refilled later: B is its twin
+ * </pre>
+ *
+ * <p>Not safe for use by several threads. Times in milliseconds are of a monotonic clock.
+ *
+ * @see "docs/consistency.md#one-operator-one-vote"
+ */
+public final class DatabaseInstance {
+  /** How often nodes make claims, and pass heartbeats on. */
+  public static final long CLAIM_INTERVAL_MILLIS = 2_000;
+
+  /** The run in the requests of a node that takes its database for one without runs. */
+  public static final long NO_RUN = 0;
+
+  /** The refusal of a request for another run: the node has to make a new claim. */
+  public static final Refusal OTHER_RUN = Refusal.network("the database has restarted");
+
+  /** A database whose last heartbeat is older counts as stopped. */
+  static final long TWIN_TIMEOUT_MILLIS = 10_000;
+
+  /** So that several nodes do not multiply the writes to the disk. */
+  private static final long MIN_HEARTBEAT_INTERVAL_MILLIS = 1_500;
+
+  private final long run;
+  private final Disk disk;
+  private DirectoryIdentity identity;
+  private OptionalLong heartbeatAtMillis = OptionalLong.empty();
+  private boolean wasAccepted;
+  private Standing standing;
+
+  /** The database's directory. */
+  public interface Disk {
+    /** Notes durably that the database may lack writes of every shard; throws if it cannot. */
+    void markIncomplete();
+
+    /** Returns whether {@code identity} is on stable storage now. */
+    boolean save(DirectoryIdentity identity);
+  }
+
+  /** Whom the database serves. Immutable, so that any thread can judge requests by it. */
+  public record Standing(long run, Verdict verdict, long untilMillis) {
+    public Verdict at(long nowMillis) {
+      return nowMillis < untilMillis ? verdict : Verdict.ACCEPTED;
+    }
+
+    /**
+     * Returns why a request is not served, if so.
+     *
+     * @param claimedRun empty from nodes that make no claims, such as those of the reference
+     */
+    public Optional<Refusal> refusal(OptionalLong claimedRun, long nowMillis) {
+      if (claimedRun.isPresent() && claimedRun.getAsLong() != run) {
+        return Optional.of(OTHER_RUN);
+      }
+      return switch (at(nowMillis)) {
+        case ACCEPTED -> Optional.empty();
+        case WRONG_OWNER -> Optional.of(Refusal.network("the database has a wrong directory"));
+        case TWIN -> Optional.of(Refusal.network("the operator runs a second database"));
+      };
+    }
+  }
+
+  /**
+   * Begins a run.
+   *
+   * @param run a random number, not {@link #NO_RUN}
+   */
+  public DatabaseInstance(long run, DirectoryIdentity identity, Disk disk) {
+    this.run = run;
+    this.identity = identity;
+    this.disk = disk;
+    this.standing = new Standing(run, Verdict.ACCEPTED, Long.MIN_VALUE);
+  }
+
+  public Standing standing() {
+    return standing;
+  }
+
+  public Optional<DirectoryOwner> owner() {
+    return identity.owner();
+  }
+
+  /** Notes whose the directory says it is; a restored backup may have changed that. */
+  public void found(DirectoryOwner owner) {
+    wasAccepted &= identity.owner().equals(Optional.of(owner));
+    identity = identity.withOwner(Optional.of(owner));
+  }
+
+  /** Answers a node; throws what {@link Disk#markIncomplete} throws. */
+  public ClaimAnswer answer(Claim claim, long nowUnixSeconds, long nowMillis) {
+    boolean isCheck = claim.purpose() == Claim.Purpose.CHECK;
+    if (!identity.owner().map(claim::fits).orElse(true)) {
+      // One node with wrong settings must not stop a database that other nodes use.
+      if (!isCheck && !wasAccepted) {
+        refuse(Verdict.WRONG_OWNER, nowMillis + TWIN_TIMEOUT_MILLIS);
+      }
+      return answer(Verdict.WRONG_OWNER, nowMillis);
+    }
+    if (!isCheck) {
+      if (standing.verdict() == Verdict.WRONG_OWNER) {
+        standing = new Standing(run, Verdict.ACCEPTED, Long.MIN_VALUE);
+      }
+      wasAccepted = true;
+      claim.heartbeats().forEach(heartbeat -> compare(heartbeat, nowUnixSeconds, nowMillis));
+      if (standing.at(nowMillis) == Verdict.ACCEPTED) {
+        beat(claim, nowMillis);
+      }
+    }
+    return answer(
+        standing.at(nowMillis) == Verdict.TWIN ? Verdict.TWIN : Verdict.ACCEPTED, nowMillis);
+  }
+
+  private void compare(Heartbeat heartbeat, long nowUnixSeconds, long nowMillis) {
+    if (!identity.holds(heartbeat)) {
+      if (!identity.isOfPredecessor(heartbeat, nowUnixSeconds)) {
+        Standing before = standing;
+        // If the mark cannot be written, this is what keeps the database from voting.
+        refuse(Verdict.TWIN, nowMillis + TWIN_TIMEOUT_MILLIS);
+        disk.markIncomplete();
+        standing = before;
+      }
+      identity =
+          identity.with(new DirectoryIdentity.Run(heartbeat.run(), heartbeat.count(), false));
+    }
+    if (!identity.isOwn(heartbeat)) {
+      refuse(Verdict.TWIN, nowMillis - heartbeat.ageMillis() + timeoutMillis(heartbeat));
+    }
+  }
+
+  /** Of two twins that have both served and both stopped, one has to go on first. */
+  private long timeoutMillis(Heartbeat twin) {
+    boolean yields = heartbeatAtMillis.isPresent() && run > twin.run();
+    return yields ? 2 * TWIN_TIMEOUT_MILLIS : TWIN_TIMEOUT_MILLIS;
+  }
+
+  private void refuse(Verdict verdict, long untilMillis) {
+    standing = new Standing(run, verdict, Math.max(untilMillis, standing.untilMillis()));
+  }
+
+  /** Makes a heartbeat. A disk that cannot take it takes no writes either, and reads go on. */
+  private void beat(Claim claim, long nowMillis) {
+    if (identity.owner().isEmpty() && claim.purpose() == Claim.Purpose.USE_AND_BIND) {
+      identity =
+          identity.withOwner(claim.operator().map(id -> new DirectoryOwner(claim.network(), id)));
+    } else if (heartbeatAtMillis.isPresent()
+        && nowMillis - heartbeatAtMillis.getAsLong() < MIN_HEARTBEAT_INTERVAL_MILLIS) {
+      return;
+    }
+    long count = identity.run(run).map(DirectoryIdentity.Run::count).orElse(0L) + 1;
+    DirectoryIdentity next = identity.with(new DirectoryIdentity.Run(run, count, true));
+    if (disk.save(next)) {
+      identity = next;
+      heartbeatAtMillis = OptionalLong.of(nowMillis);
+    }
+  }
+
+  private ClaimAnswer answer(Verdict verdict, long nowMillis) {
+    Optional<Heartbeat> latest =
+        identity
+            .run(run)
+            .filter(_ -> verdict != Verdict.WRONG_OWNER && heartbeatAtMillis.isPresent())
+            .map(own -> new Heartbeat(run, own.count(), nowMillis - heartbeatAtMillis.getAsLong()));
+    return new ClaimAnswer(verdict, identity.owner(), run, latest);
+  }
+}

@@ -1,0 +1,50 @@
+package network.wcn.domain.instance;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.OperatorId;
+
+/**
+ * Tells networks apart. It stays the same when the view moves between a contract and voters, or is
+ * restored.
+ *
+ * @param contract the network's address
+ * @param keyHash of the cluster key, since contracts on two chains can have the same address
+ */
+public record NetworkId(OperatorId contract, long keyHash) {
+  private static final Bytes PURPOSE = Bytes.utf8("WCN-NETWORK-ID-V1");
+
+  public static NetworkId of(OperatorId contract, ClusterKey key) {
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(PURPOSE.concat(key.secretBytes()).toArray());
+      return new NetworkId(contract, ByteBuffer.wrap(hash).getLong());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+
+  /**
+   * Reads what {@link #toString} writes.
+   *
+   * @throws IllegalArgumentException if {@code text} is anything else
+   */
+  public static NetworkId parse(String text) {
+    int slash = text.indexOf('/');
+    if (slash < 0) {
+      throw new IllegalArgumentException("a network is ADDRESS/KEY_HASH, got \"" + text + "\"");
+    }
+    return new NetworkId(
+        OperatorId.parse(text.substring(0, slash)),
+        HexFormat.fromHexDigitsToLong(text.substring(slash + 1)));
+  }
+
+  @Override
+  public String toString() {
+    return contract + "/" + HexFormat.of().toHexDigits(keyHash);
+  }
+}

@@ -1,0 +1,219 @@
+package network.wcn.domain.instance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim.Purpose;
+import network.wcn.domain.instance.ClaimAnswer.Verdict;
+import org.junit.jupiter.api.Test;
+
+class DatabaseInstanceTest {
+  private static final OperatorId OPERATOR = OperatorId.parse("11".repeat(20));
+  private static final OperatorId CONTRACT = OperatorId.parse("22".repeat(20));
+  private static final NetworkId NETWORK =
+      NetworkId.of(CONTRACT, ClusterKey.parse("01".repeat(32)));
+  private static final NetworkId SAME_ADDRESS_ON_ANOTHER_CHAIN =
+      NetworkId.of(CONTRACT, ClusterKey.parse("02".repeat(32)));
+  private static final long START_SECONDS = 1_800_000_000;
+  private static final long MINUTE_MILLIS = 60_000;
+
+  private long nowMillis;
+
+  private static final class Directory implements DatabaseInstance.Disk {
+    DirectoryIdentity identity = DirectoryIdentity.adopted(START_SECONDS);
+    int losses;
+    boolean isFull;
+
+    @Override
+    public void markIncomplete() {
+      if (isFull) {
+        throw new IllegalStateException("the disk is full");
+      }
+      losses++;
+    }
+
+    @Override
+    public boolean save(DirectoryIdentity next) {
+      identity = isFull ? identity : next;
+      return !isFull;
+    }
+
+    Directory copy() {
+      Directory copy = new Directory();
+      copy.identity = identity;
+      return copy;
+    }
+
+    DatabaseInstance start(long run) {
+      return new DatabaseInstance(run, identity, this);
+    }
+  }
+
+  private final Directory directory = new Directory();
+  private final DatabaseInstance database = directory.start(1);
+
+  private ClaimAnswer answer(DatabaseInstance instance, Claim claim) {
+    nowMillis += DatabaseInstance.CLAIM_INTERVAL_MILLIS;
+    return instance.answer(claim, START_SECONDS + nowMillis / 1_000, nowMillis);
+  }
+
+  private static Claim claim(NetworkId network, OperatorId operator, Heartbeat... known) {
+    return new Claim(network, Optional.of(operator), Purpose.USE_AND_BIND, List.of(known));
+  }
+
+  private ClaimAnswer use(DatabaseInstance instance, Heartbeat... known) {
+    return answer(instance, claim(NETWORK, OPERATOR, known));
+  }
+
+  private Heartbeat beat(DatabaseInstance instance) {
+    return use(instance).heartbeat().orElseThrow();
+  }
+
+  private Heartbeat after(long millis, Heartbeat heartbeat) {
+    nowMillis += millis;
+    return new Heartbeat(heartbeat.run(), heartbeat.count(), heartbeat.ageMillis() + millis);
+  }
+
+  private boolean servesReferenceNodes(DatabaseInstance instance) {
+    return instance.standing().refusal(OptionalLong.empty(), nowMillis).isEmpty();
+  }
+
+  @Test
+  void aDirectoryWithoutAnOwnerAdoptsOneWithoutARefill() {
+    assertEquals(Verdict.ACCEPTED, use(database).verdict());
+
+    assertEquals(Optional.of(new DirectoryOwner(NETWORK, OPERATOR)), directory.identity.owner());
+    assertEquals(0, directory.losses);
+  }
+
+  @Test
+  void aNodeThatHasReachedNobodyBindsNothing() {
+    answer(database, new Claim(NETWORK, Optional.of(OPERATOR), Purpose.USE, List.of()));
+
+    assertEquals(Optional.empty(), directory.identity.owner());
+  }
+
+  @Test
+  void aDirectoryOfAnotherNetworkOrOperatorServesNobody() {
+    use(database);
+    DatabaseInstance restarted = directory.start(2);
+
+    assertEquals(
+        Verdict.WRONG_OWNER,
+        answer(restarted, claim(SAME_ADDRESS_ON_ANOTHER_CHAIN, OPERATOR)).verdict());
+    assertEquals(Verdict.WRONG_OWNER, answer(restarted, claim(NETWORK, CONTRACT)).verdict());
+    assertFalse(servesReferenceNodes(restarted));
+    assertEquals(Verdict.ACCEPTED, use(restarted).verdict());
+    assertTrue(servesReferenceNodes(restarted));
+  }
+
+  @Test
+  void oneNodeWithWrongSettingsDoesNotStopTheOthers() {
+    use(database);
+
+    assertEquals(Verdict.WRONG_OWNER, answer(database, claim(NETWORK, CONTRACT)).verdict());
+    assertTrue(servesReferenceNodes(database));
+  }
+
+  @Test
+  void aRequestForAnotherRunIsRefused() {
+    assertEquals(
+        Optional.of(DatabaseInstance.OTHER_RUN),
+        database.standing().refusal(OptionalLong.of(7), 0));
+    assertEquals(Optional.empty(), database.standing().refusal(OptionalLong.of(1), 0));
+  }
+
+  @Test
+  void aRestartLosesNothing() {
+    Heartbeat last = beat(database);
+
+    assertEquals(Verdict.ACCEPTED, use(directory.start(2), last).verdict());
+    assertEquals(0, directory.losses);
+  }
+
+  @Test
+  void anOutdatedCopyIsRefilledOnce() {
+    use(database);
+    Directory copy = directory.copy();
+    Heartbeat missed = after(MINUTE_MILLIS, beat(database));
+
+    assertEquals(Verdict.ACCEPTED, use(copy.start(2), missed).verdict());
+    use(copy.start(3), missed);
+
+    assertEquals(1, copy.losses);
+  }
+
+  @Test
+  void aTwinWaitsUntilItsOriginalHasStopped() {
+    use(database);
+    Directory copy = directory.copy();
+    DatabaseInstance twin = copy.start(2);
+    Heartbeat last = beat(database);
+
+    ClaimAnswer refused = use(twin, last);
+
+    assertEquals(Verdict.TWIN, refused.verdict());
+    assertEquals(Optional.empty(), refused.heartbeat());
+    assertFalse(servesReferenceNodes(twin));
+    assertEquals(
+        Verdict.ACCEPTED, use(twin, after(DatabaseInstance.TWIN_TIMEOUT_MILLIS, last)).verdict());
+    assertEquals(1, copy.losses);
+  }
+
+  @Test
+  void ofTwinsThatHaveBothServedOneGoesOnFirst() {
+    DatabaseInstance twin = directory.copy().start(2);
+    Heartbeat ofFirst = beat(database);
+    Heartbeat ofSecond = beat(twin);
+    assertEquals(Verdict.TWIN, use(database, ofSecond).verdict());
+    assertEquals(Verdict.TWIN, use(twin, ofFirst).verdict());
+
+    nowMillis += DatabaseInstance.TWIN_TIMEOUT_MILLIS;
+
+    assertTrue(servesReferenceNodes(database));
+    assertFalse(servesReferenceNodes(twin));
+  }
+
+  @Test
+  void anImportedDirectoryNeedsNoHeartbeatsOfItsPredecessor() {
+    assertEquals(Verdict.ACCEPTED, use(database, new Heartbeat(9, 5, MINUTE_MILLIS)).verdict());
+
+    assertEquals(0, directory.losses);
+  }
+
+  @Test
+  void aClockThatWasAheadExcusesNothing() {
+    directory.identity = DirectoryIdentity.adopted(START_SECONDS + 3_600);
+
+    use(directory.start(2), new Heartbeat(9, 5, MINUTE_MILLIS));
+
+    assertEquals(1, directory.losses);
+  }
+
+  @Test
+  void aFullDiskServesOnButTellsNoHeartbeatThatItLacks() {
+    Heartbeat saved = beat(database);
+    directory.isFull = true;
+
+    assertEquals(saved.count(), beat(database).count());
+  }
+
+  @Test
+  void anOutdatedCopyThatCannotBeMarkedServesNobody() {
+    use(database);
+    Directory copy = directory.copy();
+    copy.isFull = true;
+    DatabaseInstance outdated = copy.start(2);
+    Heartbeat missed = after(MINUTE_MILLIS, beat(database));
+
+    assertThrows(IllegalStateException.class, () -> use(outdated, missed));
+    assertFalse(servesReferenceNodes(outdated));
+  }
+}

@@ -1,0 +1,158 @@
+package network.wcn.wire.storage;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.OptionalLong;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.HeartbeatWitness;
+import network.wcn.domain.instance.NetworkId;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.handshake.FrameHeader;
+import network.wcn.wire.postcard.PostcardReader;
+import network.wcn.wire.postcard.PostcardWriter;
+
+/**
+ * Encodes what nodes and databases tell each other so that an operator votes with one database.
+ * Decoders throw {@link MalformedMessageException}.
+ *
+ * @see "docs/protocol.md#claims-and-heartbeats"
+ */
+public final class InstanceCodec {
+  private static final Bytes RUN_MARKER = Bytes.of(new byte[] {(byte) 0xf7, 'R', 'U', 'N'});
+  private static final int RUN_SIZE_BYTES = RUN_MARKER.size() + Long.BYTES;
+  private static final int MIN_HEARTBEAT_SIZE_BYTES = 3;
+  private static final List<Claim.Purpose> PURPOSES =
+      List.of(Claim.Purpose.CHECK, Claim.Purpose.USE, Claim.Purpose.USE_AND_BIND);
+  private static final List<ClaimAnswer.Verdict> VERDICTS =
+      List.of(
+          ClaimAnswer.Verdict.ACCEPTED, ClaimAnswer.Verdict.WRONG_OWNER, ClaimAnswer.Verdict.TWIN);
+
+  /** Keeps sums of times far from an overflow. */
+  private static final long MAX_AGE_MILLIS = 1L << 48;
+
+  private InstanceCodec() {}
+
+  /** The heartbeats that a node knows of its own operator. */
+  public record Announcement(OperatorId operator, List<Heartbeat> heartbeats) {}
+
+  /** Returns a request for a database with its run behind it, if the frame has room for that. */
+  public static Bytes withRun(Bytes request, long run) {
+    if (request.size() > FrameHeader.MAX_PAYLOAD_BYTES - RUN_SIZE_BYTES) {
+      return request;
+    }
+    return Bytes.wrap(
+        ByteBuffer.allocate(request.size() + RUN_SIZE_BYTES)
+            .put(request.unsafeArray())
+            .put(RUN_MARKER.unsafeArray())
+            .putLong(run)
+            .array());
+  }
+
+  /** Returns the run that {@link #withRun} has added, if it has. */
+  public static OptionalLong runOf(Bytes request) {
+    int start = request.size() - RUN_SIZE_BYTES;
+    if (start < 0 || !request.slice(start, start + RUN_MARKER.size()).equals(RUN_MARKER)) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(
+        ByteBuffer.wrap(request.unsafeArray()).getLong(start + RUN_MARKER.size()));
+  }
+
+  public static Bytes encodeClaim(Claim claim) {
+    return PostcardWriter.encode(out -> {
+      writeNetwork(out, claim.network());
+      out.option(claim.operator(), InstanceCodec::writeOperator);
+      out.variant(PURPOSES.indexOf(claim.purpose()));
+      out.list(claim.heartbeats(), InstanceCodec::writeHeartbeat);
+    });
+  }
+
+  public static Claim decodeClaim(Bytes payload) {
+    PostcardReader in = new PostcardReader(payload);
+    return new Claim(
+        readNetwork(in),
+        in.option(InstanceCodec::readOperator),
+        PURPOSES.get(in.variant(PURPOSES.size())),
+        readHeartbeats(in));
+  }
+
+  public static Bytes encodeAnswer(ClaimAnswer answer) {
+    return PostcardWriter.encode(out -> {
+      out.variant(VERDICTS.indexOf(answer.verdict()));
+      out.option(
+          answer.owner(),
+          (to, owner) -> {
+            writeNetwork(to, owner.network());
+            writeOperator(to, owner.operator());
+          });
+      out.u64(answer.run());
+      out.option(answer.heartbeat(), InstanceCodec::writeHeartbeat);
+    });
+  }
+
+  public static ClaimAnswer decodeAnswer(Bytes payload) {
+    PostcardReader in = new PostcardReader(payload);
+    return new ClaimAnswer(
+        VERDICTS.get(in.variant(VERDICTS.size())),
+        in.option(from -> new DirectoryOwner(readNetwork(from), readOperator(from))),
+        in.u64(),
+        in.option(InstanceCodec::readHeartbeat));
+  }
+
+  /** Returns the payload of a request of {@code heartbeats}, or of its response. */
+  public static Bytes encodeAnnouncement(Announcement announcement) {
+    return PostcardWriter.encode(out -> {
+      writeOperator(out, announcement.operator());
+      out.list(announcement.heartbeats(), InstanceCodec::writeHeartbeat);
+    });
+  }
+
+  public static Announcement decodeAnnouncement(Bytes payload) {
+    PostcardReader in = new PostcardReader(payload);
+    return new Announcement(readOperator(in), readHeartbeats(in));
+  }
+
+  private static void writeNetwork(PostcardWriter out, NetworkId network) {
+    writeOperator(out, network.contract());
+    out.u64(network.keyHash());
+  }
+
+  private static NetworkId readNetwork(PostcardReader in) {
+    return new NetworkId(readOperator(in), in.u64());
+  }
+
+  private static void writeOperator(PostcardWriter out, OperatorId operator) {
+    out.fixed(operator.address());
+  }
+
+  private static OperatorId readOperator(PostcardReader in) {
+    return new OperatorId(in.fixed(OperatorId.SIZE_BYTES));
+  }
+
+  private static void writeHeartbeat(PostcardWriter out, Heartbeat heartbeat) {
+    out.u64(heartbeat.run());
+    out.u64(heartbeat.count());
+    out.u64(Math.min(heartbeat.ageMillis(), MAX_AGE_MILLIS));
+  }
+
+  private static List<Heartbeat> readHeartbeats(PostcardReader in) {
+    List<Heartbeat> heartbeats = in.list(MIN_HEARTBEAT_SIZE_BYTES, InstanceCodec::readHeartbeat);
+    if (heartbeats.size() > HeartbeatWitness.MAX_RUNS) {
+      throw new MalformedMessageException("heartbeats of " + heartbeats.size() + " runs");
+    }
+    return heartbeats;
+  }
+
+  private static Heartbeat readHeartbeat(PostcardReader in) {
+    try {
+      return new Heartbeat(in.u64(), in.u64(), Math.min(in.u64(), MAX_AGE_MILLIS));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedMessageException(String.valueOf(e.getMessage()));
+    }
+  }
+}
