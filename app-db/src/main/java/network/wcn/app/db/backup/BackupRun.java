@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import network.wcn.app.base.limit.TransferPace;
+import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.ops.BackupPolicy;
@@ -140,7 +141,11 @@ final class BackupRun {
       // Only now: a damaged database must not cost a good dump.
       requireRoom(dumps.path(), BackupPolicy.neededSpaceBytes(FileTree.sizeBytes(copy)), "a dump");
       new DumpWriter(settings.secret(), pace)
-          .write(copy, DumpManifest.of(engine, row.createdAt(), counts), partial);
+          .write(
+              copy,
+              DumpManifest.of(engine, row.createdAt(), counts)
+                  .withOwner(new IdentityFile(database).owner()),
+              partial);
       long size = Files.size(partial);
       Files.move(partial, dumps.pathOf(row), StandardCopyOption.ATOMIC_MOVE);
       dumps.sync();

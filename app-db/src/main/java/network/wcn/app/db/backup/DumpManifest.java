@@ -14,9 +14,12 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import network.wcn.app.base.lifecycle.BuildVersion;
+import network.wcn.app.db.store.IdentityFile;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.port.backup.StoreEngine;
 
 /** Lists what a backup contains, so that a restore notices damage. Stored within the backup. */
@@ -26,7 +29,8 @@ public record DumpManifest(
     Instant createdAt,
     String writer,
     RecordCounts counts,
-    List<Entry> files) {
+    List<Entry> files,
+    Optional<DirectoryOwner> owner) {
   /** The version that is written, and the newest that is read. */
   private static final int FORMAT = 1;
 
@@ -66,11 +70,21 @@ public record DumpManifest(
   public static DumpManifest of(StoreEngine engine, Instant createdAt, RecordCounts counts) {
     String writer = BuildVersion.current().text();
     return new DumpManifest(
-        engine.name(), engine.formatVersion(), createdAt, writer, counts, List.of());
+        engine.name(),
+        engine.formatVersion(),
+        createdAt,
+        writer,
+        counts,
+        List.of(),
+        Optional.empty());
   }
 
   DumpManifest withFiles(List<Entry> entries) {
-    return new DumpManifest(engine, engineFormat, createdAt, writer, counts, entries);
+    return new DumpManifest(engine, engineFormat, createdAt, writer, counts, entries, owner);
+  }
+
+  DumpManifest withOwner(Optional<DirectoryOwner> next) {
+    return new DumpManifest(engine, engineFormat, createdAt, writer, counts, files, next);
   }
 
   public long sizeBytes() {
@@ -86,6 +100,7 @@ public record DumpManifest(
     root.put("writer", writer);
     root.put("singles", counts.singles());
     root.put("fields", counts.fields());
+    owner.ifPresent(known -> IdentityFile.putOwner(root, known));
     ArrayNode array = root.putArray("files");
     for (Entry file : files) {
       array
@@ -123,7 +138,8 @@ public record DumpManifest(
           Instant.parse(root.required("created_at").asText()),
           root.required("writer").asText(),
           new RecordCounts(root.required("singles").asLong(), root.required("fields").asLong()),
-          files);
+          files,
+          IdentityFile.ownerIn(root));
     } catch (IOException | IllegalArgumentException | DateTimeException e) {
       throw DumpException.invalid("the manifest cannot be read: " + e.getMessage());
     }

@@ -5,17 +5,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import network.wcn.app.base.input.InputException;
+import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.RestoreTarget;
+import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.ops.BackupPolicy;
 import network.wcn.domain.ops.DumpName;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.record.Retention;
 import network.wcn.port.backup.StoreEngine;
+import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.storage.engine.StoreDirectory;
@@ -171,7 +176,12 @@ public final class Restoration {
   }
 
   private void unpack(Path dump, Replacement restored, Set<Consent> consent) throws IOException {
-    requireSuitable(unpacking.unpack(dump, restored.restoring()), consent);
+    DumpManifest manifest = unpacking.unpack(dump, restored.restoring());
+    requireSuitable(manifest, consent);
+    if (manifest.owner().isPresent() && ownerOfDatabase().isEmpty()) {
+      new IdentityFile(restored.restoring())
+          .write(DirectoryIdentity.adopted(0).withOwner(manifest.owner()));
+    }
     MissingShardsFile.mark(restored.restoring());
   }
 
@@ -179,6 +189,21 @@ public final class Restoration {
   private void requireSuitable(DumpManifest manifest, Set<Consent> consent) {
     if (!consent.contains(Consent.ACCEPT_OLD)) {
       requireRecent(manifest.createdAt(), ACCEPT_OLD);
+    }
+    Optional<DirectoryOwner> owner = ownerOfDatabase();
+    if (owner.isPresent() && manifest.owner().isPresent() && !owner.equals(manifest.owner())) {
+      throw DumpException.invalid(
+          "the dump is of %s, but %s is of %s. If that is meant, restore it into an empty directory"
+              .formatted(manifest.owner().get(), database, owner.get()));
+    }
+  }
+
+  private Optional<DirectoryOwner> ownerOfDatabase() {
+    try {
+      return new IdentityFile(database).owner();
+    } catch (StoreException fault) {
+      log.atWarn().setCause(fault).log("It is not known whose the directory is");
+      return Optional.empty();
     }
   }
 

@@ -23,8 +23,7 @@ import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.StoreDirectory;
 
 /**
- * Keeps a {@link DirectoryIdentity} in a database's directory, whichever engine that has. A backup
- * has the same file with only the owner in it.
+ * Keeps a {@link DirectoryIdentity} in a database's directory, whichever engine that has.
  *
  * <p>The file also holds its own creation time, or its inode number where the file system has no
  * such time. A copy has another one, and so knows that it is a copy.
@@ -81,8 +80,7 @@ public final class IdentityFile {
             StoreException.Kind.FOREIGN,
             file + " has format " + format + ", the newest known here is " + FORMAT);
       }
-      return new Content.Intact(
-          decode(root), root.has("file") && !isStill(root.get("file").asText()));
+      return new Content.Intact(decode(root), !isStill(root.required("file").asText()));
     } catch (IOException | IllegalArgumentException e) {
       return new Content.Damaged(String.valueOf(e.getMessage()));
     }
@@ -102,15 +100,6 @@ public final class IdentityFile {
     FileTree.sync(partial);
     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     FileTree.sync(directory);
-  }
-
-  /** Gives this directory's owner, if it has one, to the copy from which a backup is made. */
-  public void copyOwnerTo(Path copy) throws IOException {
-    Optional<DirectoryOwner> owner = owner();
-    if (owner.isPresent()) {
-      DirectoryIdentity identity = DirectoryIdentity.adopted(0).withOwner(owner);
-      Files.writeString(copy.resolve(NAME), encode(identity) + "\n");
-    }
   }
 
   private static String describe(Path newFile) throws IOException {
@@ -134,11 +123,7 @@ public final class IdentityFile {
 
   private static ObjectNode encode(DirectoryIdentity identity) {
     ObjectNode root = JSON.createObjectNode().put("format", FORMAT);
-    identity
-        .owner()
-        .ifPresent(owner ->
-            root.put("network", owner.network().toString())
-                .put("operator", owner.operator().toString()));
+    identity.owner().ifPresent(owner -> putOwner(root, owner));
     root.put("adopted_at", identity.adoptedAtUnixSeconds());
     ArrayNode runs = root.putArray("runs");
     for (DirectoryIdentity.Run run : identity.runs()) {
@@ -147,14 +132,27 @@ public final class IdentityFile {
     return root;
   }
 
+  /** Adds an owner to a JSON object: of this file, or of a backup's manifest. */
+  public static void putOwner(ObjectNode object, DirectoryOwner owner) {
+    object.put("network", owner.network().toString()).put("operator", owner.operator().toString());
+  }
+
+  /**
+   * Returns what {@link #putOwner} has added, if it has.
+   *
+   * @throws IllegalArgumentException if that cannot be read
+   */
+  public static Optional<DirectoryOwner> ownerIn(JsonNode object) {
+    if (!object.has("network") && !object.has("operator")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new DirectoryOwner(
+            NetworkId.parse(object.required("network").asText()),
+            OperatorId.parse(object.required("operator").asText())));
+  }
+
   private static DirectoryIdentity decode(JsonNode root) {
-    Optional<DirectoryOwner> owner =
-        root.has("network") || root.has("operator")
-            ? Optional.of(
-                new DirectoryOwner(
-                    NetworkId.parse(root.required("network").asText()),
-                    OperatorId.parse(root.required("operator").asText())))
-            : Optional.empty();
     List<DirectoryIdentity.Run> runs = new ArrayList<>();
     for (JsonNode run : root.required("runs")) {
       runs.add(
@@ -163,6 +161,6 @@ public final class IdentityFile {
               run.required("count").asLong(),
               run.required("own").asBoolean()));
     }
-    return new DirectoryIdentity(owner, root.required("adopted_at").asLong(), runs);
+    return new DirectoryIdentity(ownerIn(root), root.required("adopted_at").asLong(), runs);
   }
 }

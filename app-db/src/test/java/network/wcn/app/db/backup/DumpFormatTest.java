@@ -41,7 +41,8 @@ class DumpFormatTest {
           Instant.parse("2025-09-18T04:00:00Z"),
           "0.1.0",
           new RecordCounts(3, 4),
-          List.of());
+          List.of(),
+          Optional.empty());
 
   @TempDir Path directory; // set by JUnit
 

@@ -60,6 +60,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeOwners;
 import network.wcn.domain.membership.PeerConnectionPolicy;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.port.cluster.ChainException;
@@ -147,6 +148,7 @@ public final class NodeServer {
     timer.every(LINK_CHECK, links::renew);
     tracker.start();
     lifecycle.onClose("disputed nodes", disputes);
+    metrics.gauge("wcn_node_disputed_nodes", () -> NodeOwners.disputed(tracker.view()).size());
     disputes.start(tracker::view, links::refresh);
     HeartbeatExchange heartbeats =
         new HeartbeatExchange(tracker, links, transport, settings, ticker);

@@ -1,0 +1,191 @@
+package network.wcn.app.db.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.app.db.shell.DatabaseCommand;
+import network.wcn.app.db.store.IdentityFile;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer.Verdict;
+import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.instance.NetworkId;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Starts a database on directories that were copied, moved, damaged and restored. */
+class InstanceGuardTest {
+  private static final OperatorId OPERATOR = OperatorId.parse("11".repeat(20));
+  private static final NetworkId NETWORK = new NetworkId(OperatorId.parse("22".repeat(20)), 255);
+  private static final NetworkId OTHER_NETWORK = new NetworkId(NETWORK.contract(), 1);
+  private static final WallClock CLOCK = () -> TestDatabase.NOON * 1_000_000;
+
+  @TempDir private Path directory;
+
+  private record Started(Verdict verdict, boolean votes) {}
+
+  private static final Started VOTES = new Started(Verdict.ACCEPTED, true);
+  private static final Started IS_REFILLED = new Started(Verdict.ACCEPTED, false);
+
+  /** Returns the home of a complete database without an identity, as earlier releases left it. */
+  private Path filled(String name) throws IOException {
+    Path home = Files.createDirectory(directory.resolve(name));
+    try (TestDatabase database = new TestDatabase(home)) {
+      database.fill(3, name, 1);
+      database.store.missing().markComplete();
+    }
+    return home;
+  }
+
+  private static Started start(Path home, NetworkId network) throws IOException {
+    try (TestDatabase database = new TestDatabase(home)) {
+      InstanceGuard guard =
+          new InstanceGuard(
+              database.database,
+              database.store.missing(),
+              new Readiness(),
+              Metrics.none(),
+              CLOCK,
+              Ticker.system());
+      Claim claim =
+          new Claim(network, Optional.of(OPERATOR), Claim.Purpose.USE_AND_BIND, List.of());
+      return new Started(guard.answer(claim).verdict(), database.store.missing().count() == 0);
+    }
+  }
+
+  private Path used(String name, NetworkId network) throws IOException {
+    Path home = filled(name);
+    assertEquals(VOTES, start(home, network));
+    return home;
+  }
+
+  /** Copies with all attributes, and into files that exist, as {@code cp -a} does. */
+  private static Path copy(Path from, Path to) throws IOException {
+    for (Path file : FileTree.filesOf(from)) {
+      Path target = to.resolve(from.relativize(file));
+      Files.createDirectories(target.resolveSibling(""));
+      Files.write(target, Files.readAllBytes(file));
+      Files.setLastModifiedTime(target, Files.getLastModifiedTime(file));
+    }
+    return to;
+  }
+
+  private static Path dataOf(Path home) {
+    return home.resolve("rocksdb");
+  }
+
+  private static Path identityOf(Path home) {
+    return dataOf(home).resolve("IDENTITY.json");
+  }
+
+  private static int adopt(Path home, String... options) {
+    return DatabaseCommand.execute(
+        Stream.concat(Stream.of("adopt", "--dir=" + dataOf(home)), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private static int restore(Path dump, Path home) {
+    return DatabaseCommand.execute(
+        "backup", "restore", dump.toString(), "--accept-old", "--dir=" + dataOf(home));
+  }
+
+  @Test
+  void aDirectoryKeepsItsOwnerAndItsVoteWhenItIsRenamed() throws IOException {
+    Path renamed = Files.move(used("home", NETWORK), directory.resolve("renamed"));
+
+    assertEquals(Verdict.WRONG_OWNER, start(renamed, OTHER_NETWORK).verdict());
+    assertEquals(VOTES, start(renamed, NETWORK));
+  }
+
+  @Test
+  void aCopyIsRefilledUnlessItWasAdopted() throws IOException {
+    Path original = used("original", NETWORK);
+    Path adopted = copy(original, directory.resolve("adopted"));
+
+    assertEquals(ExitStatus.DONE, adopt(adopted));
+
+    assertEquals(VOTES, start(adopted, NETWORK));
+    assertEquals(IS_REFILLED, start(copy(original, directory.resolve("copy")), NETWORK));
+  }
+
+  @Test
+  void anOlderIdentityThatIsWrittenOverTheFileIsNoticed() throws IOException {
+    Path home = used("home", NETWORK);
+    byte[] older = Files.readAllBytes(identityOf(home));
+    assertEquals(VOTES, start(home, NETWORK));
+
+    Files.write(identityOf(home), older);
+
+    assertEquals(IS_REFILLED, start(home, NETWORK));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{\"format\":1,\"netw", "[]", "{\"format\":1,\"operator\":\"x\"}"})
+  void aDamagedIdentityCostsARefill(String content) throws IOException {
+    Path home = used("home", NETWORK);
+    Files.writeString(identityOf(home), content);
+
+    assertEquals(ExitStatus.FAILED, adopt(home));
+    assertEquals(IS_REFILLED, start(home, NETWORK));
+  }
+
+  @Test
+  void aDirectoryGetsANewOwnerOnlyOnPurpose() throws IOException {
+    Path home = used("home", NETWORK);
+    assertEquals(ExitStatus.DONE, adopt(home));
+    assertEquals(Verdict.WRONG_OWNER, start(home, OTHER_NETWORK).verdict());
+
+    assertEquals(ExitStatus.DONE, adopt(home, "--new-owner"));
+
+    assertEquals(VOTES, start(home, OTHER_NETWORK));
+  }
+
+  @Test
+  void aBackupBelongsToTheNetworkOfItsDatabase() throws IOException {
+    Path dump;
+    try (TestDatabase database = new TestDatabase(used("test", OTHER_NETWORK))) {
+      dump = database.backUp();
+    }
+    Path main = used("main", NETWORK);
+    Path empty = Files.createDirectory(directory.resolve("empty"));
+
+    assertEquals(ExitStatus.FAILED, restore(dump, main));
+    assertEquals(VOTES, start(main, NETWORK));
+    assertEquals(ExitStatus.DONE, restore(dump, empty));
+    assertEquals(Verdict.WRONG_OWNER, start(empty, NETWORK).verdict());
+    assertEquals(IS_REFILLED, start(empty, OTHER_NETWORK));
+  }
+
+  @Test
+  void theFirstFormatIsRead() throws IOException {
+    try (InputStream fixture = getClass().getResourceAsStream("/formats/identity-1.json")) {
+      Files.copy(Objects.requireNonNull(fixture), directory.resolve("IDENTITY.json"));
+    }
+
+    DirectoryIdentity expected =
+        new DirectoryIdentity(
+            Optional.of(new DirectoryOwner(NETWORK, OPERATOR)),
+            1_800_000_000,
+            List.of(
+                new DirectoryIdentity.Run(7, 90, true), new DirectoryIdentity.Run(5, 3, false)));
+    assertEquals(
+        new IdentityFile.Content.Intact(expected, true), new IdentityFile(directory).read());
+  }
+}
