@@ -36,7 +36,6 @@ public final class IdentityFile {
   /** The version that is written, and the newest that is read. */
   private static final int FORMAT = 1;
 
-  private static final String INODE = "inode ";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path directory;
@@ -80,7 +79,7 @@ public final class IdentityFile {
             StoreException.Kind.FOREIGN,
             file + " has format " + format + ", the newest known here is " + FORMAT);
       }
-      return new Content.Intact(decode(root), !isStill(root.required("file").asText()));
+      return new Content.Intact(decode(root), !isStill(root.required("file")));
     } catch (IOException | IllegalArgumentException e) {
       return new Content.Damaged(String.valueOf(e.getMessage()));
     }
@@ -96,29 +95,39 @@ public final class IdentityFile {
     Path partial = directory.resolve(NAME + ".partial");
     Files.deleteIfExists(partial);
     Files.createFile(partial);
-    Files.writeString(partial, encode(identity).put("file", describe(partial)) + "\n");
+    ObjectNode root = encode(identity);
+    root.set("file", describe(partial));
+    Files.writeString(partial, root + "\n");
+    // Another time than that of its creation, which would count as missing otherwise.
+    Files.setLastModifiedTime(partial, FileTime.from(Files.getLastModifiedTime(partial).toInstant().plusMillis(1)));
     FileTree.sync(partial);
     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     FileTree.sync(directory);
   }
 
-  private static String describe(Path newFile) throws IOException {
-    // Without a creation time, Java returns the time of the last change.
+  private static ObjectNode describe(Path newFile) throws IOException {
+    ObjectNode description = JSON.createObjectNode().put("inode", inodeOf(newFile));
     Files.setLastModifiedTime(newFile, FileTime.fromMillis(0));
-    return createdAt(newFile).toMillis() == 0 ? inodeOf(newFile) : createdAt(newFile).toString();
+    createdAt(newFile).ifPresent(time -> description.put("created_at", time));
+    return description;
   }
 
-  private boolean isStill(String description) throws IOException {
-    return description.equals(
-        description.startsWith(INODE) ? inodeOf(file) : createdAt(file).toString());
+  /** Another kernel or container may hide creation times, and inode numbers are used again. */
+  private boolean isStill(JsonNode description) throws IOException {
+    Optional<String> createdAt = createdAt(file).filter(_ -> description.has("created_at"));
+    return createdAt.isPresent()
+        ? createdAt.get().equals(description.get("created_at").asText())
+        : inodeOf(file).equals(description.required("inode").asText());
   }
 
-  private static FileTime createdAt(Path file) throws IOException {
-    return Files.readAttributes(file, BasicFileAttributes.class).creationTime();
+  /** Without a creation time, Java returns the time of the last change. */
+  private static Optional<String> createdAt(Path file) throws IOException {
+    BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
+    return Optional.of(times.creationTime()).filter(time -> !time.equals(times.lastModifiedTime())).map(FileTime::toString);
   }
 
   private static String inodeOf(Path file) throws IOException {
-    return INODE + Files.getAttribute(file, "unix:ino");
+    return Files.getAttribute(file, "unix:ino").toString();
   }
 
   private static ObjectNode encode(DirectoryIdentity identity) {
