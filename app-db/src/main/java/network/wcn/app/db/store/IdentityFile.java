@@ -99,7 +99,8 @@ public final class IdentityFile {
     root.set("file", describe(partial));
     Files.writeString(partial, root + "\n");
     // Another time than that of its creation, which would count as missing otherwise.
-    Files.setLastModifiedTime(partial, FileTime.from(Files.getLastModifiedTime(partial).toInstant().plusMillis(1)));
+    Files.setLastModifiedTime(
+        partial, FileTime.from(Files.getLastModifiedTime(partial).toInstant().plusMillis(1)));
     FileTree.sync(partial);
     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     FileTree.sync(directory);
@@ -123,7 +124,9 @@ public final class IdentityFile {
   /** Without a creation time, Java returns the time of the last change. */
   private static Optional<String> createdAt(Path file) throws IOException {
     BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
-    return Optional.of(times.creationTime()).filter(time -> !time.equals(times.lastModifiedTime())).map(FileTime::toString);
+    return Optional.of(times.creationTime())
+        .filter(time -> !time.equals(times.lastModifiedTime()))
+        .map(FileTime::toString);
   }
 
   private static String inodeOf(Path file) throws IOException {
