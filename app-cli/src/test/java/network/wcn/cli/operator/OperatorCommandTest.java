@@ -34,6 +34,28 @@ class OperatorCommandTest extends WithContract {
   }
 
   @Test
+  void aNodeOfAnotherOperatorIsNotListed() {
+    String own = ContractText.line(network.readable(2).nodes().getFirst());
+    NodeEndpoint foreign = network.readable(3).nodes().getFirst();
+
+    assertEquals(
+        ExitStatus.FAILED,
+        network.as(
+            2,
+            "operator",
+            "node",
+            "set",
+            "--node",
+            own,
+            "--node",
+            ContractText.line(foreign),
+            "-y"));
+
+    assertTrue(network.err().contains(foreign.peerId() + " is a node of operator["), network.err());
+    assertUnchanged();
+  }
+
+  @Test
   void anOperatorIsPrintedAsTheReferencePrintsIt() {
     assertDone("operator", "view");
     assertEquals(

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import network.wcn.app.base.disk.DiskCalls;
+import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.port.storage.engine.FileTree;
@@ -35,6 +36,18 @@ class SampleStoreTest {
 
     assertThat(uptime.outages())
         .containsExactly(new OperatorUptime.Outage(EPOCH.end() - 15, EPOCH.end()));
+  }
+
+  @Test
+  void aDirectoryBelongsToTheFirstNetworkThatUsesIt() {
+    SampleStore store = new SampleStore(directory);
+    store.record(EPOCH.start(), DOWN);
+    store.bind(10, TestNetwork.OWNER);
+
+    store.bind(10, TestNetwork.OWNER);
+    assertThatThrownBy(() -> store.bind(11, TestNetwork.OWNER)).hasMessageContaining("on chain 10");
+    assertThatThrownBy(() -> store.requireOf(10, TestNetwork.operator(0)))
+        .hasMessageContaining("Correct ORACLE_DIR");
   }
 
   @Test

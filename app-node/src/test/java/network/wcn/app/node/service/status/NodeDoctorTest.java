@@ -107,6 +107,17 @@ class NodeDoctorTest {
   }
 
   @Test
+  void aNodeThatAnotherOperatorListsTooIsNamed() {
+    network.replaceNode(0, KEY.peerId());
+    network.replaceNode(1, KEY.peerId());
+
+    Finding finding = examine().apply("nodes listed twice");
+
+    assertEquals(Verdict.FAIL, finding.verdict());
+    assertTrue(finding.found().startsWith(KEY.peerId() + " is listed by"), finding.found());
+  }
+
+  @Test
   void aNewcomerWithItsDatabaseLearnsThatTheContractDoesNotListIt() {
     wires.serve(DATABASE, 4000, TestService.database());
     wires.serve(DATABASE, 4001, TestService.database());

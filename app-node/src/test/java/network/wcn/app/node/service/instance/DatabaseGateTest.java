@@ -1,0 +1,89 @@
+package network.wcn.app.node.service.instance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import network.wcn.app.node.service.FakeLink;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.storage.InstanceCodec;
+import network.wcn.wire.storage.StorageCodec;
+import org.junit.jupiter.api.Test;
+
+class DatabaseGateTest {
+  private static final StorageRequest READ =
+      StorageRequest.ofClient(new Operation.Get(TestNetwork.NAMESPACE, Bytes.utf8("key")));
+  private static final Bytes NOTHING =
+      StorageCodec.encodeResponse(StorageResponse.of(new Answer.Found(Optional.empty())));
+
+  private final DatabaseGate gate = new DatabaseGate(Ticker.system());
+  private final FakeLink database =
+      new FakeLink(
+          new LinkTarget(
+              TestNetwork.peer(50, 0), InetSocketAddress.createUnresolved("db", 1), Api.DATABASE));
+  private final RpcLink link = gate.guard(database);
+
+  private CompletableFuture<Bytes> read() {
+    CompletableFuture<Bytes> answer = new CompletableFuture<>();
+    link.call(
+        StorageMethod.GET,
+        StorageCodec.encodeRequest(READ),
+        TestNetwork.soon(),
+        CallOutcome.completing(answer));
+    return answer;
+  }
+
+  @Test
+  void nothingReachesADatabaseThatHasNotAcceptedTheNode() {
+    assertFalse(link.isOpen());
+    assertTrue(read().isCompletedExceptionally());
+    assertThrows(LinkException.class, () -> link.open(StorageMethod.READ_DATA, TestNetwork.soon()));
+    assertEquals(List.of(), database.calls());
+  }
+
+  @Test
+  void aRequestNamesTheRunWhereOtherDatabasesDoNotLook() {
+    gate.admit(OptionalLong.of(7));
+
+    CompletableFuture<Bytes> answer = read();
+    FakeLink.Call call = database.calls().getFirst();
+    call.answer(NOTHING);
+
+    assertEquals(OptionalLong.of(7), InstanceCodec.runOf(call.request()));
+    assertEquals(READ, StorageCodec.decodeRequest(call.method(), call.request()));
+    assertEquals(NOTHING, answer.join());
+  }
+
+  @Test
+  void aDatabaseThatHasRestartedClosesTheGate() {
+    gate.admit(OptionalLong.of(7));
+
+    CompletableFuture<Bytes> answer = read();
+    database
+        .calls()
+        .getFirst()
+        .answer(StorageCodec.encodeResponse(StorageResponse.of(DatabaseInstance.OTHER_RUN)));
+
+    assertTrue(answer.isCompletedExceptionally());
+    assertFalse(link.isOpen());
+  }
+}

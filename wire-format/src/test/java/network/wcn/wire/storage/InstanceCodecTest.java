@@ -1,0 +1,69 @@
+package network.wcn.wire.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.NetworkId;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.handshake.FrameHeader;
+import org.junit.jupiter.api.Test;
+
+class InstanceCodecTest {
+  private static final String CONTRACT = "22".repeat(20);
+  private static final String OPERATOR = "11".repeat(20);
+  private static final NetworkId NETWORK = new NetworkId(OperatorId.parse(CONTRACT), 5);
+  private static final Heartbeat HEARTBEAT = new Heartbeat(7, 90, 300);
+
+  @Test
+  void aClaimHasTheBytesOfTheProtocol() {
+    Claim claim =
+        new Claim(
+            NETWORK,
+            Optional.of(OperatorId.parse(OPERATOR)),
+            Claim.Purpose.USE_AND_BIND,
+            List.of(HEARTBEAT));
+    Bytes bytes = Bytes.fromHex(CONTRACT + "05" + "01" + OPERATOR + "02" + "01075aac02");
+
+    assertEquals(bytes, InstanceCodec.encodeClaim(claim));
+    assertEquals(claim, InstanceCodec.decodeClaim(bytes));
+  }
+
+  @Test
+  void anAnswerHasTheBytesOfTheProtocol() {
+    DirectoryOwner owner = new DirectoryOwner(NETWORK, OperatorId.parse(OPERATOR));
+    ClaimAnswer answer =
+        new ClaimAnswer(ClaimAnswer.Verdict.TWIN, Optional.of(owner), 7, Optional.of(HEARTBEAT));
+    Bytes bytes = Bytes.fromHex("02" + "01" + CONTRACT + "05" + OPERATOR + "07" + "01075aac02");
+
+    assertEquals(bytes, InstanceCodec.encodeAnswer(answer));
+    assertEquals(answer, InstanceCodec.decodeAnswer(bytes));
+  }
+
+  @Test
+  void heartbeatsThatAreTooManyOrImpossibleAreRefused() {
+    for (String list : List.of("05" + "070100".repeat(5), "01070000", "0107")) {
+      assertThrows(
+          MalformedMessageException.class,
+          () -> InstanceCodec.decodeAnnouncement(Bytes.fromHex(OPERATOR + list)));
+    }
+  }
+
+  @Test
+  void theRunStandsBehindARequestUnlessTheFrameIsFull() {
+    Bytes full = Bytes.wrap(new byte[FrameHeader.MAX_PAYLOAD_BYTES]);
+
+    assertEquals(
+        Bytes.fromHex("ab" + "f752554e" + "0000000000000007"),
+        InstanceCodec.withRun(Bytes.fromHex("ab"), 7));
+    assertEquals(OptionalLong.empty(), InstanceCodec.runOf(InstanceCodec.withRun(full, 7)));
+  }
+}
