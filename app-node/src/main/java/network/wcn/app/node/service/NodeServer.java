@@ -374,8 +374,8 @@ public final class NodeServer {
   }
 
   /**
-   * Reads the contract for the first time. If that fails, or the cluster key is wrong, the process ends; a supervisor restarts a
-   * node.
+   * Reads the contract for the first time. If that fails, or the cluster key is wrong, the process
+   * ends; a supervisor restarts a node.
    *
    * @param peers returns what the other operators say while the chain does not answer
    * @see "docs/operating.md#start-and-stop"
@@ -386,13 +386,14 @@ public final class NodeServer {
       Function<ClusterView, Collection<ContractView>> peers) {
     ClusterTracker tracker;
     try {
-      tracker = new ClusterTracker(
-          contract,
-          new ClusterViewReader(adapters.onChainData()),
-          peers,
-          adapters.settings().viewPollInterval(),
-          adapters.ticker(),
-          adapters.metrics());
+      tracker =
+          new ClusterTracker(
+              contract,
+              new ClusterViewReader(adapters.onChainData()),
+              peers,
+              adapters.settings().viewPollInterval(),
+              adapters.ticker(),
+              adapters.metrics());
     } catch (IllegalStateException | ChainException e) {
       throw new StartException("Failed to read the cluster's contract", e);
     }
