@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.input.StrayKeys;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExecutionException;
@@ -169,7 +170,7 @@ public final class CommandShell {
     String help = command.getCommandSpec().qualifiedName() + " --help";
     Output output = Output.of(command, wantsJson(arguments));
     output.failure(
-        String.valueOf(wrong.getMessage()),
+        StrayKeys.hide(String.valueOf(wrong.getMessage())),
         new JsonObject().put("kind", "WrongUsage").put("help", help));
     if (!output.isJson()) {
       boolean _ = UnmatchedArgumentException.printSuggestions(wrong, command.getErr());

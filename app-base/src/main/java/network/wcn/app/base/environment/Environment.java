@@ -15,6 +15,7 @@ import network.wcn.app.base.environment.GivenVariables.Given;
 import network.wcn.app.base.environment.SettingsFile.Assignment;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.SecretFiles;
+import network.wcn.app.base.input.StrayKeys;
 import network.wcn.app.base.input.TextFile;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
@@ -117,7 +118,7 @@ public final class Environment {
         unknown()
             .filter(each -> each.assignment().isPresent() && misspelling(each).isEmpty())
             .map(each -> each + ": is not a setting of this server" + suggestion(each.name()));
-    return Stream.concat(warnings.stream(), unknownInFiles).toList();
+    return Stream.concat(warnings.stream(), unknownInFiles).map(StrayKeys::hide).toList();
   }
 
   /**
@@ -200,6 +201,9 @@ public final class Environment {
       throw new WrongValueException(leftover.get());
     }
     if (value instanceof Path path) {
+      if (StrayKeys.isKey(text) && !Files.exists(path)) {
+        throw new WrongValueException(WrongValueException.showing(text));
+      }
       requireOneMeaning(path, variable.assignment().map(Assignment::verbatim).orElse(text));
     }
     return value;

@@ -1,5 +1,7 @@
 package network.wcn.app.base.environment;
 
+import network.wcn.app.base.input.StrayKeys;
+
 /**
  * Tells an operator what is wrong with one variable.
  *
@@ -7,6 +9,11 @@ package network.wcn.app.base.environment;
  * @param expected what would be right; empty if {@code given} says that already
  */
 public record Problem(String variable, String given, String expected) {
+  public Problem {
+    variable = StrayKeys.hide(variable);
+    given = StrayKeys.hide(given);
+  }
+
   /** Returns the end of the sentence, "expected ...", or nothing. */
   public String advice() {
     return expected.isEmpty() ? "" : "expected " + expected;

@@ -1,6 +1,7 @@
 package network.wcn.app.base.environment;
 
 import java.util.Optional;
+import network.wcn.app.base.input.StrayKeys;
 
 /**
  * Describes an environment variable of a server, for {@code wcn db config} and the documentation.
@@ -23,7 +24,7 @@ public record Variable(
 
   /** Returns the value that counts; of a secret only that there is one. */
   public String shown() {
-    return given.map(text -> isSecret ? "(secret)" : text).orElse(absent);
+    return given.map(text -> isSecret ? "(secret)" : StrayKeys.hide(text)).orElse(absent);
   }
 
   public String row() {

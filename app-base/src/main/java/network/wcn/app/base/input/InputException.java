@@ -19,7 +19,7 @@ public final class InputException extends RuntimeException {
    * @param reason what is wrong there, to be read after the place: "is empty"
    */
   public InputException(String place, String reason) {
-    super(place + ": " + reason);
+    super(StrayKeys.hide(place + ": " + reason));
     this.place = place;
     this.reason = reason;
   }

@@ -23,8 +23,9 @@ public final class WrongValueException extends IllegalArgumentException {
    * Returns the reason that repeats the beginning of a value, with invisible characters spelled.
    */
   public static String showing(String text) {
+    String safe = StrayKeys.hide(text);
     String shown =
-        text.length() > MAX_SHOWN_LENGTH ? text.substring(0, MAX_SHOWN_LENGTH) + "…" : text;
+        safe.length() > MAX_SHOWN_LENGTH ? safe.substring(0, MAX_SHOWN_LENGTH) + "…" : safe;
     return INVISIBLE
         .matcher("is \"" + shown + "\"")
         .replaceAll(found -> "<U+%04X>".formatted(found.group().codePointAt(0)));
