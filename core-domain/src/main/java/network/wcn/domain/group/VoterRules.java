@@ -23,16 +23,41 @@ public final class VoterRules {
     return switch (command.action()) {
       case Command.Found _ when !command.sender().equals(founder) ->
           Optional.of("RAFT_OWNER of the voters is " + founder + ", not " + command.sender());
-      case Command.SetVoters(List<PeerId> named) -> {
-        long staying = members.stream().filter(named::contains).count();
-        yield staying == 0 || staying < members.size() - 1
-            ? Optional.of(
-                "of the %d voters %d would stay; remove one at a time, and never the last"
-                    .formatted(members.size(), staying))
-            : Optional.empty();
-      }
+      case Command.SetVoters(List<PeerId> named) -> removalOfMany(members, named);
       case Command.Found _, Command.Call _ -> Optional.empty();
     };
+  }
+
+  /** Returns an objection if more than one of {@code members} is not {@code named}, or the last. */
+  public static Optional<String> removalOfMany(List<PeerId> members, List<PeerId> named) {
+    long staying = members.stream().filter(named::contains).count();
+    return staying == 0 || staying < members.size() - 1
+        ? Optional.of(
+            "of the %d voters %d would stay; remove one at a time, and never the last"
+                .formatted(members.size(), staying))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns why the group would have no majority if only those of {@code members} stayed that are
+   * {@code named}. A voter that has not joined yet does not count: it needs a majority to join.
+   *
+   * @param healthy the members that answer, and have a majority behind them
+   */
+  public static Optional<String> lossOfMajority(
+      List<PeerId> members, List<PeerId> named, List<PeerId> healthy) {
+    List<PeerId> staying = members.stream().filter(named::contains).toList();
+    List<PeerId> missing = staying.stream().filter(peer -> !healthy.contains(peer)).toList();
+    int healthyCount = staying.size() - missing.size();
+    return isMajority(healthyCount, staying.size())
+        ? Optional.empty()
+        : Optional.of(
+            "of the %d voters that would stay only %d would vote, which is no majority; start %s first, or leave out a voter that is down"
+                .formatted(staying.size(), healthyCount, missing));
+  }
+
+  static boolean isMajority(int count, int total) {
+    return 2 * count > total;
   }
 
   /**
