@@ -9,11 +9,11 @@ import network.wcn.wire.postcard.PostcardWriter;
 import org.web3j.crypto.Hash;
 
 /**
- * The form of a snapshot or backup: a line that names the format, the content, and a Keccak-256 of
- * both.
+ * The form of a voter's files: a line that names the format, the content, and a Keccak-256 of both.
  */
 enum CheckedFormat {
   SNAPSHOT("wcn-raft-snapshot 1"),
+  PROGRESS("wcn-raft-progress 1"),
   BACKUP("wcn-view 1");
 
   private static final int HASH_BYTES = 32;

@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.group.GroupState;
+import network.wcn.domain.group.LogProgress;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -31,14 +34,25 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lets Ratis apply its log to a {@link GroupState}, and write and load snapshots of it. */
 final class LedgerStateMachine extends BaseStateMachine {
+  private static final Logger log = LoggerFactory.getLogger(LedgerStateMachine.class);
+
   /** A subscriber that is further behind reads the view instead. */
   private static final int MAX_EVENTS = 256;
 
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private volatile Applied applied = new Applied(Optional.empty(), List.of());
+  private final ProgressFile progress;
+  private volatile boolean hasFailed;
+
+  LedgerStateMachine(ProgressFile progress) {
+    this.progress = progress;
+  }
 
   /** An entry of the log: a command, and the second at which a voter received it. */
   record Entry(long receivedAt, SignedCommand signed) {
@@ -65,6 +79,38 @@ final class LedgerStateMachine extends BaseStateMachine {
 
   Applied applied() {
     return applied;
+  }
+
+  /**
+   * Returns whether the log or the progress could not be written. Ratis would only go on failing.
+   */
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  @Override
+  public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+    fail(cause);
+  }
+
+  private void fail(Throwable cause) {
+    if (!hasFailed) {
+      log.error("The voter's directory cannot be written", cause);
+    }
+    hasFailed = true;
+  }
+
+  private void record(UnaryOperator<LogProgress> change) {
+    try {
+      progress.update(change);
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    record(reached -> reached.atLeast(term, index).withMembersAt(index));
   }
 
   private void publish(Optional<GroupState> state, List<ContractEvent> events) {
@@ -99,16 +145,18 @@ final class LedgerStateMachine extends BaseStateMachine {
     if (snapshot == null) {
       return;
     }
-    Path file = snapshot.getFile().getPath();
+    publish(readSnapshot(snapshot.getFile().getPath()), List.of());
+    setLastAppliedTermIndex(snapshot.getTermIndex());
+    record(reached -> reached.atLeast(snapshot.getTerm(), snapshot.getIndex()));
+  }
+
+  static Optional<GroupState> readSnapshot(Path file) throws IOException {
     try {
-      publish(
-          CheckedFormat.SNAPSHOT.decode(
-              Bytes.wrap(Files.readAllBytes(file)), in -> in.option(GroupCodec::state)),
-          List.of());
+      return CheckedFormat.SNAPSHOT.decode(
+          Bytes.wrap(Files.readAllBytes(file)), in -> in.option(GroupCodec::state));
     } catch (MalformedMessageException e) {
       throw new IOException("the snapshot " + file + " cannot be read: " + e.getMessage(), e);
     }
-    setLastAppliedTermIndex(snapshot.getTermIndex());
   }
 
   /** Runs on the thread that applies the log, so state and index belong together. */
@@ -132,11 +180,8 @@ final class LedgerStateMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto logged = transaction.getLogEntry();
-    // An entry that this release cannot read stops the voter: to skip it would split the state.
-    Entry entry =
-        LedgerCodec.decode(
-            Bytes.wrap(logged.getStateMachineLogEntry().getLogData().toByteArray()), Entry::read);
-    GroupState.Step step = entry.signed().applyTo(applied.state(), entry.receivedAt());
+    GroupState.Step step = step(applied.state(), logged);
+    record(reached -> reached.atLeast(logged.getTerm(), logged.getIndex()));
     if (step.next().isPresent()) {
       publish(
           step.next(), Stream.concat(applied.events().stream(), step.event().stream()).toList());
@@ -144,6 +189,19 @@ final class LedgerStateMachine extends BaseStateMachine {
     updateLastAppliedTermIndex(logged.getTerm(), logged.getIndex());
     return CompletableFuture.completedFuture(
         RatisSetup.message(out -> GroupCodec.put(out, step.outcome())));
+  }
+
+  /** Returns the state after any entry of the log. */
+  static Optional<GroupState> after(Optional<GroupState> state, LogEntryProto logged) {
+    return logged.hasStateMachineLogEntry() ? step(state, logged).next().or(() -> state) : state;
+  }
+
+  private static GroupState.Step step(Optional<GroupState> state, LogEntryProto logged) {
+    // An entry that this release cannot read stops the voter: to skip it would split the state.
+    Entry entry =
+        LedgerCodec.decode(
+            Bytes.wrap(logged.getStateMachineLogEntry().getLogData().toByteArray()), Entry::read);
+    return entry.signed().applyTo(state, entry.receivedAt());
   }
 
   /** A query only proves that {@link #applied} is up to date. */

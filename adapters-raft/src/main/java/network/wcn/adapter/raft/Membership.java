@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
+import network.wcn.domain.group.VoterRules;
 import network.wcn.domain.identity.PeerId;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -15,10 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Changes who votes, one voter at a time.
  *
- * <p>A voter that has lost its directory has forgotten its votes, and the entries that it has
- * acknowledged. If it simply took part again, it could elect a leader that lacks a committed
- * change. So it first has the others remove it, then starts its log, and is added as a new member
- * once it has caught up.
+ * <p>A voter that has lost its directory, or a part of it, has forgotten its votes, and the entries
+ * that it has acknowledged. If it simply took part again, it could elect a leader that lacks a
+ * committed change. So it first has the others remove it, then starts its log, and is added as a
+ * new member once it has caught up.
  */
 final class Membership {
   private static final Logger log = LoggerFactory.getLogger(Membership.class);
@@ -32,47 +34,53 @@ final class Membership {
     this.setup = setup;
   }
 
-  /** Returns whether the group no longer counts on this voter; if it does, asks it not to. */
-  boolean leave() throws IOException {
-    VoterStatus group =
-        askGroup()
-            .orElseThrow(() ->
-                new IOException(
-                    "no other voter has a majority; if the group is new, run wcn voter init first"));
+  /** Returns whether {@code group} no longer counts on this voter; if it does, asks it not to. */
+  boolean leave(VoterStatus group) throws IOException {
     if (!group.hasMember(config.self().peer())) {
       return true;
     }
+    List<VoterAddress> members = config.locate(group.members());
     List<VoterAddress> rest =
-        group.members().stream()
-            .filter(member -> !member.peer().equals(config.self().peer()))
-            .toList();
-    change(rest, group.members(), rest);
+        members.stream().filter(member -> !member.equals(config.self())).toList();
+    change(group.founding().orElseThrow().id(), rest, members, rest);
     return false;
   }
 
-  /** Asks the group to add this voter, unless it is a member or there is no majority to ask. */
-  void join() throws IOException {
-    Optional<VoterStatus> group = askGroup();
-    if (group.isPresent() && !group.get().hasMember(config.self().peer())) {
-      List<VoterAddress> members = group.get().members();
-      change(members, members, Stream.concat(members.stream(), Stream.of(config.self())).toList());
+  /** Asks {@code group} to add this voter, unless it is a member. */
+  void join(VoterStatus group) throws IOException {
+    if (!group.hasMember(config.self().peer())) {
+      List<VoterAddress> members = config.locate(group.members());
+      change(
+          group.founding().orElseThrow().id(),
+          members,
+          members,
+          Stream.concat(members.stream(), Stream.of(config.self())).toList());
     }
   }
 
-  /** Removes those of {@code members} that the owner has not named in {@code allowed}. */
-  void removeOthers(List<VoterAddress> members, List<PeerId> allowed) throws IOException {
+  /**
+   * Removes those of {@code members} that the owner has not named in {@code allowed}.
+   *
+   * @throws IOException also if those who stay would have no majority now
+   */
+  void removeOthers(UUID founding, List<VoterAddress> members, List<PeerId> allowed)
+      throws IOException {
     List<VoterAddress> rest =
         members.stream().filter(member -> allowed.contains(member.peer())).toList();
-    if (!rest.isEmpty() && rest.size() < members.size()) {
-      change(members, members, rest);
+    if (rest.isEmpty() || rest.size() == members.size()) {
+      return;
     }
+    Optional<String> danger =
+        VoterRules.lossOfMajority(
+            VoterAddress.peers(members), allowed, VoterHealth.healthy(VoterHealth.of(rest)));
+    if (danger.isPresent()) {
+      throw new IOException(danger.get());
+    }
+    change(founding, members, members, rest);
   }
 
-  private Optional<VoterStatus> askGroup() {
-    return config.askOthers().stream().filter(VoterStatus::hasQuorum).findFirst();
-  }
-
-  private void change(List<VoterAddress> asked, List<VoterAddress> from, List<VoterAddress> to)
+  private void change(
+      UUID founding, List<VoterAddress> asked, List<VoterAddress> from, List<VoterAddress> to)
       throws IOException {
     SetConfigurationRequest.Arguments change =
         SetConfigurationRequest.Arguments.newBuilder()
@@ -80,7 +88,7 @@ final class Membership {
             .setServersInNewConf(RatisSetup.peers(to))
             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
             .build();
-    try (RaftClient client = setup.client(asked, CHANGE_TIMEOUT)) {
+    try (RaftClient client = setup.client(founding, asked, CHANGE_TIMEOUT)) {
       RaftClientReply reply = client.admin().setConfiguration(change);
       if (!reply.isSuccess()) {
         throw new IOException("the leader did not change the members", reply.getException());

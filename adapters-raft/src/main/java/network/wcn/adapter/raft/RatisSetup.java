@@ -2,6 +2,7 @@ package network.wcn.adapter.raft;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -31,25 +32,58 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Configures Ratis for a few small changes a day, over a wide-area network, with mutual TLS. */
 final class RatisSetup {
-  /** The same in every group: groups are kept apart by the voters' keys. */
-  static final RaftGroupId GROUP =
-      RaftGroupId.valueOf(UUID.fromString("77636e2d-7261-6674-0000-000000000001"));
-
   static final int ENTRIES_PER_SNAPSHOT = 50;
 
+  private static final int KEPT_SNAPSHOTS = 3;
+
   private final VoterConfig config;
-  private final Parameters tls = new Parameters();
+  private final Parameters parameters = new Parameters();
 
   RatisSetup(VoterConfig config, KeyManager identity, Predicate<PeerId> isVoter) {
     this.config = config;
-    GrpcConfigKeys.TLS.setConf(tls, new GrpcTlsConfig(identity, new PeerTls(isVoter), true));
-    // Else a port that is taken ends the process, without a word of ours.
-    ExitUtils.disableSystemExit();
+    GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(identity, new PeerTls(isVoter), true));
+    AddresseeCheck addressee = new AddresseeCheck(peer(config.self()).getId());
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters, (server, _) -> server.intercept(addressee));
+    keepFromExiting();
   }
 
+  /**
+   * Ratis would end the process for a port that is taken. It also replaces the process' handler of
+   * uncaught exceptions, which has to end a server that is out of memory.
+   */
+  private static synchronized void keepFromExiting() {
+    Thread.UncaughtExceptionHandler ours = Thread.getDefaultUncaughtExceptionHandler();
+    ExitUtils.disableSystemExit();
+    Thread.setDefaultUncaughtExceptionHandler(ours);
+  }
+
+  /** Returns a server that has not started. Ratis refuses every message of another founding. */
   RaftServer server(VoterDirectory directory, LedgerStateMachine machine) throws IOException {
+    // Whoever is no founder learns the members from its log, or from the leader.
+    RaftServer server =
+        RaftServer.newBuilder()
+            .setServerId(peer(config.self()).getId())
+            .setGroup(
+                group(
+                    directory.founding().orElseThrow(),
+                    directory.isFounder() ? config.voters() : List.of()))
+            .setOption(
+                directory.hasLog()
+                    ? RaftStorage.StartupOption.RECOVER
+                    : RaftStorage.StartupOption.FORMAT)
+            .setStateMachine(machine)
+            .setProperties(serverProperties(directory.storage()))
+            .setParameters(parameters)
+            .build();
+    // Ratis keeps the first address that it hears of a peer, so these win over those in the log.
+    server.getServerRpc().addRaftPeers(peers(config.others()));
+    return server;
+  }
+
+  RaftProperties serverProperties(Path storage) {
     RaftProperties properties = new RaftProperties();
-    RaftServerConfigKeys.setStorageDir(properties, List.of(directory.storage().toFile()));
+    RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
     GrpcConfigKeys.Server.setPort(properties, config.self().peerPort());
     config
         .bindAddress()
@@ -64,42 +98,39 @@ final class RatisSetup {
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, ENTRIES_PER_SNAPSHOT);
-    RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 3);
+    RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, KEPT_SNAPSHOTS);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     RaftServerConfigKeys.Log.setPurgeGap(properties, ENTRIES_PER_SNAPSHOT);
-    // Whoever is no founder learns the members from its log, or from the leader.
-    return RaftServer.newBuilder()
-        .setServerId(peer(config.self()).getId())
-        .setGroup(group(directory.isFounder() ? config.voters() : List.of()))
-        .setOption(
-            directory.hasLog()
-                ? RaftStorage.StartupOption.RECOVER
-                : RaftStorage.StartupOption.FORMAT)
-        .setStateMachine(machine)
-        .setProperties(properties)
-        .setParameters(tls)
-        .build();
+    // An older snapshot can stand in for a damaged one only with the entries since.
+    RaftServerConfigKeys.Log.setPurgePreservationLogNum(
+        properties, KEPT_SNAPSHOTS * ENTRIES_PER_SNAPSHOT);
+    // Cuts off a torn entry. StoredLog has checked before that the voter can do without it.
+    RaftServerConfigKeys.Log.setCorruptionPolicy(
+        properties, RaftServerConfigKeys.Log.CorruptionPolicy.WARN_AND_RETURN);
+    // By default a pause of a minute, as of a suspended machine, closes the server.
+    RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
+    return properties;
   }
 
   /**
    * Returns a client that looks for the leader among {@code members}, from the first on, and gives
    * up soon.
    */
-  RaftClient client(List<VoterAddress> members, Duration requestTimeout) {
+  RaftClient client(UUID founding, List<VoterAddress> members, Duration requestTimeout) {
     RaftProperties properties = new RaftProperties();
     RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(requestTimeout.toMillis()));
     return RaftClient.newBuilder()
-        .setRaftGroup(group(members))
+        .setRaftGroup(group(founding, members))
         .setLeaderId(members.isEmpty() ? null : peer(members.getFirst()).getId())
         .setProperties(properties)
-        .setParameters(tls)
+        .setParameters(parameters)
         .setRetryPolicy(
             RetryPolicies.retryUpToMaximumCountWithFixedSleep(members.size() + 2, millis(50)))
         .build();
   }
 
-  private static RaftGroup group(List<VoterAddress> members) {
-    return RaftGroup.valueOf(GROUP, peers(members));
+  private static RaftGroup group(UUID founding, List<VoterAddress> members) {
+    return RaftGroup.valueOf(RaftGroupId.valueOf(founding), peers(members));
   }
 
   static List<RaftPeer> peers(List<VoterAddress> voters) {
@@ -113,7 +144,12 @@ final class RatisSetup {
         .build();
   }
 
-  static VoterAddress voter(RaftPeer peer) {
+  /** Returns the voters that Ratis means, at the addresses in the settings. */
+  List<VoterAddress> voters(List<RaftPeer> peers) {
+    return config.locate(peers.stream().map(RatisSetup::voter).toList());
+  }
+
+  private static VoterAddress voter(RaftPeer peer) {
     URI url = URI.create("//" + peer.getAddress());
     return new VoterAddress(
         PeerId.parse(peer.getId().toString()), url.getHost(), url.getPort() - 1);

@@ -5,19 +5,30 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.group.GroupState;
 import network.wcn.domain.group.Outcome;
+import network.wcn.domain.identity.PeerId;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,10 +39,13 @@ final class Replica implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Replica.class);
   private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
 
   private final RatisSetup setup;
   private final RaftServer server;
+  private final RaftGroupId group;
   private final RaftServer.Division division;
+  private final LedgerStateMachine machine;
   private final ClientId self = ClientId.randomId();
   private final AtomicLong callCount = new AtomicLong();
 
@@ -41,11 +55,47 @@ final class Replica implements AutoCloseable {
   @GuardedBy("this")
   private List<VoterAddress> forwarderMembers = List.of();
 
-  /** Takes a server that has started. */
-  Replica(RatisSetup setup, RaftServer server) throws IOException {
+  private Replica(RatisSetup setup, RaftServer server, UUID founding, LedgerStateMachine machine)
+      throws IOException {
     this.setup = setup;
     this.server = server;
-    this.division = server.getDivision(RatisSetup.GROUP);
+    this.group = RaftGroupId.valueOf(founding);
+    this.division = server.getDivision(group);
+    this.machine = machine;
+  }
+
+  /** Starts Ratis in a directory that has a founding. */
+  static Replica start(RatisSetup setup, VoterDirectory directory) throws IOException {
+    LedgerStateMachine machine = new LedgerStateMachine(directory.progress());
+    RaftServer server = setup.server(directory, machine);
+    try {
+      server.start();
+      return new Replica(setup, server, directory.founding().orElseThrow(), machine);
+    } catch (IOException | RuntimeException e) {
+      server.close();
+      throw e;
+    }
+  }
+
+  LedgerStateMachine.Applied applied() {
+    return machine.applied();
+  }
+
+  /**
+   * Returns the state after all entries of the log. The last ones may have been acknowledged by a
+   * leader that died before it told this voter so.
+   */
+  Optional<GroupState> newestState() {
+    long index = machine.getLastAppliedTermIndex().getIndex();
+    Optional<GroupState> state = applied().state();
+    try {
+      for (LogEntryProto entry; (entry = division.getRaftLog().get(++index)) != null; ) {
+        state = LedgerStateMachine.after(state, entry);
+      }
+    } catch (IOException e) {
+      log.warn("The end of the log cannot be read", e);
+    }
+    return state;
   }
 
   /**
@@ -84,7 +134,7 @@ final class Replica implements AutoCloseable {
         RaftClientRequest.newBuilder()
             .setClientId(self)
             .setServerId(server.getId())
-            .setGroupId(RatisSetup.GROUP)
+            .setGroupId(group)
             .setCallId(callCount.incrementAndGet())
             .setMessage(message)
             .setType(type)
@@ -108,7 +158,7 @@ final class Replica implements AutoCloseable {
     List<VoterAddress> members = members();
     if (forwarder == null || !members.equals(forwarderMembers)) {
       closeForwarder();
-      forwarder = setup.client(members, WRITE_TIMEOUT);
+      forwarder = setup.client(group.getUuid(), members, WRITE_TIMEOUT);
       forwarderMembers = members;
     }
     return forwarder;
@@ -123,12 +173,35 @@ final class Replica implements AutoCloseable {
   /** Returns those who vote; the leader comes first. */
   List<VoterAddress> members() {
     RaftPeerId leader = division.getInfo().getLeaderId();
-    return division.getRaftConf().getCurrentPeers().stream()
-        .sorted(
-            Comparator.comparing((RaftPeer peer) -> !peer.getId().equals(leader))
-                .thenComparing(peer -> peer.getId().toString()))
-        .map(RatisSetup::voter)
-        .toList();
+    return setup.voters(
+        division.getRaftConf().getCurrentPeers().stream()
+            .sorted(
+                Comparator.comparing((RaftPeer peer) -> !peer.getId().equals(leader))
+                    .thenComparing(peer -> peer.getId().toString()))
+            .toList());
+  }
+
+  /** Returns the last entry that each member has committed, as far as this one has heard. */
+  Map<PeerId, Long> committed() {
+    return division.getCommitInfos().stream()
+        .filter(info -> !info.getServer().getId().isEmpty())
+        .collect(
+            Collectors.toMap(
+                info -> PeerId.parse(info.getServer().getId().toStringUtf8()),
+                CommitInfoProto::getCommitIndex,
+                Math::max));
+  }
+
+  /** Returns how many members have not answered the leader lately; 0 on a follower. */
+  long silentCount() {
+    return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+        .filter(follower -> follower.getLastRpcElapsedTimeMs() > MAX_SILENCE.toMillis())
+        .count();
+  }
+
+  long lastIndex() {
+    return Math.max(
+        division.getRaftLog().getNextIndex() - 1, division.getRaftLog().getSnapshotIndex());
   }
 
   /**
@@ -143,13 +216,30 @@ final class Replica implements AutoCloseable {
     }
   }
 
+  /** Asks Ratis to give up the leadership, and does not wait for that. */
+  void stepDown() {
+    try {
+      Future<?> _ =
+          server.transferLeadershipAsync(
+              new TransferLeadershipRequest(
+                  self,
+                  server.getId(),
+                  group,
+                  callCount.incrementAndGet(),
+                  null,
+                  WRITE_TIMEOUT.toMillis()));
+    } catch (IOException e) {
+      log.warn("This voter cannot give up the leadership", e);
+    }
+  }
+
   boolean isLeader() {
     return division.getInfo().isLeader();
   }
 
   /** Returns whether Ratis has stopped by itself: after a fault of the disk, or a removal. */
   boolean hasStopped() {
-    return division.getInfo().getLifeCycleState().isClosingOrClosed();
+    return machine.hasFailed() || division.getInfo().getLifeCycleState().isClosingOrClosed();
   }
 
   long term() {

@@ -1,7 +1,6 @@
 package network.wcn.adapter.raft;
 
 import java.math.BigInteger;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
@@ -34,7 +33,12 @@ sealed interface Reply {
 
   record Done(Outcome outcome) implements Reply {}
 
+  /** Carries no founding, standing or committed entries. */
   record Description(VoterStatus status) implements Reply {}
+
+  record Inspection(VoterStatus status) implements Reply {}
+
+  record Exported(ViewBackup backup) implements Reply {}
 
   default void write(PostcardWriter out) {
     switch (this) {
@@ -49,18 +53,15 @@ sealed interface Reply {
         out.list(state.events(), LedgerCodec::put);
       }
       case Done(Outcome outcome) -> GroupCodec.put(LedgerCodec.tagged(out, 3), outcome);
-      case Description(VoterStatus status) -> {
-        LedgerCodec.tagged(out, 4).bool(status.isLeader());
-        out.bool(status.hasQuorum());
-        out.list(status.members(), (_, member) -> out.string(member.toString()));
-        out.option(status.network(), LedgerCodec::put);
-        LedgerCodec.put(out, status.version());
-      }
+      case Description(VoterStatus status) ->
+          StatusCodec.putDescription(LedgerCodec.tagged(out, 4), status);
+      case Inspection(VoterStatus status) -> StatusCodec.put(LedgerCodec.tagged(out, 5), status);
+      case Exported(ViewBackup backup) -> LedgerCodec.tagged(out, 6).bytes(backup.encode());
     }
   }
 
   static Reply read(PostcardReader in) {
-    return switch (in.variant(5)) {
+    return switch (in.variant(7)) {
       case 0 -> new Unavailable(in.string());
       case 1 -> new NoNetwork();
       case 2 ->
@@ -72,14 +73,9 @@ sealed interface Reply {
               in.option(LedgerCodec::ledger),
               in.list(1, LedgerCodec::event));
       case 3 -> new Done(GroupCodec.outcome(in));
-      default ->
-          new Description(
-              new VoterStatus(
-                  in.bool(),
-                  in.bool(),
-                  in.list(1, _ -> VoterAddress.of(URI.create(in.string()))),
-                  in.option(LedgerCodec::account),
-                  LedgerCodec.number(in)));
+      case 4 -> new Description(StatusCodec.description(in));
+      case 5 -> new Inspection(StatusCodec.status(in));
+      default -> new Exported(ViewBackup.decode(in.bytes()));
     };
   }
 }

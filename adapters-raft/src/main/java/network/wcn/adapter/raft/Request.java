@@ -6,7 +6,10 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
-/** What a node or a command asks of a voter. */
+/**
+ * What a node or a command asks of a voter. One that a voter does not know, it rejects as
+ * malformed.
+ */
 sealed interface Request {
   /** Enough for the longest data of one operator. */
   int MAX_BYTES = 128 << 10;
@@ -28,8 +31,14 @@ sealed interface Request {
 
   record Submit(SignedCommand signed) implements Request {}
 
-  /** Asks for the voter's own {@link VoterStatus}, which needs no majority. */
+  /** Asks for the parts of {@link VoterStatus} that every release knows. */
   record Describe() implements Request {}
+
+  /** Asks for the voter's whole {@link VoterStatus}, which needs no majority. */
+  record Inspect() implements Request {}
+
+  /** Asks for the newest view that this one voter has, which needs no majority. */
+  record Export() implements Request {}
 
   default void write(PostcardWriter out) {
     switch (this) {
@@ -40,14 +49,18 @@ sealed interface Request {
       }
       case Submit(SignedCommand signed) -> signed.write(LedgerCodec.tagged(out, 1));
       case Describe _ -> out.variant(2);
+      case Inspect _ -> out.variant(3);
+      case Export _ -> out.variant(4);
     }
   }
 
   static Request read(PostcardReader in) {
-    return switch (in.variant(3)) {
+    return switch (in.variant(5)) {
       case 0 -> new Read(LedgerCodec.account(in), in.bool(), in.option(LedgerCodec::number));
       case 1 -> new Submit(SignedCommand.read(in));
-      default -> new Describe();
+      case 2 -> new Describe();
+      case 3 -> new Inspect();
+      default -> new Export();
     };
   }
 }

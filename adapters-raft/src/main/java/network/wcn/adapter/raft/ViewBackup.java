@@ -1,6 +1,7 @@
 package network.wcn.adapter.raft;
 
 import network.wcn.domain.Bytes;
+import network.wcn.domain.group.GroupState;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ledger;
@@ -19,6 +20,10 @@ public record ViewBackup(OperatorId network, ContractView view) {
   public static ViewBackup decode(Bytes file) {
     return CheckedFormat.BACKUP.decode(
         file, in -> new ViewBackup(LedgerCodec.account(in), LedgerCodec.ledger(in).view()));
+  }
+
+  static ViewBackup of(GroupState state) {
+    return new ViewBackup(state.network(), state.ledger().view());
   }
 
   public Bytes encode() {

@@ -1,26 +1,30 @@
 package network.wcn.adapter.raft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
+import network.wcn.adapter.raft.VoterStatus.Phase;
 import network.wcn.domain.group.GroupState;
 import network.wcn.domain.group.VoterRules;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
-import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One of the processes that keep a network's view by Raft.
  *
- * <p>Once a second it looks after its place in the group: see {@link Membership}.
+ * <p>Once a second it looks after its place in the group: see {@link Admission} and {@link
+ * Membership}.
  */
 public final class Voter implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Voter.class);
@@ -32,14 +36,15 @@ public final class Voter implements AutoCloseable {
   private final VoterConfig config;
   private final VoterDirectory directory;
   private final Listener listener;
-  private final LedgerStateMachine machine = new LedgerStateMachine();
-  private final RatisSetup setup;
-  private final Membership membership;
+  private final Participation participation;
   private final ClientPort port;
   private final Ticker ticker = Ticker.system();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private volatile Optional<Replica> replica = Optional.empty();
   private volatile boolean hasQuorum;
+  private volatile Optional<ViewBackup> exported = Optional.empty();
+
+  @GuardedBy("this")
+  private boolean isReleased;
 
   // Used by the thread that looks after the membership.
   private List<VoterAddress> loggedMembers = List.of();
@@ -50,7 +55,10 @@ public final class Voter implements AutoCloseable {
     /** Says, again and again, whether the voter is a member and has a majority behind it. */
     void onQuorum(boolean hasQuorum);
 
-    /** The voter no longer takes part: its disk has failed, or the group has removed it. */
+    /**
+     * The voter no longer takes part: Raft does not start, its disk has failed, or the group has
+     * removed it.
+     */
     void onStopped();
   }
 
@@ -60,20 +68,31 @@ public final class Voter implements AutoCloseable {
     this.directory = directory;
     this.listener = listener;
     KeyManager identity = PeerTls.keyManager(config.key());
-    this.setup = new RatisSetup(config, identity, this::isVoter);
-    this.membership = new Membership(config, setup);
+    this.participation =
+        new Participation(config, directory, new RatisSetup(config, identity, this::isVoter));
     this.port =
         new ClientPort(
-            config, identity, new VoterService(config.founder(), machine, () -> replica, metrics));
+            config, identity, new VoterService(config.founder(), participation, metrics));
     metrics.gauge("wcn_raft_quorum", () -> hasQuorum ? 1 : 0);
-    metrics.gauge("wcn_raft_leader", () -> replica.filter(Replica::isLeader).isPresent() ? 1 : 0);
+    metrics.gauge("wcn_raft_leader", () -> replica().filter(Replica::isLeader).isPresent() ? 1 : 0);
     metrics.gauge("wcn_raft_members", () -> members().size());
-    metrics.gauge("wcn_raft_term", () -> replica.map(Replica::term).orElse(0L).doubleValue());
-    metrics.gauge("wcn_raft_view_version", () -> machine.applied().version().doubleValue());
+    metrics.gauge(
+        "wcn_raft_silent_members",
+        () -> replica().map(Replica::silentCount).orElse(0L).doubleValue());
+    metrics.gauge("wcn_raft_term", () -> replica().map(Replica::term).orElse(0L).doubleValue());
+    metrics.gauge("wcn_raft_view_version", () -> versionOf(appliedView()));
+    metrics.gauge("wcn_raft_export_version", () -> versionOf(exported));
+    for (Phase phase : Phase.values()) {
+      metrics.gauge(
+          "wcn_raft_phase",
+          () -> participation.standing().phase() == phase ? 1 : 0,
+          "phase",
+          phase.text());
+    }
   }
 
   /**
-   * Starts a voter. With an empty directory it joins the others.
+   * Starts a voter. With an empty or damaged directory it joins the others.
    *
    * @throws IOException if the directory or a port cannot be used, or there is no group to join
    */
@@ -83,17 +102,13 @@ public final class Voter implements AutoCloseable {
     Voter voter;
     try {
       voter = new Voter(config, directory, listener, metrics);
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       directory.close();
       throw e;
     }
     try {
-      if (directory.isFounder() || directory.hasLog()) {
-        voter.startReplica();
-      } else if (config.others().isEmpty()) {
-        throw new IOException(
-            config.directory()
-                + " is empty and there is no other voter; for a new group run wcn voter init");
+      if (config.others().isEmpty()) {
+        voter.startAlone();
       }
     } catch (IOException e) {
       voter.close();
@@ -103,71 +118,113 @@ public final class Voter implements AutoCloseable {
     return voter;
   }
 
-  private synchronized void startReplica() throws IOException {
-    if (closed.getCount() == 0) {
-      return;
-    }
-    RaftServer server = setup.server(directory, machine);
-    try {
-      server.start();
-      replica = Optional.of(new Replica(setup, server));
-      nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);
-    } catch (IOException | RuntimeException e) {
-      server.close();
+  /** The only voter of a group has nobody to wait for. */
+  private void startAlone() throws IOException {
+    participation.tryToStart(List.of());
+    if (replica().isEmpty()) {
       throw new IOException(
-          "Raft does not start in "
-              + config.directory()
-              + " with TCP port "
-              + config.self().peerPort(),
-          e);
+          "there is no other voter, and the one in %s cannot start: %s"
+              .formatted(config.directory(), participation.standing().reason()));
     }
+  }
+
+  /**
+   * Tells the voter, again and again, whether its disk has stopped answering. Meanwhile it leaves
+   * the leadership to others, and does not count as healthy.
+   */
+  public void setDiskStalled(boolean isStalled) {
+    participation.setDiskStalled(isStalled);
+  }
+
+  private Optional<Replica> replica() {
+    return participation.replica();
   }
 
   private List<VoterAddress> members() {
-    return replica.map(Replica::members).orElse(List.of());
+    return replica().map(Replica::members).orElse(List.of());
   }
 
-  private List<PeerId> namedByOwner() {
-    return machine.applied().state().map(GroupState::voters).orElse(List.of());
+  private Optional<GroupState> applied() {
+    return replica().flatMap(running -> running.applied().state());
+  }
+
+  private Optional<ViewBackup> appliedView() {
+    return applied().map(ViewBackup::of);
+  }
+
+  private static double versionOf(Optional<ViewBackup> backup) {
+    return backup.map(known -> known.view().version().doubleValue()).orElse(0.0);
   }
 
   private boolean isVoter(PeerId peer) {
-    List<PeerId> configured = config.voters().stream().map(VoterAddress::peer).toList();
-    List<PeerId> allowed = VoterRules.admitted(config.key().peerId(), namedByOwner(), configured);
-    return allowed.contains(peer)
-        || members().stream().map(VoterAddress::peer).anyMatch(peer::equals);
+    List<PeerId> namedByOwner = applied().map(GroupState::voters).orElse(List.of());
+    return VoterRules.admitted(
+                config.self().peer(), namedByOwner, VoterAddress.peers(config.voters()))
+            .contains(peer)
+        || VoterAddress.peers(members()).contains(peer);
   }
 
   private void watch() {
-    String lastProblem = "";
+    Map<String, Class<?>> lastProblems = new HashMap<>();
     do {
-      if (replica.filter(Replica::hasStopped).isPresent() && closed.getCount() > 0) {
+      if (replica().filter(Replica::hasStopped).isPresent() && closed.getCount() > 0) {
         listener.onStopped();
         return;
       }
       try {
-        check();
-        lastProblem = "";
-      } catch (IOException | RuntimeException e) {
-        if (!lastProblem.equals(e.getClass().getName()) && closed.getCount() > 0) {
-          log.atWarn().setCause(e).log("The members of the group cannot be changed now");
-        }
-        lastProblem = e.getClass().getName();
+        attempt(this::keepExport, "The view cannot be exported", lastProblems);
+        attempt(this::check, "The members of the group cannot be changed now", lastProblems);
+      } catch (Participation.NoStartException e) {
+        log.error("The voter cannot start", e);
+        listener.onStopped();
+        return;
       }
     } while (!awaitClosed());
   }
 
-  private void check() throws IOException {
-    if (replica.isEmpty()) {
-      if (membership.leave()) {
-        startReplica();
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  /**
+   * Runs a step that is tried again a second later, and logs a failure unless it is the last one
+   * again.
+   */
+  private void attempt(Step step, String message, Map<String, Class<?>> lastProblems)
+      throws Participation.NoStartException {
+    try {
+      step.run();
+      lastProblems.remove(message);
+    } catch (Participation.NoStartException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      if (lastProblems.put(message, e.getClass()) != e.getClass() && closed.getCount() > 0) {
+        log.atWarn().setCause(e).log(message);
       }
+    }
+  }
+
+  private synchronized void keepExport() throws IOException {
+    Optional<ViewBackup> view = appliedView();
+    if (view.isPresent() && !view.equals(exported) && !isReleased) {
+      directory.exports().add(view.get());
+      exported = view;
+    }
+  }
+
+  private void check() throws IOException {
+    Optional<Replica> current = replica();
+    if (current.isEmpty()) {
+      exported = Optional.empty();
+      List<VoterHealth> others = VoterHealth.of(config.others());
+      if (closed.getCount() > 0) {
+        participation.tryToStart(others);
+      }
+      nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);
       return;
     }
-    Replica running = replica.get();
-    hasQuorum =
-        running.catchUp()
-            && members().stream().map(VoterAddress::peer).anyMatch(config.key().peerId()::equals);
+    Replica running = current.get();
+    hasQuorum = running.catchUp() && running.members().contains(config.self());
     listener.onQuorum(hasQuorum);
     logChange(hasQuorum ? running.members() : List.of());
     if (!hasQuorum) {
@@ -175,13 +232,13 @@ public final class Voter implements AutoCloseable {
         running.reconnect();
         nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);
       }
-      membership.join();
+      participation.seekMajority(running, VoterHealth.of(config.others()));
       return;
     }
     nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);
     directory.endFounding();
     if (running.isLeader()) {
-      membership.removeOthers(members(), namedByOwner());
+      participation.removeOthers(running);
     }
   }
 
@@ -217,11 +274,12 @@ public final class Voter implements AutoCloseable {
       return;
     }
     closed.countDown();
-    try (directory) {
+    try (directory;
+        participation) {
       port.close();
-      if (replica.isPresent()) {
-        replica.get().close();
-      }
+      keepExport();
+    } finally {
+      isReleased = true;
     }
   }
 }

@@ -1,6 +1,7 @@
 package network.wcn.adapter.raft;
 
 import java.net.URI;
+import java.util.List;
 import network.wcn.domain.identity.PeerId;
 
 /**
@@ -9,7 +10,7 @@ import network.wcn.domain.identity.PeerId;
  * @param port TCP port for nodes and commands; the voters talk to each other on the next one
  */
 public record VoterAddress(PeerId peer, String host, int port) {
-  static final String SCHEME = "raft";
+  public static final String SCHEME = "raft";
 
   private static final int MAX_PORT = 65_534;
 
@@ -47,9 +48,18 @@ public record VoterAddress(PeerId peer, String host, int port) {
     return new VoterAddress(peer, url.getHost(), url.getPort());
   }
 
+  public static List<PeerId> peers(List<VoterAddress> voters) {
+    return voters.stream().map(VoterAddress::peer).toList();
+  }
+
   /** Returns the TCP port on which only other voters are admitted. */
   public int peerPort() {
     return port + 1;
+  }
+
+  /** Returns where nodes and commands reach the voter, for people. */
+  public String hostAndPort() {
+    return host + ":" + port;
   }
 
   public URI url() {
@@ -58,6 +68,6 @@ public record VoterAddress(PeerId peer, String host, int port) {
 
   @Override
   public String toString() {
-    return SCHEME + "://" + peer + "@" + host + ":" + port;
+    return SCHEME + "://" + peer + "@" + hostAndPort();
   }
 }

@@ -2,16 +2,13 @@ package network.wcn.adapter.raft;
 
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.port.cluster.ChainException;
 import network.wcn.wire.identity.SecretKey;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a voter needs to run.
@@ -55,16 +52,14 @@ public record VoterConfig(
     return voters.stream().filter(voter -> !voter.peer().equals(key.peerId())).toList();
   }
 
-  /** Returns what those of the others say that answer. */
-  List<VoterStatus> askOthers() {
-    List<VoterStatus> answers = new ArrayList<>();
-    for (VoterAddress other : others()) {
-      try {
-        answers.add(VoterLink.statusOf(other));
-      } catch (ChainException e) {
-        LoggerFactory.getLogger(VoterConfig.class).debug("A voter does not answer", e);
-      }
-    }
-    return answers;
+  /** Returns {@code members} at the addresses that the settings give, as far as they name them. */
+  List<VoterAddress> locate(List<VoterAddress> members) {
+    return members.stream()
+        .map(member ->
+            voters.stream()
+                .filter(voter -> voter.peer().equals(member.peer()))
+                .findFirst()
+                .orElse(member))
+        .toList();
   }
 }

@@ -1,10 +1,22 @@
 package network.wcn.adapter.raft;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.group.Founding;
+import network.wcn.domain.group.LogProgress;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 
@@ -12,44 +24,92 @@ import network.wcn.port.storage.engine.ProcessLock;
  * The directory of a voter, locked while it is open.
  *
  * <ul>
- *   <li>{@code FORMAT} names the layout and the voter.
+ *   <li>{@code FORMAT} names the layout, the voter and its founding. It has format 1 while there is
+ *       no founding, and for the shared one, so that earlier releases still open it.
  *   <li>{@code FOUNDER} is there from {@link #init} until the new group has had a leader.
- *   <li>{@code raft/} holds the vote, the log and the snapshots.
+ *   <li>{@code PROGRESS}: see {@link ProgressFile}.
+ *   <li>{@code raft/FOUNDING/} holds the vote, the log and the snapshots.
+ *   <li>{@code exports/}: see {@link KeptExports}.
+ *   <li>{@code damaged/} holds what the voter had before it last joined anew.
  * </ul>
  */
 public final class VoterDirectory implements AutoCloseable {
   private static final String FORMAT = "FORMAT";
   private static final String FOUNDER = "FOUNDER";
   private static final String LOCK = "LOCK";
+  private static final String PROGRESS = "PROGRESS";
+  private static final String RAFT = "raft";
+  private static final String EXPORTS = "exports";
+  private static final String DAMAGED = "damaged";
+
+  private static final Pattern FORMAT_LINE =
+      Pattern.compile(
+          "wcn-raft (?:1 (\\w+)|2 (\\w+) (\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}))");
+
+  /** What to do with a directory that cannot vote again. */
+  static final String REMEDY =
+      "wcn voter export saves its view; move the directory away, and the voter joins the others";
 
   private final Path directory;
+  private final PeerId voter;
   private final ProcessLock lock;
+  private final ProgressFile progress;
+  private volatile Optional<UUID> founding;
 
-  private VoterDirectory(Path directory, ProcessLock lock) {
+  private VoterDirectory(Path directory, PeerId voter, ProcessLock lock) throws IOException {
     this.directory = directory;
+    this.voter = voter;
     this.lock = lock;
+    Optional<UUID> named = claim(directory.resolve(FORMAT), voter);
+    this.progress = new ProgressFile(directory.resolve(PROGRESS));
+    boolean isOfSharedFounding =
+        Files.exists(directory.resolve(RAFT).resolve(Founding.SHARED_ID.toString()));
+    this.founding = named.or(() -> Optional.of(Founding.SHARED_ID).filter(_ -> isOfSharedFounding));
   }
 
   /**
    * Makes a voter one of the first of a new group.
    *
-   * @throws IOException if the directory has been used, or another voter has a network: a voter
-   *     that took part in it with an empty log could make the group lose changes
+   * @throws IOException if the directory has been used, or another voter has a network
    */
   public static void init(VoterConfig config) throws IOException {
     try (VoterDirectory opened = open(config)) {
       if (opened.isFounder()) {
         return;
       }
-      if (opened.hasLog()) {
+      if (opened.isUsed()) {
         throw new IOException(config.directory() + " belongs to a group already");
       }
-      if (config.askOthers().stream().anyMatch(other -> other.network().isPresent())) {
-        throw new IOException(
-            "the other voters keep a network already; start this one without init, and it joins them");
+      for (VoterHealth other : VoterHealth.of(config.others())) {
+        if (other.status().flatMap(VoterStatus::network).isPresent()) {
+          throw new IOException(
+              other.isHealthy()
+                  ? "the other voters keep a network already; start this one without init, and it joins them"
+                  : "the voter at %s keeps a network already, without a majority; to restore it, run wcn voter export there and stop that voter first"
+                      .formatted(other.address().hostAndPort()));
+        }
       }
       FileTree.replace(config.directory().resolve(FOUNDER), Bytes.empty());
     }
+  }
+
+  /**
+   * Returns the newest view in any file of a voter's directory, however damaged the others are. It
+   * changes nothing, and the voter may be running.
+   *
+   * @throws IOException if the directory is missing, or may not be read
+   */
+  public static Optional<ViewBackup> export(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw new NoSuchFileException(directory.toString());
+    }
+    List<ViewBackup> found = new ArrayList<>();
+    Path storage = directory.resolve(RAFT);
+    for (String name : Files.isDirectory(storage) ? FileTree.namesIn(storage) : List.<String>of()) {
+      StoredLog.read(storage.resolve(name)).state().map(ViewBackup::of).ifPresent(found::add);
+    }
+    new KeptExports(directory.resolve(EXPORTS)).newest().ifPresent(found::add);
+    return found.stream().max(Comparator.comparing(backup -> backup.view().version()));
   }
 
   static VoterDirectory open(VoterConfig config) throws IOException {
@@ -57,47 +117,106 @@ public final class VoterDirectory implements AutoCloseable {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
     }
-    Path file = directory.resolve(FORMAT);
-    if (!Files.exists(file)
+    if (!Files.exists(directory.resolve(FORMAT))
         && !Set.of(LOCK, FORMAT + ".partial", "lost+found")
             .containsAll(FileTree.namesIn(directory))) {
-      throw new IOException(directory + " is neither empty nor the directory of a voter");
+      throw new IOException(
+          Files.exists(directory.resolve(RAFT))
+              ? directory + " has lost its file " + FORMAT + ". " + REMEDY
+              : directory + " is neither empty nor the directory of a voter");
     }
     ProcessLock lock =
         ProcessLock.take(directory, LOCK)
             .orElseThrow(() -> new IOException(directory + " is used by a voter that runs"));
     try {
-      claim(file, "wcn-raft 1 " + config.key().peerId());
-      return new VoterDirectory(directory, lock);
+      return new VoterDirectory(directory, config.key().peerId(), lock);
     } catch (IOException e) {
       lock.close();
       throw e;
     }
   }
 
-  private static void claim(Path file, String format) throws IOException {
+  /** Returns the founding that the file names. */
+  private static Optional<UUID> claim(Path file, PeerId voter) throws IOException {
     if (!Files.exists(file)) {
-      FileTree.replace(file, Bytes.utf8(format + "\n"));
+      FileTree.replace(file, format(voter, Founding.SHARED_ID));
     }
-    String found = Files.readString(file).strip();
-    if (!found.equals(format)) {
+    String found = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII).strip();
+    Matcher line = FORMAT_LINE.matcher(found);
+    if (!line.matches()) {
       throw new IOException(
-          file
-              + " says \""
-              + found
-              + "\", not \""
-              + format
-              + "\": it belongs to another key, program or release");
+          file + " is damaged, or of another program or a later release. " + REMEDY);
     }
+    String owner = line.group(1) != null ? line.group(1) : line.group(2);
+    if (!voter.toString().equals(owner)) {
+      throw new IOException(
+          "%s belongs to another key: it names the voter %s, and SECRET_KEY is that of %s"
+              .formatted(file, owner, voter));
+    }
+    return Optional.ofNullable(line.group(3)).map(UUID::fromString);
+  }
+
+  private static Bytes format(PeerId voter, UUID founding) {
+    return Bytes.utf8(
+        founding.equals(Founding.SHARED_ID)
+            ? "wcn-raft 1 " + voter + "\n"
+            : "wcn-raft 2 " + voter + " " + founding + "\n");
+  }
+
+  Optional<UUID> founding() {
+    return founding;
+  }
+
+  /**
+   * Begins an empty log in the group of {@code next}. What was there goes to {@code damaged/}, in
+   * the place of what that held.
+   */
+  void begin(UUID next) throws IOException {
+    Path aside = directory.resolve(DAMAGED);
+    if (Files.exists(storage())) {
+      FileTree.remove(aside);
+    }
+    for (String name : List.of(RAFT, EXPORTS)) {
+      if (Files.exists(directory.resolve(name))) {
+        FileTree.remove(Files.createDirectories(aside).resolve(name));
+        Files.move(directory.resolve(name), aside.resolve(name));
+      }
+    }
+    FileTree.sync(directory);
+    progress.update(_ -> LogProgress.NONE);
+    FileTree.replace(directory.resolve(FORMAT), format(voter, next));
+    founding = Optional.of(next);
   }
 
   Path storage() {
-    return directory.resolve("raft");
+    return directory.resolve(RAFT);
+  }
+
+  ProgressFile progress() {
+    return progress;
+  }
+
+  KeptExports exports() {
+    return new KeptExports(directory.resolve(EXPORTS));
+  }
+
+  /** Reads the files of Ratis; the directory has a founding. */
+  StoredLog readLog() throws IOException {
+    return StoredLog.read(storage().resolve(founding.orElseThrow().toString()));
   }
 
   boolean hasLog() {
-    return Files.exists(
-        storage().resolve(RatisSetup.GROUP.getUuid().toString()).resolve("current/raft-meta"));
+    return founding
+        .filter(id -> Files.exists(storage().resolve(id.toString()).resolve(StoredLog.VOTE)))
+        .isPresent();
+  }
+
+  /** Returns whether Ratis has stored anything here, whether or not that is still there. */
+  boolean isUsed() throws IOException {
+    return !progress.reached().equals(LogProgress.NONE)
+        || (Files.exists(storage())
+            && FileTree.filesOf(storage()).stream()
+                .anyMatch(file -> !file.endsWith("in_use.lock")));
   }
 
   boolean isFounder() {

@@ -4,10 +4,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLContext;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.group.Founding;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.wire.MalformedMessageException;
 
@@ -40,17 +45,53 @@ public final class VoterLink implements AutoCloseable {
    */
   public static VoterStatus statusOf(VoterAddress voter) {
     try (VoterLink link = to(voter)) {
-      if (link.ask(new Request.Describe()) instanceof Reply.Description(VoterStatus status)) {
-        return status;
-      }
-      throw new ChainException(link + " does not describe itself");
+      return link.ask(new Request.Inspect()) instanceof Reply.Inspection(VoterStatus status)
+          ? status
+          : link.statusOfEarlierRelease();
     } catch (IOException e) {
-      throw new ChainException(voter.host() + ":" + voter.port() + ": " + reason(e), e);
+      throw new ChainException(voter.hostAndPort() + ": " + reason(e), e);
+    }
+  }
+
+  /** Such a voter is of the shared founding, and names its group only in the answer to a read. */
+  private VoterStatus statusOfEarlierRelease() throws IOException {
+    if (!(ask(new Request.Describe()) instanceof Reply.Description(VoterStatus status))) {
+      throw new IOException("it does not describe itself");
+    }
+    if (!status.hasQuorum() && status.network().isEmpty()) {
+      return status;
+    }
+    Optional<Bytes> group =
+        status.hasQuorum() && ask(Request.Read.VERSION) instanceof Reply.State state
+            ? Optional.of(state.group())
+            : Optional.empty();
+    return status.with(
+        Optional.of(new Founding(Founding.SHARED_ID, group)), status.standing(), Map.of());
+  }
+
+  /**
+   * Returns the newest view that one voter has, whether or not a majority is behind it.
+   *
+   * @throws ChainException if it does not answer, or has no view
+   */
+  public static ViewBackup exportOf(VoterAddress voter) {
+    try (VoterLink link = to(voter)) {
+      return switch (link.ask(new Request.Export())) {
+        case Reply.Exported(ViewBackup backup) -> backup;
+        case Reply.NoNetwork _ -> throw new IOException("it has no network");
+        default ->
+            throw new IOException(
+                "it is of an earlier release; run wcn voter export of this one on its machine");
+      };
+    } catch (IOException e) {
+      throw new ChainException(voter.hostAndPort() + ": " + reason(e), e);
     }
   }
 
   static String reason(Exception failure) {
-    return Objects.requireNonNullElse(failure.getMessage(), "the connection ended");
+    return failure instanceof UnknownHostException
+        ? "the name does not resolve"
+        : Objects.requireNonNullElse(failure.getMessage(), "the connection ended");
   }
 
   Reply ask(Request request) throws IOException {
@@ -114,6 +155,6 @@ public final class VoterLink implements AutoCloseable {
 
   @Override
   public String toString() {
-    return address.host() + ":" + address.port();
+    return address.hostAndPort();
   }
 }

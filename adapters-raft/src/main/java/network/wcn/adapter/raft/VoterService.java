@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.group.Command;
 import network.wcn.domain.group.GroupState;
 import network.wcn.domain.group.Outcome;
 import network.wcn.domain.group.VoterRules;
@@ -26,25 +26,23 @@ final class VoterService {
 
   private static final Reply NO_MAJORITY = new Reply.Unavailable("it has no majority");
 
+  /** Shorter than a client waits for the answer to its command. */
+  private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(3);
+
   private final OperatorId founder;
-  private final LedgerStateMachine machine;
-  private final Supplier<Optional<Replica>> replica;
+  private final Participation voter;
   private final Metrics metrics;
 
-  /** {@code replica} is empty while the voter waits to be removed from its group. */
-  VoterService(
-      OperatorId founder,
-      LedgerStateMachine machine,
-      Supplier<Optional<Replica>> replica,
-      Metrics metrics) {
+  VoterService(OperatorId founder, Participation voter, Metrics metrics) {
     this.founder = founder;
-    this.machine = machine;
-    this.replica = replica;
+    this.voter = voter;
     this.metrics = metrics;
   }
 
   int maxRequestBytes() {
-    return machine.applied().state().isEmpty() ? Request.MAX_FOUNDING_BYTES : Request.MAX_BYTES;
+    return voter.replica().flatMap(log -> log.applied().state()).isEmpty()
+        ? Request.MAX_FOUNDING_BYTES
+        : Request.MAX_BYTES;
   }
 
   Reply answer(Bytes frame) {
@@ -54,28 +52,21 @@ final class VoterService {
     } catch (MalformedMessageException e) {
       return rejected(Outcome.Cause.MALFORMED, VoterLink.reason(e));
     }
-    Optional<Replica> current = replica.get().filter(Replica::catchUp);
+    Optional<Replica> current = voter.replica().filter(Replica::catchUp);
     return switch (request) {
-      case Request.Describe _ -> new Reply.Description(status(current.isPresent()));
-      case Request.Read read -> current.map(_ -> read(read)).orElse(NO_MAJORITY);
+      case Request.Describe _ -> new Reply.Description(voter.status(current.isPresent()));
+      case Request.Inspect _ -> new Reply.Inspection(voter.status(current.isPresent()));
+      case Request.Export _ ->
+          voter.newestView().<Reply>map(Reply.Exported::new).orElseGet(Reply.NoNetwork::new);
+      case Request.Read read -> current.map(log -> read(log, read)).orElse(NO_MAJORITY);
       case Request.Submit(SignedCommand signed) ->
           current.map(log -> submit(log, signed)).orElse(NO_MAJORITY);
     };
   }
 
-  private VoterStatus status(boolean hasQuorum) {
-    LedgerStateMachine.Applied applied = machine.applied();
-    return new VoterStatus(
-        replica.get().filter(Replica::isLeader).isPresent(),
-        hasQuorum,
-        replica.get().map(Replica::members).orElse(List.of()),
-        applied.state().map(GroupState::network),
-        applied.version());
-  }
-
-  private Reply read(Request.Read read) {
-    read.after().ifPresent(this::awaitOtherVersion);
-    LedgerStateMachine.Applied applied = machine.applied();
+  private static Reply read(Replica log, Request.Read read) {
+    read.after().ifPresent(known -> awaitOtherVersion(log.applied(), known));
+    LedgerStateMachine.Applied applied = log.applied();
     if (applied.state().isEmpty()) {
       return new Reply.NoNetwork();
     }
@@ -90,8 +81,7 @@ final class VoterService {
         applied.events().stream().filter(event -> event.version().compareTo(after) > 0).toList());
   }
 
-  private void awaitOtherVersion(BigInteger known) {
-    LedgerStateMachine.Applied applied = machine.applied();
+  private static void awaitOtherVersion(LedgerStateMachine.Applied applied, BigInteger known) {
     try {
       if (applied.version().equals(known)) {
         boolean _ = applied.replaced().await(LONG_POLL.toMillis(), TimeUnit.MILLISECONDS);
@@ -103,12 +93,14 @@ final class VoterService {
 
   private Reply submit(Replica log, SignedCommand signed) {
     long now = WallClock.system().unixSeconds();
-    GroupState.Step trial = signed.applyTo(machine.applied().state(), now);
+    GroupState.Step trial = signed.applyTo(log.applied().state(), now);
     if (trial.next().isEmpty()) {
       return done(trial.outcome());
     }
-    List<PeerId> members = log.members().stream().map(VoterAddress::peer).toList();
-    Optional<String> objection = VoterRules.objection(signed.command(), founder, members);
+    List<VoterAddress> members = log.members();
+    Optional<String> objection =
+        VoterRules.objection(signed.command(), founder, VoterAddress.peers(members))
+            .or(() -> lossOfMajority(signed.command(), members));
     if (objection.isPresent()) {
       return rejected(Outcome.Cause.NOT_ALLOWED, objection.get());
     }
@@ -117,6 +109,19 @@ final class VoterService {
     } catch (IOException e) {
       return new Reply.Unavailable("the leader did not answer: " + e.getMessage());
     }
+  }
+
+  private static Optional<String> lossOfMajority(Command command, List<VoterAddress> members) {
+    if (!(command.action() instanceof Command.SetVoters(List<PeerId> named))
+        || named.containsAll(VoterAddress.peers(members))) {
+      return Optional.empty();
+    }
+    List<VoterAddress> staying =
+        members.stream().filter(member -> named.contains(member.peer())).toList();
+    return VoterRules.lossOfMajority(
+        VoterAddress.peers(members),
+        named,
+        VoterHealth.healthy(VoterHealth.of(staying, HEALTH_TIMEOUT)));
   }
 
   Reply rejected(Outcome.Cause cause, String detail) {

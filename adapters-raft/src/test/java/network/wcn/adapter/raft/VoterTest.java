@@ -1,6 +1,7 @@
 package network.wcn.adapter.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.group.Outcome;
 import network.wcn.domain.membership.ContractCall;
@@ -25,7 +27,14 @@ import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.wire.identity.SecretKey;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,9 +68,71 @@ class VoterTest {
 
   private static boolean readsAtThePeerPort(SingleVoter group, SecretKey key) throws IOException {
     RatisSetup setup = new RatisSetup(group.config, PeerTls.keyManager(key), _ -> true);
-    try (RaftClient client = setup.client(group.config.voters(), Duration.ofSeconds(10))) {
+    try (RaftClient client =
+        setup.client(
+            VoterLink.statusOf(group.config.self()).founding().orElseThrow().id(),
+            group.config.voters(),
+            Duration.ofSeconds(10))) {
       return client.io().sendReadOnly(Message.EMPTY).isSuccess();
     }
+  }
+
+  @Test
+  void aVoterAnswersNoRequestForAVoteThatIsMeantForAnother() throws IOException {
+    try (SingleVoter group = new SingleVoter(directory.resolve("one")).deploy(SingleVoter.GENESIS);
+        VoterDirectory empty =
+            VoterDirectory.open(
+                new VoterConfig(
+                    group.config.key(),
+                    directory.resolve("caller"),
+                    group.config.voters(),
+                    group.config.founder(),
+                    group.config.bindAddress()))) {
+      VoterAddress self = group.config.self();
+      VoterAddress misled = new VoterAddress(SecretKey.random().peerId(), self.host(), self.port());
+      empty.begin(VoterLink.statusOf(self).founding().orElseThrow().id());
+      RatisSetup setup =
+          new RatisSetup(group.config, PeerTls.keyManager(group.config.key()), _ -> true);
+      try (RaftServer caller = setup.server(empty, new LedgerStateMachine(empty.progress()))) {
+        caller.getServerRpc().addRaftPeers(RatisSetup.peers(List.of(self, misled)));
+
+        assertFalse(askForAVote(caller, self).getServerReply().getSuccess());
+        assertSays(
+            "this voter is " + self.peer(),
+            assertThrows(RuntimeException.class, () -> askForAVote(caller, misled)));
+      }
+    }
+  }
+
+  private static RequestVoteReplyProto askForAVote(RaftServer caller, VoterAddress voter)
+      throws IOException {
+    RaftRpcRequestProto.Builder envelope =
+        RaftRpcRequestProto.newBuilder()
+            .setRequestorId(caller.getId().toByteString())
+            .setReplyId(RaftPeerId.valueOf(voter.peer().toString()).toByteString())
+            .setRaftGroupId(
+                ProtoUtils.toRaftGroupIdProtoBuilder(caller.getGroupIds().iterator().next()));
+    return caller
+        .getServerRpc()
+        .requestVote(
+            RequestVoteRequestProto.newBuilder()
+                .setServerRequest(envelope)
+                .setPreVote(true)
+                .build());
+  }
+
+  @Test
+  void ratisEndsNoServerAfterAPauseAndLeavesUncaughtErrorsToTheProcess() {
+    Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+    VoterConfig config = new LocalVoters(directory, 1).config(0);
+
+    RatisSetup setup = new RatisSetup(config, PeerTls.keyManager(config.key()), _ -> true);
+
+    assertEquals(before, Thread.getDefaultUncaughtExceptionHandler());
+    assertFalse(String.valueOf(before).contains("ratis"), String.valueOf(before));
+    assertTrue(
+        RaftServerConfigKeys.closeThreshold(setup.serverProperties(directory)).toLong(TimeUnit.DAYS)
+            > 365);
   }
 
   @Test

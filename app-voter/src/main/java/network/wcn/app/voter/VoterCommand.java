@@ -1,18 +1,23 @@
 package network.wcn.app.voter;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.voter.wiring.DirectoryExport;
 import network.wcn.app.voter.wiring.VoterDoctor;
 import network.wcn.app.voter.wiring.VoterServer;
 import network.wcn.app.voter.wiring.VoterSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code wcn voter}: the commands of a voter. */
 @Command(
@@ -50,6 +55,23 @@ public final class VoterCommand extends CommandGroup {
   void init(@Mixin Output output) {
     URI url = new VoterServer(VoterSettings.from(variables)).init();
     output.answer("ready to start: " + url, new JsonObject().put("url", url.toString()));
+  }
+
+  @Command(
+      name = "export",
+      description = {
+        "Writes the newest view in a voter's directory into a file for wcn admin import.",
+        "It needs no key and no majority. The voter may be stopped, and its directory damaged."
+      })
+  void export(
+      @Mixin Output output,
+      @Parameters(paramLabel = "FILE", description = "It holds no key.") Path file,
+      @Option(names = "--dir", paramLabel = "DIRECTORY", description = "Else RAFT_DIR.")
+          Optional<Path> directory,
+      @Option(names = "--force", description = "Replace the file if it exists.")
+          boolean mayReplace) {
+    DirectoryExport.write(
+        directory.orElseGet(() -> VoterSettings.directory(variables)), file, mayReplace, output);
   }
 
   @Command(

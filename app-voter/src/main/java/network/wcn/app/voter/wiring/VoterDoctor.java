@@ -1,17 +1,22 @@
 package network.wcn.app.voter.wiring;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.adapter.raft.VoterConfig;
-import network.wcn.adapter.raft.VoterLink;
+import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterStatus;
+import network.wcn.adapter.raft.VoterStatus.Phase;
 import network.wcn.app.base.doctor.Checkup;
+import network.wcn.app.base.doctor.Checkup.Verdict;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.port.cluster.ChainException;
 
 /** Finds problems for {@code wcn voter doctor}: in the settings, and by asking every voter. */
 public final class VoterDoctor {
@@ -29,31 +34,74 @@ public final class VoterDoctor {
   }
 
   private void group(VoterConfig config) {
-    List<VoterStatus> answers =
-        config.voters().stream().flatMap(voter -> ask(voter).stream()).toList();
-    Optional<VoterStatus> current = answers.stream().filter(VoterStatus::hasQuorum).findFirst();
+    List<VoterHealth> voters = VoterHealth.of(config.voters());
+    Optional<VoterStatus> current = VoterHealth.majorityOf(voters);
+    voters.forEach(voter -> voter(voter, voter.address().equals(config.self())));
     checkup.require(
         "majority",
         current.isPresent(),
         current.isPresent() ? "there is a leader" : "no voter has one behind it",
         "start most of the voters and open both ports between them; a new group needs wcn voter init on each");
+    founding(voters);
     current.ifPresent(status -> members(config, status));
+    voters.stream().filter(VoterHealth::isHealthy).forEach(voter -> addresses(config, voter));
   }
 
-  private Optional<VoterStatus> ask(VoterAddress voter) {
-    String name = "voter " + voter.host() + ":" + voter.port();
-    try {
-      VoterStatus status = VoterLink.statusOf(voter);
+  private void voter(VoterHealth voter, boolean isThisOne) {
+    String name = "voter " + voter.address().hostAndPort();
+    if (voter.isHealthy()) {
+      VoterStatus status = voter.status().orElseThrow();
       String role = status.isLeader() ? "leads" : "follows";
-      checkup.recommend(
-          name,
-          status.hasQuorum(),
-          status.hasQuorum() ? role + ", version " + status.version() : "reaches no leader",
-          "open TCP " + voter.peerPort() + " between the voters, and read its log");
-      return Optional.of(status);
-    } catch (ChainException e) {
-      checkup.recommend(name, false, String.valueOf(e.getMessage()), "start it, or open its port");
-      return Optional.empty();
+      checkup.add(name, Verdict.OK, role + ", version " + status.version(), "");
+      return;
+    }
+    boolean isDamaged =
+        voter.status().filter(status -> status.standing().phase() == Phase.DAMAGED).isPresent();
+    checkup.add(
+        name,
+        isThisOne && isDamaged ? Verdict.FAIL : Verdict.WARN,
+        voter.problem().orElseThrow(),
+        "");
+  }
+
+  private void founding(List<VoterHealth> voters) {
+    Map<String, Founding> byHost = new LinkedHashMap<>();
+    for (VoterHealth voter : voters) {
+      voter
+          .status()
+          .flatMap(VoterStatus::founding)
+          .ifPresent(founding -> byHost.put(voter.address().hostAndPort(), founding));
+    }
+    if (byHost.isEmpty()) {
+      return;
+    }
+    boolean isOne =
+        byHost.values().stream()
+            .noneMatch(one -> byHost.values().stream().anyMatch(one::differsFrom));
+    checkup.require(
+        "founding",
+        isOne,
+        isOne
+            ? byHost.values().iterator().next().name()
+            : byHost.entrySet().stream()
+                .map(voter -> voter.getKey() + " is of " + voter.getValue().name())
+                .collect(Collectors.joining(", ")),
+        "move away the directories from before the last restore");
+  }
+
+  /** Each voter dials the addresses in its own settings. */
+  private void addresses(VoterConfig config, VoterHealth voter) {
+    List<VoterAddress> outdated =
+        voter.status().orElseThrow().members().stream()
+            .filter(member -> VoterAddress.peers(config.voters()).contains(member.peer()))
+            .filter(member -> !config.voters().contains(member))
+            .toList();
+    if (!outdated.isEmpty()) {
+      checkup.add(
+          "addresses",
+          Verdict.WARN,
+          voter.address().hostAndPort() + " dials " + outdated,
+          "give all voters the same RAFT_VOTERS, and restart them one after another");
     }
   }
 
@@ -64,7 +112,9 @@ public final class VoterDoctor {
         count >= 3 && count % 2 == 1,
         count + ", of which " + (count - 1) / 2 + " may fail",
         "run three or five");
-    boolean isAsSet = Set.copyOf(status.members()).equals(Set.copyOf(config.voters()));
+    boolean isAsSet =
+        Set.copyOf(VoterAddress.peers(status.members()))
+            .equals(Set.copyOf(VoterAddress.peers(config.voters())));
     checkup.recommend(
         "members",
         isAsSet,

@@ -3,11 +3,16 @@ package network.wcn.app.voter.wiring;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import network.wcn.adapter.raft.Voter;
 import network.wcn.adapter.raft.VoterConfig;
 import network.wcn.adapter.raft.VoterDirectory;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.disk.DiskWatchdog;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
@@ -16,6 +21,7 @@ import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,13 +62,29 @@ public final class VoterServer {
   public void start(Lifecycle lifecycle, Readiness readiness) {
     PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
     readiness.set(Unready.NO_QUORUM, true);
+    DiskWatchdog disk = new DiskWatchdog(readiness, metrics, Ticker.system());
+    lifecycle.onClose("disk watchdog", disk);
     new ServedPorts(lifecycle)
-        .openHttp(metricsPort, HealthRoutes.of(metrics, readiness, () -> true), Set.of());
+        .openHttp(metricsPort, HealthRoutes.of(metrics, readiness, disk::isLive), Set.of());
+    Voter voter;
     try {
-      lifecycle.onClose("voter", Voter.start(config, listener(readiness), metrics));
+      voter = Voter.start(config, listener(readiness), metrics);
     } catch (IOException e) {
       throw new StartException("Failed to start the voter", e);
     }
+    lifecycle.onClose("voter", voter);
+    // Not earlier: the file of a probe would make a new directory look like somebody else's.
+    disk.start(config.directory());
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("raft-disk").daemon().factory());
+    lifecycle.onClose("disk timer", timer::shutdown);
+    Future<?> _ =
+        timer.scheduleWithFixedDelay(
+            FatalErrors.reporting(() -> voter.setDiskStalled(disk.isStalled())),
+            1,
+            1,
+            TimeUnit.SECONDS);
     log.atInfo().addKeyValue("url", config.self()).log("The voter runs");
   }
 
@@ -75,7 +97,7 @@ public final class VoterServer {
 
       @Override
       public void onStopped() {
-        log.error("Raft has stopped: the group has removed this voter, or its disk has failed");
+        log.error("Raft has stopped: the group has removed this voter, or an error above says why");
         Runtime.getRuntime().halt(ExitStatus.FAILED);
       }
     };

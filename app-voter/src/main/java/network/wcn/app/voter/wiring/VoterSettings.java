@@ -39,8 +39,7 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
             "SECRET_KEY",
             SettingType.SECRET_KEY,
             "identity of the server, made by `wcn key generate`");
-    Path directory =
-        in.required("RAFT_DIR", SettingType.PATH, "where the log and the snapshots are kept");
+    Path directory = directory(in);
     List<VoterAddress> voters =
         in.required(
             VOTERS,
@@ -65,6 +64,20 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
       in.problem(VOTERS, "is wrong: " + e.getMessage(), "every voter once");
     }
     return new VoterSettings(config, metricsPort);
+  }
+
+  private static Path directory(Environment in) {
+    return in.required("RAFT_DIR", SettingType.PATH, "where the log and the snapshots are kept");
+  }
+
+  /**
+   * Returns only the directory in {@code variables}.
+   *
+   * @throws ConfigurationException if they name none
+   */
+  public static Path directory(Map<String, String> variables) {
+    Environment in = new Environment(variables);
+    return in.finish(directory(in));
   }
 
   /**

@@ -1,0 +1,188 @@
+package network.wcn.adapter.raft;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import network.wcn.adapter.raft.VoterStatus.Phase;
+import network.wcn.adapter.raft.VoterStatus.Standing;
+import network.wcn.domain.group.Founding;
+import network.wcn.domain.group.FoundingRules;
+import network.wcn.domain.group.FoundingRules.Choice;
+import network.wcn.domain.group.FoundingRules.Report;
+import network.wcn.domain.group.GroupState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a voter may start Raft with its directory, and prepares the directory for it.
+ *
+ * <pre>
+ * the directory is                  the voter
+ * of another founding               stays out until its operator moves the directory away
+ * initialised                       agrees on a founding with the other first voters
+ * whole                             starts
+ * flawed, but has lost nothing      joins anew if the others have a majority, else repairs it
+ * empty, or has lost something      joins anew, once the others have a majority
+ * </pre>
+ *
+ * <p>Used by one thread.
+ */
+final class Admission {
+  private static final Logger log = LoggerFactory.getLogger(Admission.class);
+
+  private final VoterConfig config;
+  private final VoterDirectory directory;
+  private final Membership membership;
+
+  /** The directory's log; read once, since nothing changes it while Raft does not run. */
+  private final Optional<StoredLog> stored;
+
+  Admission(VoterConfig config, VoterDirectory directory, Membership membership)
+      throws IOException {
+    this.config = config;
+    this.directory = directory;
+    this.membership = membership;
+    this.stored =
+        directory.founding().isPresent() && directory.isUsed()
+            ? Optional.of(directory.readLog())
+            : Optional.empty();
+  }
+
+  /** Returns the newest state in the directory's log. */
+  Optional<GroupState> state() {
+    return stored.flatMap(StoredLog::state);
+  }
+
+  /** Takes one step, given what the others say. Raft may start if the voter then is running. */
+  Standing decide(List<VoterHealth> others) throws IOException {
+    Optional<VoterStatus> group = VoterHealth.majorityOf(others);
+    Optional<Report> rival = rival(state(), others);
+    if (rival.isPresent()) {
+      // Two founders may draw at the same moment. The one that loses has stored nothing.
+      boolean hasLostTheDraw =
+          rival.get().hasQuorum() && directory.isFounder() && state().isEmpty();
+      return hasLostTheDraw ? join(group, Optional.empty()) : stayOut(rival.get());
+    }
+    if (!directory.isUsed()) {
+      return directory.isFounder() ? found(others) : join(group, Optional.empty());
+    }
+    if (stored.isEmpty()) {
+      return join(group, Optional.of("it has no log of the founding that FORMAT names"));
+    }
+    long committed = committedByThisVoter(others);
+    directory.progress().update(reached -> reached.atLeast(0, committed));
+    Optional<String> loss = stored.get().loss(directory.progress().reached());
+    Optional<String> flaw = stored.get().flaw();
+    if (loss.isPresent() || (flaw.isPresent() && group.isPresent())) {
+      return join(group, loss.or(() -> flaw));
+    }
+    flaw.ifPresent(found ->
+        log.atWarn()
+            .addKeyValue("found", found)
+            .log("The voter's directory is repaired; it holds all that the voter had applied"));
+    stored.get().repair();
+    return Standing.RUNNING;
+  }
+
+  /** Returns whether what the others say forbids a replica that runs to go on. */
+  boolean forbids(Replica running, List<VoterHealth> others) {
+    // A voter that is being added is behind its former self, and the group knows that.
+    boolean isBeingAdded =
+        VoterHealth.majorityOf(others)
+            .filter(group -> !group.hasMember(config.self().peer()))
+            .isPresent();
+    return rival(running.applied().state(), others).isPresent()
+        || (!isBeingAdded && committedByThisVoter(others) > running.lastIndex());
+  }
+
+  private Optional<Founding> founding(Optional<GroupState> state) {
+    return directory.founding().map(id -> new Founding(id, state.map(GroupState::group)));
+  }
+
+  private Optional<Report> rival(Optional<GroupState> state, List<VoterHealth> others) {
+    return founding(state)
+        .flatMap(own -> FoundingRules.rival(own, config.voters().size(), reports(others)));
+  }
+
+  /** Returns the last entry that others have seen this voter commit. It shows an older copy. */
+  private long committedByThisVoter(List<VoterHealth> others) {
+    Founding own = founding(state()).orElseThrow();
+    return others.stream()
+        .flatMap(other -> other.status().stream())
+        .filter(status -> status.founding().filter(theirs -> !own.differsFrom(theirs)).isPresent())
+        .mapToLong(status -> status.committed().getOrDefault(config.self().peer(), -1L))
+        .filter(index -> index > 0) // Ratis says 0 of a member that it has not heard.
+        .max()
+        .orElse(-1);
+  }
+
+  private Standing stayOut(Report rival) {
+    String own = founding(state()).orElseThrow().name();
+    String theirs = rival.founding().orElseThrow().name();
+    return rival.hasQuorum()
+        ? new Standing(
+            Phase.OTHER_FOUNDING,
+            "its directory is of the founding %s, and the other voters are of %s: they were restored, or keep another network. %s"
+                .formatted(own, theirs, VoterDirectory.REMEDY))
+        : new Standing(
+            Phase.WAITING,
+            "its directory is of the founding %s, that of %s is of %s, and neither has a majority; start the other voters"
+                .formatted(own, rival.peer(), theirs));
+  }
+
+  private Standing found(List<VoterHealth> others) throws IOException {
+    if (directory.founding().isPresent()) {
+      return Standing.RUNNING;
+    }
+    return switch (FoundingRules.choose(
+        config.self().peer(), config.voters().size(), reports(others))) {
+      case Choice.Adopt(Founding founding) -> begin(founding.id());
+      case Choice.Draw _ -> begin(UUID.randomUUID());
+      case Choice.Join _ -> join(VoterHealth.majorityOf(others), Optional.empty());
+      case Choice.Wait _ ->
+          new Standing(
+              Phase.FOUNDING,
+              "it waits for most of the voters; run wcn voter init on each, and start them");
+    };
+  }
+
+  private Standing begin(UUID founding) throws IOException {
+    directory.begin(founding);
+    log.atInfo().addKeyValue("founding", founding).log("The voter begins a new log");
+    return Standing.RUNNING;
+  }
+
+  private Standing join(Optional<VoterStatus> group, Optional<String> damage) throws IOException {
+    if (group.isPresent() && membership.leave(group.get())) {
+      directory.endFounding();
+      return begin(group.get().founding().orElseThrow().id());
+    }
+    String cause =
+        damage.map(found -> "its directory is damaged: " + found).orElse("it has no log");
+    String next;
+    if (group.isPresent()) {
+      next = "It joins the others as a new member";
+    } else if (damage.isPresent()) {
+      next =
+          "It joins anew once the other voters have a majority. If they cannot, restore the group from wcn voter export";
+    } else {
+      next = "It joins once the other voters have a majority. A new group needs wcn voter init";
+    }
+    return new Standing(damage.isPresent() ? Phase.DAMAGED : Phase.JOINING, cause + ". " + next);
+  }
+
+  private static List<Report> reports(List<VoterHealth> others) {
+    return others.stream()
+        .flatMap(other ->
+            other.status().stream()
+                .map(status ->
+                    new Report(
+                        other.address().peer(),
+                        status.founding(),
+                        status.standing().phase() == Phase.FOUNDING,
+                        status.hasQuorum(),
+                        status.network().isPresent())))
+        .toList();
+  }
+}

@@ -1,0 +1,171 @@
+package network.wcn.adapter.raft;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.adapter.raft.VoterStatus.Phase;
+import network.wcn.adapter.raft.VoterStatus.Standing;
+import network.wcn.domain.group.Founding;
+import network.wcn.domain.group.GroupState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * A voter's part in its group: a {@link Replica} while {@link Admission} allows one, and otherwise
+ * the reason and what the directory holds. One thread changes it; any may ask.
+ */
+final class Participation implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(Participation.class);
+  private static final Standing STALLED =
+      new Standing(Phase.DISK_STALLED, "its disk does not answer; dmesg says why");
+
+  private final VoterConfig config;
+  private final VoterDirectory directory;
+  private final RatisSetup setup;
+  private final Membership membership;
+  private volatile Admission admission;
+  private volatile Optional<ViewBackup> storedView;
+  private volatile Optional<Replica> replica = Optional.empty();
+  private volatile Standing standing;
+  private volatile boolean isDiskStalled;
+  private volatile boolean isClosed;
+
+  /** Thrown when Ratis does not start, which no further try changes. */
+  static final class NoStartException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NoStartException(VoterConfig config, Exception cause) {
+      super(
+          "Raft does not start in %s with TCP port %d"
+              .formatted(config.directory(), config.self().peerPort()),
+          cause);
+    }
+  }
+
+  Participation(VoterConfig config, VoterDirectory directory, RatisSetup setup) throws IOException {
+    this.config = config;
+    this.directory = directory;
+    this.setup = setup;
+    this.membership = new Membership(config, setup);
+    this.admission = new Admission(config, directory, membership);
+    this.storedView = VoterDirectory.export(config.directory());
+    this.standing = starting();
+  }
+
+  /** Other founders must know of this one at once, or two would draw a founding. */
+  private Standing starting() {
+    boolean isUnfounded = directory.isFounder() && directory.founding().isEmpty();
+    return new Standing(isUnfounded ? Phase.FOUNDING : Phase.WAITING, "it is starting");
+  }
+
+  Optional<Replica> replica() {
+    return replica;
+  }
+
+  Standing standing() {
+    return isDiskStalled ? STALLED : standing;
+  }
+
+  /** A leader commits nothing that it has not stored itself, so another one has to take over. */
+  void setDiskStalled(boolean isStalled) {
+    isDiskStalled = isStalled;
+    replica
+        .filter(running -> isStalled && running.isLeader() && running.members().size() > 1)
+        .ifPresent(Replica::stepDown);
+  }
+
+  /** Starts the replica if the voter may; else takes a step towards that. */
+  void tryToStart(List<VoterHealth> others) throws IOException {
+    Standing next = admission.decide(others);
+    if (next.phase() == Phase.RUNNING) {
+      start();
+    } else if (!next.equals(standing)) {
+      log.atLevel(next.phase() == Phase.FOUNDING ? Level.INFO : Level.WARN)
+          .addKeyValue("state", next.phase().text())
+          .addKeyValue("reason", next.reason())
+          .log("This voter does not vote");
+    }
+    standing = next;
+  }
+
+  private synchronized void start() throws IOException {
+    if (isClosed) {
+      return;
+    }
+    try {
+      // The directory may have been emptied.
+      if (!directory.hasLog()) {
+        readDirectory();
+      }
+      replica = Optional.of(Replica.start(setup, directory));
+    } catch (IOException | RuntimeException e) {
+      throw new NoStartException(config, e);
+    }
+  }
+
+  private void readDirectory() throws IOException {
+    admission = new Admission(config, directory, membership);
+    storedView = VoterDirectory.export(config.directory());
+  }
+
+  /** For a replica without a majority: stops it if the others forbid it, else asks to be added. */
+  void seekMajority(Replica running, List<VoterHealth> others) throws IOException {
+    if (admission.forbids(running, others)) {
+      stop(running);
+      return;
+    }
+    Optional<VoterStatus> group = VoterHealth.majorityOf(others);
+    if (group.isPresent()) {
+      membership.join(group.get());
+    }
+  }
+
+  private synchronized void stop(Replica running) throws IOException {
+    standing = starting();
+    replica = Optional.empty();
+    running.close();
+    readDirectory();
+  }
+
+  /** For the leader: removes the members that the owner has left out. */
+  void removeOthers(Replica leader) throws IOException {
+    membership.removeOthers(
+        directory.founding().orElseThrow(),
+        leader.members(),
+        leader.applied().state().map(GroupState::voters).orElse(List.of()));
+  }
+
+  /** Returns the newest view that this voter has, whether or not a majority has confirmed it. */
+  Optional<ViewBackup> newestView() {
+    return replica.flatMap(Replica::newestState).map(ViewBackup::of).or(() -> storedView);
+  }
+
+  VoterStatus status(boolean hasQuorum) {
+    Optional<Replica> running = replica;
+    Optional<GroupState> applied = running.flatMap(one -> one.applied().state());
+    // Without a majority, Ratis may not have applied yet what the directory holds.
+    Optional<GroupState> state = hasQuorum ? applied : applied.or(admission::state);
+    Optional<ViewBackup> view =
+        state.map(ViewBackup::of).or(() -> storedView.filter(_ -> !hasQuorum));
+    return new VoterStatus(
+        running.filter(Replica::isLeader).isPresent(),
+        hasQuorum && !isDiskStalled,
+        running.map(Replica::members).orElse(List.of()),
+        view.map(ViewBackup::network),
+        view.map(known -> known.view().version()).orElse(BigInteger.ZERO),
+        directory.founding().map(id -> new Founding(id, state.map(GroupState::group))),
+        standing(),
+        running.map(Replica::committed).orElse(Map.of()));
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    isClosed = true;
+    if (replica.isPresent()) {
+      replica.get().close();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package network.wcn.adapter.raft;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.group.LogProgress;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.MalformedMessageException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records how far a voter's log has come, outside the files of Ratis, which does not notice when
+ * the end of its log is gone. It is written after the log, so a crash never leaves it ahead. Safe
+ * for use by many threads.
+ */
+final class ProgressFile {
+  private static final Logger log = LoggerFactory.getLogger(ProgressFile.class);
+
+  private final Path file;
+
+  @GuardedBy("this")
+  private LogProgress reached;
+
+  /** Reads the file. One that is missing or damaged says nothing about the log. */
+  ProgressFile(Path file) throws IOException {
+    this.file = file;
+    this.reached = read(file);
+  }
+
+  private static LogProgress read(Path file) throws IOException {
+    try {
+      return CheckedFormat.PROGRESS.decode(
+          Bytes.wrap(Files.readAllBytes(file)),
+          in -> new LogProgress(in.u64(), in.u64(), in.u64()));
+    } catch (NoSuchFileException _) {
+      return LogProgress.NONE;
+    } catch (MalformedMessageException e) {
+      log.atWarn()
+          .addKeyValue("file", file)
+          .addKeyValue("reason", e.getMessage())
+          .log("A file cannot be read, and is written anew");
+      return LogProgress.NONE;
+    }
+  }
+
+  synchronized LogProgress reached() {
+    return reached;
+  }
+
+  synchronized void update(UnaryOperator<LogProgress> change) throws IOException {
+    LogProgress next = change.apply(reached);
+    if (next.equals(reached)) {
+      return;
+    }
+    FileTree.replace(
+        file,
+        CheckedFormat.PROGRESS.encode(out -> {
+          out.u64(next.term());
+          out.u64(next.index());
+          out.u64(next.membersIndex());
+        }));
+    reached = next;
+  }
+}

@@ -1,0 +1,287 @@
+package network.wcn.adapter.raft;
+
+import static java.util.function.Predicate.not;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+import network.wcn.domain.group.GroupState;
+import network.wcn.domain.group.LogProgress;
+import network.wcn.port.storage.engine.FileTree;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.MD5FileUtil;
+
+/**
+ * Reads the files of Ratis without starting it: how far they reach, what is wrong with them, and
+ * the newest state that they hold. Only {@link #repair} changes them.
+ */
+final class StoredLog {
+  static final String VOTE = "current/raft-meta";
+
+  private static final String MEMBERS = "current/raft-meta.conf";
+
+  private final Path root;
+
+  /** Flaws that lose data for certain. */
+  private final List<String> losses = new ArrayList<>();
+
+  private final List<Path> badSnapshots = new ArrayList<>();
+  private final List<Path> segments = new ArrayList<>();
+  private final List<LogEntryProto> entries = new ArrayList<>();
+  private Optional<Path> snapshot = Optional.empty();
+  private Optional<String> tornEnd = Optional.empty();
+  private Optional<GroupState> state = Optional.empty();
+  private LogProgress held = LogProgress.NONE;
+
+  private StoredLog(Path root) {
+    this.root = root;
+  }
+
+  /**
+   * Reads the directory of one group, which may be missing.
+   *
+   * @throws IOException if a file may not be read; a damaged one is no failure
+   */
+  static StoredLog read(Path root) throws IOException {
+    StoredLog stored = new StoredLog(root);
+    stored.readSnapshots();
+    stored.readSegments();
+    stored.replay();
+    stored.held = new LogProgress(stored.readTerm(), stored.lastIndex(), stored.membersIndex());
+    return stored;
+  }
+
+  /** Returns the state after all entries, also those of which no majority is known. */
+  Optional<GroupState> state() {
+    return state;
+  }
+
+  /** Returns a flaw that may have cost nothing: a torn last entry, or a damaged snapshot. */
+  Optional<String> flaw() {
+    return tornEnd.or(
+        () -> badSnapshots.stream().map(file -> file.getFileName() + " is damaged").findFirst());
+  }
+
+  /** Returns why these files must not vote, if the voter is known to have {@code reached} this. */
+  Optional<String> loss(LogProgress reached) {
+    if (!losses.isEmpty()) {
+      return Optional.of(losses.getFirst());
+    }
+    if (tornEnd.isPresent() && reached.equals(LogProgress.NONE)) {
+      return tornEnd; // Nothing shows that the entry was never acknowledged.
+    }
+    LogProgress known = reached;
+    for (Path file : Stream.concat(badSnapshots.stream(), snapshot.stream()).toList()) {
+      known = known.atLeast(position(file).getTerm(), position(file).getIndex());
+    }
+    if (!entries.isEmpty()) {
+      known = known.atLeast(entries.getLast().getTerm(), -1);
+    }
+    if (held.index() >= 0 && held.membersIndex() < 0) {
+      return Optional.of(MEMBERS + " is lost or damaged");
+    }
+    return held.lossSince(known);
+  }
+
+  /**
+   * Removes what Ratis would fail on. Call it only if there is no {@link #loss}; Ratis itself cuts
+   * off a torn entry.
+   */
+  void repair() throws IOException {
+    for (Path file : badSnapshots) {
+      Files.delete(file);
+    }
+    // One checksum file that cannot be read makes Ratis overlook all snapshots.
+    for (Path file : list("sm")) {
+      if (isSnapshot(file) && storedMd5(file).isEmpty()) {
+        var _ = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+      }
+    }
+    if (endsBeforeSnapshot()) {
+      for (Path file : segments) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  private void readSnapshots() throws IOException {
+    List<Path> oldestFirst =
+        list("sm").stream()
+            .filter(StoredLog::isSnapshot)
+            .sorted(Comparator.comparingLong(file -> position(file).getIndex()))
+            .toList();
+    for (Path file : oldestFirst) {
+      try {
+        Optional<GroupState> read = LedgerStateMachine.readSnapshot(file);
+        if (storedMd5(file)
+            .filter(not(MD5FileUtil.computeMd5ForFile(file.toFile())::equals))
+            .isPresent()) {
+          throw new IOException(file + " is not the snapshot that was written");
+        }
+        state = read;
+        snapshot = Optional.of(file);
+      } catch (AccessDeniedException e) {
+        throw e;
+      } catch (IOException _) {
+        badSnapshots.add(file);
+      }
+    }
+  }
+
+  private static Optional<MD5Hash> storedMd5(Path snapshot) {
+    try {
+      return Optional.ofNullable(MD5FileUtil.readStoredMd5ForFile(snapshot.toFile()));
+    } catch (IOException _) {
+      return Optional.empty(); // The snapshot has a checksum of its own.
+    }
+  }
+
+  private void readSegments() throws IOException {
+    List<LogSegmentPath> found = new ArrayList<>();
+    for (Path file : list("current")) {
+      // Ratis deletes an empty open segment when it is asked about it.
+      if (file.toFile().length() > 0 || !file.toString().contains("log_inprogress_")) {
+        Optional.ofNullable(LogSegmentPath.matchLogSegment(file)).ifPresent(found::add);
+      }
+    }
+    found.sort(Comparator.comparing(LogSegmentPath::getStartEnd));
+    for (LogSegmentPath segment : found) {
+      segments.add(segment.getPath());
+      String name = String.valueOf(segment.getPath().getFileName());
+      if (!read(segment)) {
+        if (segment.equals(found.getLast()) && name.contains("inprogress")) {
+          tornEnd = Optional.of(name + " ends with a torn entry");
+        } else {
+          losses.add(name + " is damaged or cut off");
+        }
+      }
+    }
+  }
+
+  /** Adds the entries of a segment up to the first bad one, and returns whether it is whole. */
+  private boolean read(LogSegmentPath segment) throws AccessDeniedException {
+    try {
+      int _ =
+          LogSegment.readSegmentFile(
+              segment.getPath().toFile(),
+              segment.getStartEnd(),
+              Log.Appender.BUFFER_BYTE_LIMIT_DEFAULT,
+              Log.CorruptionPolicy.EXCEPTION,
+              null,
+              this::add);
+    } catch (AccessDeniedException e) {
+      throw e;
+    } catch (IOException | IllegalStateException _) {
+      return false;
+    }
+    String name = String.valueOf(segment.getPath().getFileName());
+    return name.contains("inprogress")
+        || (!entries.isEmpty() && name.endsWith("-" + entries.getLast().getIndex()));
+  }
+
+  private void add(LogEntryProto entry) {
+    if (!entries.isEmpty() && entry.getIndex() != entries.getLast().getIndex() + 1) {
+      losses.add(
+          "in its log, entry %d follows entry %d"
+              .formatted(entry.getIndex(), entries.getLast().getIndex()));
+    }
+    entries.add(entry);
+  }
+
+  private void replay() {
+    long next = snapshotIndex() + 1;
+    for (LogEntryProto entry : entries) {
+      if (entry.getIndex() > next) {
+        losses.add("neither its log nor a snapshot holds entry " + next);
+        return;
+      }
+      if (entry.getIndex() == next) {
+        state = LedgerStateMachine.after(state, entry);
+        next++;
+      }
+    }
+  }
+
+  private long readTerm() throws IOException {
+    Properties vote = new Properties();
+    try (InputStream in = Files.newInputStream(root.resolve(VOTE))) {
+      vote.load(in);
+      // Ratis needs both. A peer ID that is cut off only keeps the voter from voting in that term.
+      if (vote.containsKey("votedFor")) {
+        return Long.parseLong(vote.getProperty("term"));
+      }
+    } catch (AccessDeniedException e) {
+      throw e;
+    } catch (IOException | IllegalArgumentException _) {
+      // It is a loss, like a file that lacks a line.
+    }
+    losses.add(VOTE + " is lost or damaged");
+    return 0;
+  }
+
+  private long membersIndex() throws IOException {
+    long inLog =
+        entries.stream()
+            .filter(entry -> entry.hasConfigurationEntry() && !endsBeforeSnapshot())
+            .mapToLong(LogEntryProto::getIndex)
+            .max()
+            .orElse(-1);
+    if (!Files.exists(root.resolve(MEMBERS))) {
+      return inLog;
+    }
+    try {
+      LogEntryProto members = LogEntryProto.parseFrom(Files.readAllBytes(root.resolve(MEMBERS)));
+      if (members.hasConfigurationEntry()) {
+        return Math.max(inLog, members.getIndex());
+      }
+    } catch (InvalidProtocolBufferException _) {
+      // It is a loss, like a file that ends before the members.
+    }
+    losses.add(MEMBERS + " is damaged");
+    return inLog;
+  }
+
+  private boolean endsBeforeSnapshot() {
+    return !entries.isEmpty() && entries.getLast().getIndex() < snapshotIndex();
+  }
+
+  private long snapshotIndex() {
+    return snapshot.map(file -> position(file).getIndex()).orElse(-1L);
+  }
+
+  private long lastIndex() {
+    return Math.max(snapshotIndex(), entries.isEmpty() ? -1 : entries.getLast().getIndex());
+  }
+
+  private static boolean isSnapshot(Path file) {
+    return SimpleStateMachineStorage.SNAPSHOT_REGEX
+        .matcher(String.valueOf(file.getFileName()))
+        .matches();
+  }
+
+  private static TermIndex position(Path snapshot) {
+    return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
+  }
+
+  private List<Path> list(String name) throws IOException {
+    Path directory = root.resolve(name);
+    return Files.isDirectory(directory)
+        ? FileTree.namesIn(directory).stream().map(directory::resolve).toList()
+        : List.of();
+  }
+}

@@ -1,0 +1,182 @@
+package network.wcn.adapter.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import network.wcn.adapter.raft.VoterStatus.Phase;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.cluster.CallNotSentException;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three voters, and what their operators and disks do to them. */
+@Timeout(300)
+class GroupRecoveryTest {
+  @TempDir Path directory;
+  private LocalVoters voters;
+
+  @BeforeEach
+  void threeVoters() throws IOException {
+    voters = new LocalVoters(directory, 3);
+    voters.found(0, 1, 2);
+    voters.deploy();
+  }
+
+  @AfterEach
+  void stopAll() throws IOException {
+    voters.close();
+  }
+
+  private void awaitPhase(int number, Phase phase) {
+    voters.await(number, status -> status.standing().phase() == phase);
+  }
+
+  @Test
+  void aVoterFromBeforeARestoreStaysOutAndKeepsItsView() throws IOException {
+    ViewBackup backup = new ViewBackup(SingleVoter.NETWORK, voters.change(1));
+    ContractView lost = voters.change(3);
+    voters.awaitExport(2, lost.version());
+    voters.stop(0, 1, 2);
+    FileTree.remove(voters.directory(0));
+    FileTree.remove(voters.directory(1));
+    VoterDirectory.init(voters.config(0));
+    VoterDirectory.init(voters.config(1));
+
+    // It is back before the new group has a leader or a network, and has the longest log.
+    voters.start(2, 0, 1);
+    voters.awaitHealthy(0, 1);
+    try (RaftDeployment deployment = voters.deployment()) {
+      deployment.restore(backup);
+    }
+    awaitPhase(2, Phase.OTHER_FOUNDING);
+
+    assertEquals(backup.view(), voters.viewOf(0));
+    assertFalse(voters.status(2).hasQuorum());
+    assertEquals(lost, VoterLink.exportOf(voters.address(2)).view());
+  }
+
+  @Test
+  void aLiveVoterIsNotRemovedWhileAnotherIsDead() throws IOException {
+    int dead = (voters.leader() + 1) % 3;
+    int live = (dead + 1) % 3;
+    PeerId leader = voters.address((dead + 2) % 3).peer();
+    PeerId fresh = SecretKey.random().peerId();
+    voters.stop(dead);
+
+    try (RaftClusterContract owner = voters.owner()) {
+      CallNotSentException refusal =
+          assertThrows(
+              CallNotSentException.class,
+              () -> owner.setVoters(List.of(leader, voters.address(dead).peer(), fresh)));
+      assertTrue(String.valueOf(refusal.getMessage()).contains("no majority"), refusal::toString);
+
+      owner.setVoters(List.of(leader, voters.address(live).peer(), fresh));
+    }
+
+    voters.await(live, status -> status.members().size() == 2);
+    assertEquals(voters.change(1), voters.viewOf(live));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void aVoterThatHasLostAnAcknowledgedChangeDoesNotHelpToUndoIt() throws IOException {
+    voters.stop(2);
+    ContractView acknowledged = voters.change(2);
+    voters.awaitExport(1, acknowledged.version());
+    voters.stop(0, 1);
+    for (Path file : FileTree.filesOf(voters.directory(1))) {
+      if (file.toString().matches(".*/(log_|snapshot\\.).*")) {
+        Files.delete(file);
+      }
+    }
+
+    voters.start(1, 2);
+    awaitPhase(1, Phase.DAMAGED);
+    assertFalse(voters.status(2).hasQuorum());
+    assertEquals(acknowledged, VoterLink.exportOf(voters.address(1)).view());
+
+    voters.start(0);
+    voters.awaitHealthy(0, 2, 1);
+    assertEquals(acknowledged, voters.viewOf(1));
+    assertEquals(acknowledged, voters.viewOf(2));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void anOlderCopyOfAWholeDirectoryJoinsAnew() throws IOException {
+    int follower = (voters.leader() + 1) % 3;
+    int leader = voters.leader();
+    Path older = directory.resolve("copy");
+    voters.stop(follower);
+    LocalVoters.copy(voters.directory(follower), older);
+    voters.start(follower);
+    ContractView newest = voters.change(3);
+    PeerId peer = voters.address(follower).peer();
+    voters.await(
+        leader,
+        status ->
+            status.committed().values().stream().distinct().count() == 1 && status.hasMember(peer));
+    voters.stop(follower);
+    LocalVoters.copy(older, voters.directory(follower));
+
+    voters.start(follower);
+    voters.awaitHealthy(follower);
+
+    assertEquals(newest, voters.viewOf(follower));
+    assertTrue(Files.isDirectory(voters.directory(follower).resolve("damaged/raft")));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void aVoterThatHasCaughtUpByASnapshotIsNotTakenForDamaged() throws IOException {
+    voters.awaitExport(2, voters.change(1).version());
+    // A restart closes the segment, and only closed ones are purged.
+    voters.stop(0, 1, 2);
+    voters.start(0, 1);
+    voters.awaitHealthy(0, 1);
+    ContractView _ = voters.change(5);
+    voters.stop(0, 1);
+    voters.start(0, 1);
+    voters.awaitHealthy(0, 1);
+    ContractView newest = voters.change(3 * RatisSetup.ENTRIES_PER_SNAPSHOT);
+    assertFalse(
+        FileTree.filesOf(voters.directory(voters.leader())).stream()
+            .anyMatch(file -> file.toString().contains("log_0-")));
+
+    voters.start(2);
+    voters.awaitExport(2, newest.version());
+    voters.stop(0, 1, 2);
+    voters.start(1, 2);
+    voters.awaitHealthy(1, 2);
+
+    assertEquals(newest, voters.viewOf(2));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void aLeaderWhoseDiskHangsLetsAnotherLead() {
+    int leader = voters.leader();
+
+    LocalVoters.await(() -> {
+      voters.voter(leader).setDiskStalled(true);
+      return voters.status((leader + 1) % 3).isLeader()
+          || voters.status((leader + 2) % 3).isLeader();
+    });
+
+    assertEquals(
+        "disk_stalled", VoterHealth.of(List.of(voters.address(leader))).getFirst().state());
+  }
+}
