@@ -36,9 +36,9 @@ class MonitoringIT {
   private static final Path OPS = ProjectDirectory.root().resolve("ops");
   private static final Duration SCRAPED_TWICE = Duration.ofSeconds(30);
 
-  /** Queries that find nothing in a network without backups and refused calls. */
+  /** Queries that find nothing in a network without backups, refused calls and voters. */
   private static final List<String> ABSENT =
-      List.of("wcn_db_backup_last_success", "wcn_rpc_server_inbound_rpc_errors");
+      List.of("wcn_db_backup_last_success", "wcn_rpc_server_inbound_rpc_errors", "wcn_raft_");
 
   @TempDir private static Path directory = Path.of("");
   private static TestDevnet network;

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -122,6 +123,17 @@ class MovedViewIT {
           wcn(devnet, deploy.toArray(String[]::new)).json().get("contract_address").asText());
       JsonNode view = wcn(devnet, "admin", "view", "--json", "--contract-address", address).json();
       assertEquals(5, view.get("operators").size());
+
+      String url = file.chain().rpcProviderUrl();
+      JsonNode voter =
+          wcn(devnet, "admin", "voters", "list", "--json", "--contract-address", address)
+              .json()
+              .at("/members/0");
+      assertEquals("127.0.0.1", voter.get("host").asText());
+      assertEquals("leader", voter.get("state").asText());
+      String backup = directory.resolve("view").toString();
+      JsonNode exported = wcn(devnet, "admin", "export", backup, "--json", "--from-voter", url).json();
+      assertEquals(address, exported.get("contract_address").asText());
     } finally {
       devnet.kill(List.of(ServerName.voter(1)));
     }
@@ -150,11 +162,20 @@ class MovedViewIT {
       devnet.kill(ServerName.CHAIN);
       assertEquals(before, viewOf(devnet));
 
-      network.owner("admin", "export", backup, "--force");
+      network.operator(1, "operator", "rename", "--name", "newer", "--yes");
+      network.awaitEveryNode();
+      assertEquals(
+          "leader", network.operator(1, "status", "--json").json().at("/voters/members/0/state").asText());
+      ContractView newer = viewOf(devnet);
       devnet.kill(ServerName.voter(1));
       FileTree.remove(Program.JAVA.dataOf(network.file().find(ServerName.voter(1)).server()));
       startEmptyVoter(devnet);
+      CommandRun warned = network.owner("admin", "import", backup, "--dry-run", "--json");
+      assertTrue(warned.err().contains("know a newer view"), warned::told);
+      String node = warned.json().at("/newer_nodes/0/node").asText();
+      network.owner("admin", "export", backup, "--force", "--from-node", node);
       network.owner("admin", "import", backup, "--yes");
+      assertEquals(newer, viewOf(devnet));
       network.operator(1, "operator", "rename", "--name", "restored", "--yes");
       network.awaitEveryNode();
 

@@ -1,14 +1,33 @@
 package network.wcn.cli.admin;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterLink;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.InputException;
 import network.wcn.cli.SecretFile;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.ContractSession;
+import network.wcn.cli.contract.VoterTable;
+import network.wcn.client.ClientNode;
+import network.wcn.client.NodeProbe;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.rpc.LinkException;
 import network.wcn.port.storage.engine.FileTree;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +41,8 @@ import picocli.CommandLine.Parameters;
       "It is the backup of a Raft group, and carries a contract's view over to one."
     })
 final class ExportCommand implements Runnable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
   @Mixin private ContractOptions contract = new ContractOptions();
 
   @Parameters(paramLabel = "FILE", description = "It holds no key.")
@@ -30,10 +51,70 @@ final class ExportCommand implements Runnable {
   @Option(names = "--force", description = "Replace the file if it exists.")
   private boolean mayReplace;
 
+  @ArgGroup private @Nullable Source source;
+
+  /** Where the view comes from when the voters have no majority. */
+  static final class Source {
+    @Option(
+        names = "--from-voter",
+        paramLabel = "URL",
+        description = "Take the view of this one voter, raft://PEER_ID@HOST:PORT.")
+    private @Nullable String voter;
+
+    @Option(
+        names = "--from-node",
+        paramLabel = "NODE",
+        description = "Take the view of this node of the network, PEER_ID@HOST:PORT.")
+    private @Nullable String node;
+  }
+
   @Override
   public void run() {
     SecretFile.requireWritable(file, mayReplace);
-    contract.run(session -> write(new ViewBackup(contract.address(), session.view())));
+    if (source != null && source.voter != null) {
+      write(VoterLink.exportOf(voter(source.voter)));
+    } else if (source != null && source.node != null) {
+      write(fromNode(source.node));
+    } else {
+      contract.run(session -> write(new ViewBackup(contract.address(), viewOf(session))));
+    }
+  }
+
+  private VoterAddress voter(String text) {
+    URI url = contract.read(text, SettingType.url(List.of(VoterAddress.SCHEME)), "--from-voter");
+    return contract.checked(() -> VoterAddress.of(url));
+  }
+
+  private ContractView viewOf(ContractSession session) {
+    try {
+      return session.view();
+    } catch (ChainException e) {
+      if (contract.voters().isEmpty() || VoterTable.ask(contract.voters()).hasMajority()) {
+        throw e;
+      }
+      throw new ChainException(
+          e.getMessage()
+              + ". Without a majority, give --from-voter or --from-node, or run wcn voter export on a voter's machine",
+          e);
+    }
+  }
+
+  /** A node does not tell the address of its network, so that comes from the options. */
+  private ViewBackup fromNode(String text) {
+    ClientNode node = contract.checked(() -> ClientNode.parse(text));
+    OperatorId network = contract.addressAlone();
+    int port = node.address().getPort();
+    Ipv4Address host = Ipv4Address.parse(node.address().getAddress().getHostAddress());
+    try (NodeProbe probe = NodeProbe.open()) {
+      return new ViewBackup(
+          network,
+          probe.view(new NodeEndpoint(node.peer(), host, Optional.empty(), port, port), TIMEOUT));
+    } catch (LinkException e) {
+      throw new CommandException("the node " + text + " is not reached: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException("interrupted while the node was asked", e);
+    }
   }
 
   private void write(ViewBackup backup) {

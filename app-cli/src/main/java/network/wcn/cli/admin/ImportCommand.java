@@ -3,6 +3,8 @@ package network.wcn.cli.admin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import network.wcn.adapter.raft.RaftDeployment;
 import network.wcn.adapter.raft.ViewBackup;
@@ -12,8 +14,12 @@ import network.wcn.app.base.input.InputException;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.OnChainData;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,7 +29,8 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = {
       "Gives a new Raft group the network in a file of wcn admin export.",
-      "Address, versions and keyspaces stay, so no shard moves. Who signs becomes the owner."
+      "Address, versions and keyspaces stay, so no shard moves. Who signs becomes the owner.",
+      "It warns if nodes know a newer view than the file."
     })
 final class ImportCommand implements Runnable {
   /** More than the view of 256 operators with the longest data. */
@@ -48,12 +55,51 @@ final class ImportCommand implements Runnable {
                 backup.view().operatorSlots().stream().filter(Optional::isPresent).count())
             .put("former_owner", backup.view().owner())
             .put("owner", owner.account());
-    if (contract.isAgreed(preview.toString(), preview, false)) {
+    String text = preview.toString();
+    preview.put("newer_nodes", warnOfNewerNodes(backup.view()));
+    if (contract.isAgreed(text, preview, false)) {
       try (RaftDeployment deployment = new RaftDeployment(group.voters(), owner)) {
         deployment.restore(backup);
       }
       contract.finish(preview, "done", "Done.");
     }
+  }
+
+  /** Asks the nodes that {@code view} lists, and returns those that know a newer one. */
+  private List<JsonObject> warnOfNewerNodes(ContractView view) {
+    Optional<ClusterKey> key = contract.clusterKey();
+    if (key.isEmpty()) {
+      contract.note(
+          "Warning: without --encryption-key, the nodes are not asked whether they know a newer view.");
+      return List.of();
+    }
+    List<NodeEndpoint> nodes =
+        view.operatorSlots().stream()
+            .flatMap(Optional::stream)
+            .map(new OnChainData(key.get())::operator)
+            .flatMap(operator -> operator.nodes().stream())
+            .toList();
+    List<KnownView> known = contract.during("Asking the nodes", () -> KnownView.ask(nodes));
+    List<KnownView> newer =
+        known.stream()
+            .filter(node -> node.version().compareTo(view.version()) > 0)
+            .sorted(Comparator.comparing(KnownView::version).reversed())
+            .toList();
+    if (!newer.isEmpty()) {
+      contract.note(
+          "Warning: the file has version %s, and %d of %d nodes know a newer view, up to version %s. The import undoes those changes. To keep them, import what this writes:\n  wcn admin export FILE --from-node %s"
+              .formatted(
+                  view.version(),
+                  newer.size(),
+                  nodes.size(),
+                  newer.getFirst().version(),
+                  newer.getFirst().node()));
+    } else if (known.isEmpty() && !nodes.isEmpty()) {
+      contract.note("Warning: no node answers, so it is not known whether there is a newer view.");
+    }
+    return newer.stream()
+        .map(node -> new JsonObject().put("node", node.node()).put("version", node.version()))
+        .toList();
   }
 
   /** Reads what {@link ExportCommand} wrote. */

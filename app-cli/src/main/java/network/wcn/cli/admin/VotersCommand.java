@@ -1,13 +1,19 @@
 package network.wcn.cli.admin;
 
 import java.util.List;
+import java.util.Optional;
 import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterHealth;
+import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.VoterTable;
+import network.wcn.domain.group.VoterRules;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.cluster.CallReceipt;
@@ -19,19 +25,32 @@ import picocli.CommandLine.Parameters;
 /** {@code wcn admin voters}: shows and changes the members of a Raft group. */
 @Command(name = "voters", description = "Shows and changes who votes in a Raft group.")
 final class VotersCommand extends CommandGroup {
-  @Command(name = "list", description = "Prints the URLs of the voters, the leader first.")
-  void list(@Mixin ContractOptions contract) {
-    try (RaftClusterContract group = connect(contract, contract.groupAccess())) {
-      List<String> urls = group.status().members().stream().map(VoterAddress::toString).toList();
-      contract.answer(String.join("\n", urls), new JsonObject().put("voters", urls));
-    }
+  @Command(
+      name = "list",
+      description = {
+        "Prints the voters with their hosts and health, the leader first.",
+        "Exit status 1 if they have no majority."
+      })
+  int list(@Mixin ContractOptions contract) {
+    VoterTable voters = VoterTable.ask(contract.groupAccess().voters());
+    voters.requireNetwork(contract.address());
+    JsonObject json =
+        new JsonObject()
+            .put("voters", voters.members().stream().map(VoterAddress::toString).toList())
+            .putAll(voters.json());
+    contract.answer(
+        String.join("\n", voters.lines()),
+        voters.hasMajority() ? json : json.put("error", VoterTable.NO_MAJORITY));
+    voters.advice().forEach(contract::note);
+    return voters.hasMajority() ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 
   @Command(
       name = "set",
       description = {
         "Names all who may vote from now on.",
-        "A voter that is left out is removed, one at a time; a new one joins when it is started."
+        "A voter that is left out is removed, one at a time; a new one joins when it is started.",
+        "It is refused unless most of those who stay are healthy."
       })
   void set(
       @Mixin ChangeOptions contract,
@@ -42,19 +61,25 @@ final class VotersCommand extends CommandGroup {
             () -> given.stream().map(SettingType.PEER_ID.parser()).distinct().toList());
     ContractOptions.GroupAccess access = contract.groupAccess();
     OperatorId account = access.signer().orElseThrow(contract::noAccount).account();
-    try (RaftClusterContract group = connect(contract, access)) {
-      List<PeerId> old = group.status().members().stream().map(VoterAddress::peer).toList();
-      JsonObject change = new JsonObject().put("old", old).put("new", named);
-      if (contract.isAgreed(change.toString(), change, false)) {
+    try (RaftClusterContract group =
+        new RaftClusterContract(
+            access.voters(), contract.address(), access.signer(), Metrics.none())) {
+      List<PeerId> old = VoterAddress.peers(group.status().members());
+      VoterTable voters = VoterTable.ask(access.voters());
+      JsonObject change = new JsonObject().put("old", old).put("new", named).putAll(voters.json());
+      String preview = String.join("\n", voters.preview(named));
+      Optional<String> objection =
+          VoterRules.removalOfMany(old, named)
+              .or(() ->
+                  VoterRules.lossOfMajority(old, named, VoterHealth.healthy(voters.voters())));
+      if (objection.isPresent()) {
+        contract.tell(preview);
+        throw new CommandException("nothing was sent: " + objection.get());
+      }
+      if (contract.isAgreed(preview, change, false)) {
         CallReceipt receipt = contract.send(account, () -> group.setVoters(named));
         contract.finish(change.put("transaction", receipt.transaction()), "done", "Done.");
       }
     }
-  }
-
-  private static RaftClusterContract connect(
-      ContractOptions contract, ContractOptions.GroupAccess access) {
-    return new RaftClusterContract(
-        access.voters(), contract.address(), access.signer(), Metrics.none());
   }
 }

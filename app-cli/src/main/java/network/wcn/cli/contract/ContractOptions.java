@@ -222,6 +222,16 @@ public class ContractOptions extends Output {
         checked(() -> urls.stream().map(VoterAddress::of).toList()), accountSigner());
   }
 
+  /**
+   * Returns the voters that the options name; none if they name a chain. Call it once connected.
+   */
+  public final List<VoterAddress> voters() {
+    return providers().stream()
+        .filter(provider -> VoterAddress.SCHEME.equals(provider.getScheme()))
+        .map(VoterAddress::of)
+        .toList();
+  }
+
   /** The chain that the options name, and the account that signs there. */
   public record ChainAccess(EvmSettings settings, Optional<ChainSigner> signer) {}
 
@@ -359,6 +369,12 @@ public class ContractOptions extends Output {
         "--contract-address");
   }
 
+  /** Returns the address of the network, for a command that does not connect. */
+  public final OperatorId addressAlone() {
+    file = file();
+    return address();
+  }
+
   private List<URI> providers() {
     String provider =
         find(url, "/chain/rpc_provider_url", URL_VARIABLE, SettingType.PROVIDER_URL)
@@ -409,7 +425,8 @@ public class ContractOptions extends Output {
     }
   }
 
-  private Optional<ClusterKey> clusterKey() {
+  /** Returns the key of the nodes' addresses, if it is given. */
+  public final Optional<ClusterKey> clusterKey() {
     return find(encryptionKey, "/encryption_key", ENCRYPTION_VARIABLE, SettingType.CLUSTER_KEY)
         .map(text -> checked(() -> ClusterKey.parse(text)));
   }

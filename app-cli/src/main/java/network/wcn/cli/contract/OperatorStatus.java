@@ -38,18 +38,19 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     return new OperatorStatus(operator, page);
   }
 
-  ObjectNode json() {
+  ObjectNode json(Optional<VoterTable> voters) {
     ObjectNode json = MAPPER.createObjectNode().setAll((ObjectNode) operator);
     if (page.has("regions")) {
       json.set("regions", page.get("regions"));
     }
     json.set("migration", page.path("migration"));
     json.set("maintenance", page.path("maintenance"));
-    next().forEach(json.putArray("next")::add);
+    voters.ifPresent(table -> json.set("voters", MAPPER.valueToTree(table.json())));
+    next(voters).forEach(json.putArray("next")::add);
     return json;
   }
 
-  List<String> lines() {
+  List<String> lines(Optional<VoterTable> voters) {
     List<String> lines = new ArrayList<>();
     lines.add(
         String.format(
@@ -74,8 +75,12 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
                 balance().map(ether -> ether + " ether").orElse(hasAccount() ? "set" : "unknown")));
     lines.add(migration());
     lines.addAll(regions());
+    voters.ifPresent(table -> {
+      lines.add("");
+      lines.addAll(table.lines());
+    });
     lines.add("");
-    List<String> next = next();
+    List<String> next = next(voters);
     lines.add(next.isEmpty() ? "Nothing to do." : "Next:");
     next.forEach(step -> lines.add("  " + step));
     return lines;
@@ -175,7 +180,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
   }
 
   /** Returns what the operator should do, the most urgent first. */
-  private List<String> next() {
+  private List<String> next(Optional<VoterTable> voters) {
     List<String> next = new ArrayList<>();
     List<JsonNode> servers = new ArrayList<>();
     servers.add(database());
@@ -189,6 +194,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
       servers.get(i).path("advice").forEach(advice -> next.add(name + ": " + advice.asText()));
       versions.add(servers.get(i).path("version").asText());
     }
+    voters.ifPresent(table -> next.addAll(table.advice()));
     boolean isComplete =
         operator.path("nodes").findValues("answers").stream().allMatch(JsonNode::asBoolean);
     if (!hasAccount() && isComplete) {

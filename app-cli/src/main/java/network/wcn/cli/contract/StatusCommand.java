@@ -1,6 +1,7 @@
 package network.wcn.cli.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows an operator's nodes and database, its account, and what to do next.",
+      "Shows an operator's nodes and database, its account, the voters if there are any, and what to do next.",
       "The operator is that of the key, else that of the node which is asked."
     },
     mixinStandardHelpOptions = true)
@@ -41,15 +42,20 @@ public final class StatusCommand implements Runnable {
 
   private void show(Optional<OperatorId> account, LiveText text) {
     JsonNode page = nodes.find("/status/cluster", contract);
-    if (page.isMissingNode() && !isWatched) {
-      throw new CommandException(OperatorStatus.NO_ANSWER);
-    }
+    Optional<VoterTable> voters =
+        Optional.of(contract.voters()).filter(named -> !named.isEmpty()).map(VoterTable::ask);
     if (page.isMissingNode()) {
-      text.show(List.of(OperatorStatus.NO_ANSWER));
+      // Nodes cannot start without a majority of the voters.
+      List<String> lines = new ArrayList<>(List.of(OperatorStatus.NO_ANSWER));
+      voters.ifPresent(table -> lines.addAll(table.report()));
+      if (!isWatched) {
+        throw new CommandException(String.join("\n", lines));
+      }
+      text.show(lines);
     } else if (contract.isJson()) {
-      contract.answer("", OperatorStatus.of(page, account).json());
+      contract.answer("", OperatorStatus.of(page, account).json(voters));
     } else {
-      text.show(OperatorStatus.of(page, account).lines());
+      text.show(OperatorStatus.of(page, account).lines(voters));
     }
   }
 }

@@ -43,7 +43,7 @@ class OperatorStatusTest {
 
   @Test
   void aHealthyOperatorHasNothingToDo() {
-    List<String> lines = status(Optional.empty()).lines();
+    List<String> lines = status(Optional.empty()).lines(Optional.empty());
 
     assertTrue(lines.getFirst().startsWith("calm 0x1111"), lines::toString);
     assertEquals("Nothing to do.", lines.getLast());
@@ -51,7 +51,7 @@ class OperatorStatusTest {
 
   @Test
   void whatToDoNextIsNamedMostUrgentFirst() {
-    List<String> lines = status(Optional.of(SECOND)).lines();
+    List<String> lines = status(Optional.of(SECOND)).lines(Optional.empty());
 
     assertEquals(
         List.of(
@@ -77,7 +77,7 @@ class OperatorStatusTest {
             .replace("\"calm\",", "\"calm\", \"region\": \"eu\",");
 
     List<String> lines =
-        OperatorStatus.of(new ObjectMapper().readTree(page), Optional.empty()).lines();
+        OperatorStatus.of(new ObjectMapper().readTree(page), Optional.empty()).lines(Optional.empty());
 
     assertTrue(lines.getFirst().endsWith(" in eu, holds 65,536 shards"), lines::toString);
     assertTrue(
@@ -87,7 +87,7 @@ class OperatorStatusTest {
                 "eu                       4         4  65,536 shards have no quorum")),
         lines::toString);
     assertTrue(
-        status(Optional.empty()).lines().stream().noneMatch(line -> line.contains("region")));
+        status(Optional.empty()).lines(Optional.empty()).stream().noneMatch(line -> line.contains("region")));
   }
 
   @Test

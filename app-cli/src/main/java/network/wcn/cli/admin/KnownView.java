@@ -1,0 +1,45 @@
+package network.wcn.cli.admin;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.client.NodeProbe;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.port.rpc.LinkException;
+
+/**
+ * The version of the view that one node serves from.
+ *
+ * @param node as {@code PEER_ID@HOST:PORT}
+ */
+record KnownView(String node, BigInteger version) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** Asks all {@code nodes} at once, and leaves out those that do not answer. */
+  static List<KnownView> ask(List<NodeEndpoint> nodes) {
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    try (NodeProbe probe = NodeProbe.open()) {
+      return nodes.stream()
+          .gather(Gatherers.mapConcurrent(nodes.size(), node -> ask(probe, node)))
+          .flatMap(Optional::stream)
+          .toList();
+    }
+  }
+
+  private static Optional<KnownView> ask(NodeProbe probe, NodeEndpoint node) {
+    String name = node.peerId() + "@" + node.address() + ":" + node.primaryPort();
+    try {
+      return Optional.of(new KnownView(name, probe.view(node, TIMEOUT).version()));
+    } catch (LinkException _) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException("interrupted while the node " + name + " was asked", e);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package network.wcn.cli.contract;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterHealth;
+import network.wcn.adapter.raft.VoterStatus;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.domain.group.Founding;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+
+/**
+ * Shows the members of a Raft group with their hosts and health.
+ *
+ * @param voters the leader first
+ * @param group what a voter with a majority behind it says
+ */
+public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) {
+  public static final String NO_MAJORITY =
+      "the voters have no majority, so the view cannot change and no node can start; see docs/private-network.md, Back up and restore";
+
+  /** Asks the voters that are {@code named}, and the other members that they know. */
+  public static VoterTable ask(List<VoterAddress> named) {
+    List<VoterHealth> asked = new ArrayList<>(VoterHealth.of(named));
+    Optional<VoterStatus> group = VoterHealth.majorityOf(asked);
+    List<VoterAddress> members =
+        group
+            .or(() ->
+                asked.stream()
+                    .flatMap(voter -> voter.status().stream())
+                    .filter(status -> !status.members().isEmpty())
+                    .findFirst())
+            .map(VoterStatus::members)
+            .orElse(named);
+    asked.addAll(
+        VoterHealth.of(members.stream().filter(member -> !named.contains(member)).toList()));
+    return new VoterTable(
+        members.stream().map(member -> best(asked, member)).toList(),
+        VoterHealth.majorityOf(asked));
+  }
+
+  /** This machine may reach a member at another address than the voters do. */
+  private static VoterHealth best(List<VoterHealth> asked, VoterAddress member) {
+    List<VoterHealth> tries =
+        asked.stream().filter(voter -> voter.address().peer().equals(member.peer())).toList();
+    return tries.stream()
+        .filter(voter -> voter.status().isPresent())
+        .findFirst()
+        .orElse(tries.getLast());
+  }
+
+  public boolean hasMajority() {
+    return group.isPresent();
+  }
+
+  public List<VoterAddress> members() {
+    return voters.stream().map(VoterHealth::address).toList();
+  }
+
+  /** Fails if the group keeps another network than {@code expected}. */
+  public void requireNetwork(OperatorId expected) {
+    Optional<OperatorId> kept = group.flatMap(VoterStatus::network);
+    if (kept.isPresent() && !kept.get().equals(expected)) {
+      throw new CommandException("the voters keep the network " + kept.get() + ", not " + expected);
+    }
+  }
+
+  /** Returns a line for each voter: its URL, its state, and the version of its view. */
+  public List<String> lines() {
+    int width = members().stream().mapToInt(url -> url.toString().length()).max().orElse(1);
+    return voters.stream()
+        .map(voter ->
+            ("%-" + width + "s  %s%s")
+                .formatted(
+                    voter.address(),
+                    voter.state().replace('_', ' '),
+                    voter.status().map(status -> ", version " + status.version()).orElse("")))
+        .toList();
+  }
+
+  /** Returns what becomes of each voter if the owner names these. */
+  public List<String> preview(List<PeerId> named) {
+    List<String> lines = new ArrayList<>(lines());
+    List<PeerId> members = VoterAddress.peers(members());
+    for (int i = 0; i < members.size(); i++) {
+      lines.set(i, (named.contains(members.get(i)) ? "stays    " : "removed  ") + lines.get(i));
+    }
+    named.stream()
+        .filter(peer -> !members.contains(peer))
+        .forEach(peer -> lines.add("new      " + peer + ", joins when it is started"));
+    return lines;
+  }
+
+  /** Returns what to do, the most urgent first. */
+  public List<String> advice() {
+    List<String> advice = new ArrayList<>(hasMajority() ? List.of() : List.of(NO_MAJORITY));
+    for (VoterHealth voter : voters) {
+      voter
+          .problem()
+          .ifPresent(
+              problem -> advice.add("voter " + voter.address().hostAndPort() + ": " + problem));
+    }
+    return advice;
+  }
+
+  /** Returns the table and the advice, after an empty line. */
+  List<String> report() {
+    List<String> report = new ArrayList<>(List.of(""));
+    report.addAll(lines());
+    report.addAll(advice());
+    return report;
+  }
+
+  public JsonObject json() {
+    return new JsonObject()
+        .put("has_majority", hasMajority())
+        .put("members", voters.stream().map(VoterTable::json).toList());
+  }
+
+  private static JsonObject json(VoterHealth voter) {
+    return new JsonObject()
+        .put("peer_id", voter.address().peer())
+        .put("host", voter.address().host())
+        .put("port", voter.address().port())
+        .put("state", voter.state())
+        .put("version", voter.status().map(VoterStatus::version))
+        .put("founding", voter.status().flatMap(VoterStatus::founding).map(Founding::name))
+        .put("problem", voter.problem());
+  }
+}
