@@ -125,6 +125,74 @@ tests:
             exp_annotations:
               summary: voter has no majority behind it. While all voters say so, the view cannot change. See wcn voter doctor.
 
+  - name: a machine with only a voter is no operator, even if the first scrape comes late
+    interval: 1m
+    input_series:
+      - {series: 'wcn_raft_members{instance="voter"}', values: "_x3 3x120"}
+      - {series: 'wcn_ready{instance="voter"}', values: "_x3 1x120"}
+    alert_rule_test:
+      - {alertname: WcnOperatorDown, eval_time: 2h}
+      - {alertname: WcnUptimeLow, eval_time: 2h}
+
+  - name: an operator is down although its voter runs
+    interval: 1m
+    input_series:
+      - {series: 'wcn_raft_members{instance="voter"}', values: "3x120"}
+      - {series: 'wcn_ready{instance="voter"}', values: "1x120"}
+      - {series: 'wcn_db_version{instance="db"}', values: "1x9 stale"}
+      - {series: 'wcn_node_version{instance="node"}', values: "1x9 stale"}
+    alert_rule_test:
+      - alertname: WcnOperatorDown
+        eval_time: 2h
+        exp_alerts:
+          - exp_annotations:
+              summary: Neither clients nor other operators can use this operator. /health/ready of its servers says why.
+
+  - name: a voter that restarts or joins anew is no alert, one that stays away is
+    interval: 1m
+    input_series:
+      - {series: 'wcn_raft_leader{instance="a"}', values: "1x120"}
+      - {series: 'wcn_raft_silent_members{instance="a"}', values: "1 1 0x7 1x20 0x90"}
+      - {series: 'wcn_raft_members{instance="a"}', values: "2 3x29 2x90"}
+      - {series: 'wcn_raft_phase{instance="b", phase="damaged"}', values: "1 0x120"}
+      - {series: 'wcn_raft_phase{instance="c", phase="other_founding"}', values: "0x9 1x110"}
+    alert_rule_test:
+      - {alertname: WcnVoterMissing, eval_time: 15m}
+      - alertname: WcnVoterMissing
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations:
+              summary: The leader a does not hear 1 of the voters. Further failures can cost the majority. See wcn admin voters list.
+      - {alertname: WcnVotersTooFew, eval_time: 1h}
+      - alertname: WcnVotersTooFew
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations:
+              summary: The group has two voters, and stops if either fails. Start the third.
+      - {alertname: WcnVoterDirectoryUnusable, eval_time: 5m}
+      - alertname: WcnVoterDirectoryUnusable
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {instance: c, phase: other_founding}
+            exp_annotations:
+              summary: "c does not vote with its directory: other_founding. wcn voter doctor says what to do."
+
+  - name: an export that stays behind the view is an alert
+    interval: 1m
+    input_series:
+      - {series: 'wcn_raft_view_version{instance="voter"}', values: "7 8x9 9x30"}
+      - {series: 'wcn_raft_export_version{instance="voter"}', values: "7 7 8x39"}
+    alert_rule_test:
+      - {alertname: WcnVoterExportOutdated, eval_time: 20m}
+      - alertname: WcnVoterExportOutdated
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {instance: voter}
+            exp_annotations:
+              summary: voter has not exported the newest view. Its log says why.
+
   - name: a lost region is an alert, one that everybody has left is none
     interval: 1m
     input_series:

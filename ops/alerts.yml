@@ -4,9 +4,15 @@ groups:
   - name: wcn
     rules:
       # The network expects 99 %. An operator counts as up while its database and one of its nodes are ready.
-      # A server that is gone has no series: that counts as down, too.
+      # A server that is gone has no series: that counts as down, too. Where only voters were scraped in the last week, there is no operator.
+      - record: wcn:only_voters
+        expr: >
+          count(last_over_time(wcn_raft_members[7d]))
+          unless count(last_over_time(wcn_db_version[7d]) or last_over_time(wcn_node_version[7d]))
       - record: wcn:up
-        expr: min(wcn_ready and on (instance) wcn_db_version) * max(wcn_ready and on (instance) wcn_node_version) or vector(0)
+        expr: >
+          min(wcn_ready and on (instance) wcn_db_version) * max(wcn_ready and on (instance) wcn_node_version)
+          or (vector(0) unless wcn:only_voters)
       - record: wcn:uptime:1h
         expr: avg_over_time(wcn:up[1h])
       - record: wcn:uptime:1d
@@ -25,7 +31,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not ready. Its /health/ready and log say why."
       - alert: WcnUptimeLow
-        expr: wcn:uptime:1d < 0.99
+        expr: wcn:uptime:1d < 0.99 unless wcn:only_voters
         for: 1h
         annotations:
           summary: The operator was up for {{ $value | humanizePercentage }} of the last day. The network expects 99 %.
@@ -90,14 +96,35 @@ groups:
         expr: increase(wcn_oracle_dropped_rounds_total[15m]) > 30
         annotations:
           summary: "{{ $labels.instance }} drops most rounds of probes, which count as uptime for all. Its log says why."
-      # Only in a network without a chain. Scrape its voters, too.
       - alert: WcnRegionUnreachable
         expr: wcn_node_region_reachable_operators == 0 and wcn_node_region_operators > 0
         for: 5m
         annotations:
           summary: "{{ $labels.instance }} reaches no operator in the region {{ $labels.region }}. See wcn status."
+
+      # Only in a network without a chain. Scrape its voters, too.
       - alert: WcnVoterWithoutMajority
         expr: wcn_raft_quorum == 0
         for: 2m
         annotations:
           summary: "{{ $labels.instance }} has no majority behind it. While all voters say so, the view cannot change. See wcn voter doctor."
+      - alert: WcnVoterMissing
+        expr: wcn_raft_silent_members > 0
+        for: 10m
+        annotations:
+          summary: "The leader {{ $labels.instance }} does not hear {{ $value }} of the voters. Further failures can cost the majority. See wcn admin voters list."
+      - alert: WcnVotersTooFew
+        expr: wcn_raft_members == 2 and wcn_raft_leader == 1
+        for: 1h
+        annotations:
+          summary: The group has two voters, and stops if either fails. Start the third.
+      - alert: WcnVoterDirectoryUnusable
+        expr: wcn_raft_phase{phase=~"damaged|other_founding"} == 1
+        for: 2m
+        annotations:
+          summary: "{{ $labels.instance }} does not vote with its directory: {{ $labels.phase }}. wcn voter doctor says what to do."
+      - alert: WcnVoterExportOutdated
+        expr: wcn_raft_export_version < wcn_raft_view_version
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }} has not exported the newest view. Its log says why."
