@@ -194,9 +194,7 @@ public final class DumpDirectory {
       Files.newInputStream(place).close();
     } catch (AccessDeniedException e) {
       throw new DumpException(
-          DumpProblem.DUMP_FILE_ACCESS_ERROR,
-          "Dump file cannot be read by user " + System.getProperty("user.name") + ": " + text,
-          e);
+          DumpProblem.DUMP_FILE_ACCESS_ERROR, "No permission to read the dump file: " + text, e);
     } catch (IOException e) {
       throw Files.exists(place)
           ? new DumpException(

@@ -39,7 +39,7 @@ final class DumpPruning {
   /** Deletes expendable dumps, the oldest first, until {@code bytes} are free or none is left. */
   void makeRoom(long bytes) throws IOException {
     List<DumpRow> deleted = new ArrayList<>();
-    for (DumpRow row : policy.expendable(dumps.catalog().rows(), clock.now())) {
+    for (DumpRow row : expendable()) {
       if (dumps.fileStore().getUsableSpace() >= bytes) {
         break;
       }
@@ -50,10 +50,16 @@ final class DumpPruning {
 
   /** Deletes the oldest expendable dump: for a disk that is full although it shows free space. */
   void removeOldest() {
-    policy.expendable(dumps.catalog().rows(), clock.now()).stream()
-        .findFirst()
-        .flatMap(this::delete)
-        .ifPresent(dumps.catalog()::put);
+    expendable().stream().findFirst().flatMap(this::delete).ifPresent(dumps.catalog()::put);
+  }
+
+  /** Leaves out the last dump that is on the disk: somebody may have deleted later ones by hand. */
+  private List<DumpRow> expendable() {
+    List<DumpRow> rows = new ArrayList<>(dumps.catalog().rows());
+    while (!rows.isEmpty() && !Files.exists(dumps.pathOf(rows.getLast()))) {
+      rows.removeLast();
+    }
+    return policy.expendable(rows, clock.now());
   }
 
   /** Deletes a dump's file and returns its new row, or nothing if the file stays. */

@@ -20,27 +20,42 @@ final class Ownership implements AutoCloseable {
   private static final String GROUP = "unix:gid";
   private static final Integer ROOT = 0;
 
-  private final Path directory;
+  /** The directory, or the first of its parents that the command has to make. */
+  private final Path top;
+
+  /** Whose owner gets the files: the directory, or the nearest of its parents that exists. */
+  private final Path owned;
+
   private final Set<Path> rootsBefore;
 
   /** Notes which files below {@code directory} are root's now; those stay root's. */
   Ownership(Path directory) {
-    this.directory = directory;
+    Path first = directory.toAbsolutePath().normalize();
+    Path existing = first;
+    for (Path up = first.getParent(); up != null && !Files.exists(existing); up = up.getParent()) {
+      first = existing;
+      existing = up;
+    }
+    this.top = first;
+    this.owned = existing;
     this.rootsBefore = Set.copyOf(filesOfRoot());
   }
 
   /** Returns none unless this is root's process and the directory is another user's. */
   private List<Path> filesOfRoot() {
-    if (!System.getProperty("user.name").equals("root") || !Files.isDirectory(directory)) {
+    if (!System.getProperty("user.name").equals("root") || !Files.isDirectory(top)) {
       return List.of();
     }
     List<Path> found = new ArrayList<>();
     try {
-      if (!ROOT.equals(Files.getAttribute(directory, USER))) {
-        collect(directory, found);
+      if (!ROOT.equals(Files.getAttribute(owned, USER))) {
+        if (!top.equals(owned)) {
+          found.add(top);
+        }
+        collect(top, found);
       }
     } catch (IOException e) {
-      throw StoreDirectory.failed("reading the owners of the files in " + directory, e);
+      throw StoreDirectory.failed("reading the owners of the files in " + top, e);
     }
     return found;
   }
@@ -68,12 +83,12 @@ final class Ownership implements AutoCloseable {
         if (!rootsBefore.contains(file)) {
           for (String owner : List.of(USER, GROUP)) {
             Files.setAttribute(
-                file, owner, Files.getAttribute(directory, owner), LinkOption.NOFOLLOW_LINKS);
+                file, owner, Files.getAttribute(owned, owner), LinkOption.NOFOLLOW_LINKS);
           }
         }
       }
     } catch (IOException e) {
-      throw StoreDirectory.failed("giving new files to the owner of " + directory, e);
+      throw StoreDirectory.failed("giving new files to the owner of " + owned, e);
     }
   }
 }

@@ -36,9 +36,15 @@ public final class Replacement implements AutoCloseable {
    * new one's: an unfinished import would keep the server from starting.
    */
   private static final List<String> OF_OLD_DATABASE =
-      List.of(RetentionClock.FILE, "FORMAT.partial", "MISSING.state", "IMPORT");
+      List.of(
+          RetentionClock.FILE,
+          CommitFile.NAME,
+          LatestLoss.NAME,
+          "FORMAT.partial",
+          "MISSING.state",
+          "IMPORT");
 
-  private static final String FORMAT = "FORMAT";
+  private static final String FORMAT = StoreDirectory.FORMAT_FILE;
   private static final String DATA = "db";
   private static final String MISSING = "MISSING";
 

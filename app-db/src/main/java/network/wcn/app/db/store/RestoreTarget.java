@@ -50,6 +50,10 @@ public final class RestoreTarget {
       }
       Files.createDirectories(database);
     }
+    if (!Files.isWritable(database)) {
+      throw new IOException(
+          database + " is read-only, or another user's: restore as its owner, or to another disk");
+    }
     Path lock = database.resolve(StoreDirectory.LOCK_FILE);
     if (Files.isDirectory(lock)) {
       FileTree.remove(lock); // Nobody holds a directory.

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -93,6 +95,22 @@ class ScheduleIT extends BackupFixture {
           List.of(
               DumpStatus.DELETED, DumpStatus.DELETED, DumpStatus.COMPLETED, DumpStatus.COMPLETED),
           statuses(backups));
+    }
+  }
+
+  @Test
+  void theLastDumpOnTheDiskStaysIfALaterOneWasDeletedByHand() throws Exception {
+    try (SizedDisk disk = SizedDisk.mount(directory.resolve("dumps"), 1);
+        TestDatabase shop = new TestDatabase(directory)) {
+      Path first = shop.backUp();
+      shop.clockSeconds.addAndGet(DAY);
+      Files.delete(shop.backUp());
+      disk.fill(0);
+      shop.clockSeconds.addAndGet(10 * DAY);
+
+      assertProblem(DumpProblem.DUMP_FAILED, shop::backUp);
+
+      assertTrue(Files.exists(first));
     }
   }
 

@@ -101,7 +101,15 @@ class RecoveryIT {
         damage(
             "directories in place of files",
             at -> {
-              for (String name : List.of("FORMAT", "LOCK", "CLOCK", "MISSING", "MISSING.state")) {
+              for (String name :
+                  List.of(
+                      "FORMAT",
+                      "LOCK",
+                      "CLOCK",
+                      "COMMITTED",
+                      "MISSING",
+                      "MISSING.since",
+                      "MISSING.state")) {
                 Files.createDirectories(removed(at.resolve(name)).resolve("garbage"));
               }
             }),
@@ -181,6 +189,19 @@ class RecoveryIT {
 
     assertTrue(json().path("error").asText().contains("STORAGE_BACKEND=rocksdb"), out::toString);
     assertEquals("new", value());
+  }
+
+  @Test
+  void aDirectoryThatRootMakesBelongsToTheOwnerOfItsParent() throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"));
+    Path volume = Files.createDirectory(directory.resolve("volume"));
+    Files.setAttribute(volume, "unix:uid", 1001);
+
+    assertDone("restore", dump.toString(), "--dir=" + volume.resolve("wcn/data"));
+
+    for (String made : List.of("wcn", "wcn/data", "wcn/data/FORMAT")) {
+      assertEquals(1001, Files.getAttribute(volume.resolve(made), "unix:uid"), made);
+    }
   }
 
   @Test
