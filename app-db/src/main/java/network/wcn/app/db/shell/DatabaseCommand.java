@@ -1,6 +1,8 @@
 package network.wcn.app.db.shell;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +24,12 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.CopyException;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.ops.DumpProblem;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.transfer.Completeness;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.RetentionClock;
+import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import picocli.CommandLine.Command;
@@ -81,10 +86,22 @@ public final class DatabaseCommand extends CommandGroup {
       })
   void compact(@Mixin DatabaseOptions options, @Mixin Output output) {
     DatabaseAccess database = DatabaseAccess.from(options.variables(), WallClock.system());
-    output.answer(
-        output.during(
-            "Compacting",
-            () -> database.work("/storage/v1/gc", store -> compact(store, database.directory()))));
+    output.answer(output.during("Compacting", () -> compactByOwnClock(database)));
+  }
+
+  private static JsonNode compactByOwnClock(DatabaseAccess database) {
+    Path directory = database.directory();
+    try {
+      long confirmed = RetentionClock.savedSeconds(directory);
+      JsonNode outcome = database.work("/storage/v1/gc", store -> compact(store, directory));
+      if (RetentionClock.savedSeconds(directory) - confirmed > Retention.TOMBSTONE_TTL_SECONDS) {
+        // If this clock is wrong, a server would remove nothing until the real time gets there.
+        Files.deleteIfExists(directory.resolve(RetentionClock.FILE));
+      }
+      return outcome;
+    } catch (IOException e) {
+      throw StoreDirectory.failed("using the saved time of " + directory, e);
+    }
   }
 
   private static JsonNode compact(RestorableStore store, Path directory) {

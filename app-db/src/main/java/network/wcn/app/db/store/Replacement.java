@@ -33,7 +33,7 @@ public final class Replacement implements AutoCloseable {
 
   /**
    * What describes the old database and is in no backup. Left in place it would be taken for the
-   * new one's: an unfinished import would keep the server from starting.
+   * new one's: an unfinished import or switch would keep the server from starting.
    */
   private static final List<String> OF_OLD_DATABASE =
       List.of(
@@ -42,7 +42,8 @@ public final class Replacement implements AutoCloseable {
           LatestLoss.NAME,
           "FORMAT.partial",
           "MISSING.state",
-          "IMPORT");
+          "IMPORT",
+          "SWITCH");
 
   private static final String FORMAT = StoreDirectory.FORMAT_FILE;
   private static final String DATA = "db";

@@ -251,13 +251,15 @@ class DatabaseCommandIT {
   }
 
   @Test
-  void aDatabaseThatWasCompactedByAClockFarAheadDoesNotVote() throws Exception {
+  void aDatabaseThatWasCompactedByAClockFarAheadDoesNotVoteAndKeepsNoSuchTime() throws Exception {
     try (TestDatabase shop = new TestDatabase(directory)) {
       shop.store.missing().release();
       shop.fill(10, "v", 1);
     }
 
     assertEquals(ExitStatus.DONE, run("compact"), err::toString);
+
+    assertEquals(0, RetentionClock.savedSeconds(directory.resolve("rocksdb")));
 
     try (TestDatabase shop = new TestDatabase(directory)) {
       assertEquals(ShardId.COUNT, shop.store.missing().count());
