@@ -22,6 +22,9 @@ public final class LinkPool<P> implements AutoCloseable {
   @GuardedBy("this")
   private boolean closed;
 
+  @GuardedBy("this")
+  private Map<P, LinkTarget> dialled = Map.of();
+
   /** Replaced as a whole, so that it is read without a lock. */
   private volatile Map<P, RpcLink> links = Map.of();
 
@@ -31,19 +34,26 @@ public final class LinkPool<P> implements AutoCloseable {
     this.targets = targets;
   }
 
-  /** Connects to exactly these peers: opens missing links, and closes all others. */
+  /**
+   * Connects to exactly these peers: opens missing links, and closes all others. A peer whose
+   * target has changed gets a new link.
+   */
   public synchronized void keep(Collection<P> peers) {
     if (closed) {
       return;
     }
     Map<P, RpcLink> former = new HashMap<>(links);
     Map<P, RpcLink> next = new HashMap<>();
+    Map<P, LinkTarget> wanted = new HashMap<>();
     for (P peer : peers) {
       if (!next.containsKey(peer)) {
-        RpcLink known = former.remove(peer);
-        next.put(peer, known != null ? known : transport.dial(targets.apply(peer), settings));
+        LinkTarget target = targets.apply(peer);
+        RpcLink known = target.equals(dialled.get(peer)) ? former.remove(peer) : null;
+        next.put(peer, known != null ? known : transport.dial(target, settings));
+        wanted.put(peer, target);
       }
     }
+    dialled = wanted;
     links = Map.copyOf(next);
     former.values().forEach(RpcLink::close);
   }
