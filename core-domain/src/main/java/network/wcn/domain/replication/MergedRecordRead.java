@@ -87,7 +87,9 @@ final class MergedRecordRead {
   /** Decides what all replicas should hold and brings them there, if enough have answered. */
   private boolean resolve() {
     Optional<ReplicaState.Resolution> resolution =
-        ReplicaState.resolve(states, context.quorum(), context.nowUnixSeconds());
+        ValueVote.settle(states, context.quorum().primary())
+            .flatMap(settled ->
+                ReplicaState.resolve(settled, context.quorum(), context.nowUnixSeconds()));
     resolution.ifPresent(decided -> {
       merged = decided.record();
       states.forEach(this::bringUpToDate);
@@ -129,7 +131,7 @@ final class MergedRecordRead {
                   ? Refusal.network(
                       resolved
                           ? "the record could not be brought to a majority of its replicas"
-                          : "it takes more replicas to tell whether this old record was deleted")
+                          : "it takes more replicas to tell whether this old record was deleted or replaced")
                   : failures.refusal()));
     }
   }

@@ -30,7 +30,8 @@ import network.wcn.domain.replication.RequestTrailer.Scope;
  *     them
  * @param isOverdue whether the caller has given up, so that no large map is read to its end
  * @param knowsDeletions whether at that second the database has the tombstones of all deletions
- *     that it acknowledged. If not, it answers as the reference does, whose "nothing" may hide one
+ *     that it acknowledged. If not, it answers as the reference does, whose "nothing" may hide one;
+ *     only of a live record with a newer expiration it still tells both versions
  */
 public record StorageReads(
     RecordReader records,
@@ -65,7 +66,8 @@ public record StorageReads(
       return StorageResponse.of(Refusal.refilling());
     }
     long now = asked.map(RequestTrailer.Read::nowUnixSeconds).orElse(clockUnixSeconds);
-    Optional<RequestTrailer.Read> granted = knowsDeletions.test(now) ? asked : Optional.empty();
+    Optional<RequestTrailer.Read> granted =
+        knowsDeletions.test(now) || hasTwoVersions(read, now) ? asked : Optional.empty();
     Optional<Detail> detail = granted.map(RequestTrailer.Read::detail);
     Scope scope = granted.map(RequestTrailer.Read::scope).orElse(Scope.ALL);
     return switch (read) {
@@ -75,6 +77,15 @@ public record StorageReads(
       case Operation.HScan hscan when scope == Scope.COUNT -> countOn(hscan, now);
       case Operation.HScan hscan -> page(hscan, granted, now);
     };
+  }
+
+  /** Under the one version of a plain answer, such a value would look newer than it is. */
+  private boolean hasTwoVersions(Operation.Read read, long nowUnixSeconds) {
+    return read instanceof Operation.RecordRead ofRecord
+        && records
+            .readHeader(ofRecord.recordKey())
+            .filter(h -> h.isLive(nowUnixSeconds) && !h.payloadVersion().equals(h.version()))
+            .isPresent();
   }
 
   private boolean lacks(Operation.Read read) {

@@ -148,6 +148,15 @@ final class ReplicaGroup {
 
   private final Set<Integer> plain = new HashSet<>();
 
+  /** Makes replicas answer as on their first day after an import. */
+  void justImported(int... indexes) {
+    for (int index : indexes) {
+      imported.add(index);
+    }
+  }
+
+  private final Set<Integer> imported = new HashSet<>();
+
   void begin(Operation operation, Quorum quorum) {
     begin(operation, quorum, UNLIMITED);
   }
@@ -235,7 +244,12 @@ final class ReplicaGroup {
     StorageResponse response =
         switch (ask.request().operation()) {
           case Operation.Read read ->
-              new StorageReads(replica, limits, () -> MissingShards.NONE, () -> false)
+              new StorageReads(
+                      replica,
+                      limits,
+                      () -> MissingShards.NONE,
+                      () -> false,
+                      _ -> !imported.contains(ask.replica()))
                   .answer(read, trailerOf(ask), NOW);
           case Operation.Write _ when full.contains(ask.replica()) ->
               StorageResponse.of(Refusal.internal("the database's disk is full"));
