@@ -79,21 +79,7 @@ class SwitchWhileServingIT {
 
   @BeforeEach
   void startServer() throws Exception {
-    server =
-        new DatabaseProcess(
-            Map.of(
-                "SECRET_KEY",
-                identity.secretText(),
-                "PRIMARY_RPC_SERVER_PORT",
-                "0",
-                "SECONDARY_RPC_SERVER_PORT",
-                "0",
-                "METRICS_SERVER_PORT",
-                "0",
-                "LOCKDOWN_FILE",
-                directory.resolve("lockdown").toString(),
-                "ROCKSDB_DIR",
-                directory.resolve("data").toString()));
+    server = SwitchingCommandsIT.startServer(identity, directory);
     server.awaitPorts();
     ours = new RemoteDatabase(transport, address(), WallClock.system(), Ticker.system());
     ours.requireReachable();

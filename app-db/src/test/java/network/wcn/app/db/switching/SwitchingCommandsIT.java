@@ -87,6 +87,11 @@ class SwitchingCommandsIT {
   }
 
   private DatabaseProcess startServer() throws IOException {
+    return startServer(identity, directory);
+  }
+
+  /** Starts a server whose records are in {@code data} under {@code directory}. */
+  static DatabaseProcess startServer(SecretKey identity, Path directory) throws IOException {
     return new DatabaseProcess(
         Map.of(
             "SECRET_KEY",
@@ -100,7 +105,7 @@ class SwitchingCommandsIT {
             "LOCKDOWN_FILE",
             directory.resolve("lockdown").toString(),
             "ROCKSDB_DIR",
-            data().toString()));
+            directory.resolve("data").toString()));
   }
 
   private String refusalOfServer() throws Exception {
