@@ -103,6 +103,24 @@ class ReleasedFormatsIT {
     }
   }
 
+  /** Its server was killed, with half of the records only in RocksDB's log. */
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-1", "lmdb-2"})
+  void aDatabaseFromBeforeCommitPositionsNeedsNoRefill(String name) throws Exception {
+    Path database = directory.resolve("database");
+    FormatFixtures.unpack(name + ".killed-bb616871.zip", database);
+    WallClock noon = () -> TestDatabase.NOON * 1_000_000;
+
+    for (int opening = 0; opening < 2; opening++) {
+      try (RestorableStore store =
+          new RestorableStore(engineOf(name), database, noon, StoreListener.NONE)) {
+        store.checkBackground();
+        assertEquals(0, store.missing().count());
+        assertEquals(Set.copyOf(FormatFixtures.records()), all(store));
+      }
+    }
+  }
+
   private void checkDump(String name, String resource) throws Exception {
     Path dump = directory.resolve("dump");
     try (InputStream in = FormatFixtures.resource(resource)) {
