@@ -92,6 +92,23 @@ public abstract class StoreEngineSuite {
   }
 
   @Test
+  void commitPositionsNeverFallAndAnIntactDatabaseHasNoLoss() {
+    Path database = directory.resolve("store");
+    long position = 0;
+    for (int round = 0; round < 3; round++) {
+      try (CopyableStore store = engine.open(database)) {
+        fill(store, 10 * round, 10 * round + 10);
+        assertTrue(store.commitPosition() >= position);
+        position = store.commitPosition();
+        if (round == 1) {
+          store.purge();
+        }
+      }
+      assertEquals(Optional.empty(), engine.findLoss(database, position));
+    }
+  }
+
+  @Test
   void aCopyOfAnEmptyStoreIsEmpty() {
     try (CopyableStore store = engine.open(directory.resolve("store"))) {
       store.copyTo(directory.resolve("copy"));

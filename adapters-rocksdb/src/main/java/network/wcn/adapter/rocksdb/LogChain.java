@@ -55,6 +55,9 @@ final class LogChain {
     if (manifest.namesOldestLog() && !logs.contains(oldest)) {
       found(LogPosition.fileOf(data, oldest) + " is missing" + orOlderManifest());
     }
+    if (manifest.endsWithinOpening()) {
+      found(manifest.file() + " is cut short");
+    }
     for (long log : logs) {
       read(log);
     }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import network.wcn.wire.stored.RowTable;
 
 /**
  * Reads from RocksDB's MANIFEST which write-ahead logs the database needs.
@@ -32,6 +33,13 @@ final class Manifest {
   private boolean hasFlushed;
   private boolean namesOldestLog;
 
+  /**
+   * The log number of the latest edit that has one, unless that is an edit of one of our tables.
+   */
+  private long defaultFamilyLog = -1;
+
+  private int tablesAwaited;
+
   private Manifest(Path file, long number) {
     this.file = file;
     this.number = number;
@@ -54,6 +62,7 @@ final class Manifest {
   }
 
   private void add(ByteBuffer edit) {
+    long logOfEditBefore = defaultFamilyLog;
     try {
       while (edit.hasRemaining()) {
         switch ((int) varint(edit)) {
@@ -61,13 +70,16 @@ final class Manifest {
           case NEXT_FILE_NUMBER, PREVIOUS_LOG_NUMBER, MAX_COLUMN_FAMILY -> {
             long _ = varint(edit);
           }
-          case LOG_NUMBER -> hasFlushed |= varint(edit) > number;
-          case MIN_LOG_NUMBER_TO_KEEP -> keepFrom(varint(edit));
+          case LOG_NUMBER -> flushedBefore(varint(edit));
+          case MIN_LOG_NUMBER_TO_KEEP -> keepFrom(varint(edit), logOfEditBefore);
           case LAST_SEQUENCE -> {
             long sequence = varint(edit);
             sequenceAtOpening = Math.max(sequenceAtOpening, hasFlushed ? 0 : sequence);
           }
-          default -> edit.position(edit.limit());
+          default -> {
+            defaultFamilyLog = -1; // It names files, or another family.
+            return;
+          }
         }
       }
     } catch (BufferUnderflowException _) {
@@ -75,10 +87,17 @@ final class Manifest {
     }
   }
 
-  private void keepFrom(long log) {
+  private void flushedBefore(long log) {
+    hasFlushed |= log > number;
+    defaultFamilyLog = log;
+    tablesAwaited = Math.max(0, tablesAwaited - 1);
+  }
+
+  private void keepFrom(long log, long logOfEditBefore) {
     if (log > oldestLog) {
       oldestLog = log;
       namesOldestLog = hasFlushed;
+      tablesAwaited = !hasFlushed && log == logOfEditBefore ? RowTable.values().length : 0;
     }
   }
 
@@ -91,6 +110,15 @@ final class Manifest {
         return value;
       }
     }
+  }
+
+  /**
+   * Returns whether the file ends within the edits of an opening. These give up the old logs first,
+   * in an edit of the default family, and then add what the logs held to each of our tables. A
+   * crash cannot end the file there, because {@code CURRENT} names it only afterwards.
+   */
+  boolean endsWithinOpening() {
+    return tablesAwaited > 0;
   }
 
   Path file() {

@@ -61,6 +61,7 @@ public final class RocksRecordStore implements CopyableStore {
   private final ParallelLookups lookups;
   private final Optional<RecordReader> cached = Optional.of(new CachedRecords());
   private final RocksMetrics metrics;
+  private final TableFiles files;
   private final LogEnd logEnd;
   private final OpenGate gate = new OpenGate();
   private final ReentrantLock writing = new ReentrantLock();
@@ -77,6 +78,7 @@ public final class RocksRecordStore implements CopyableStore {
     cachedRows = new Rows(database, options.cached(), open.families());
     lookups = new ParallelLookups(rows, cachedRows::needsDisk);
     metrics = new RocksMetrics(open, rows);
+    files = new TableFiles(database, rows);
   }
 
   /**
@@ -274,8 +276,7 @@ public final class RocksRecordStore implements CopyableStore {
     compacting(
         "purging",
         () -> {
-          restartCompactions();
-          compactAll();
+          files.rewriteAll(options.purge());
           return rows;
         });
   }
@@ -283,7 +284,6 @@ public final class RocksRecordStore implements CopyableStore {
   /** {@inheritDoc} While history is kept, this only frees the write-ahead logs. */
   @Override
   public void reclaim() {
-    TableFiles files = new TableFiles(database, rows);
     List<LiveFileMetaData> all = compacting("flushing", files::flush);
     if (options.keepsHistory()) {
       return;
@@ -314,18 +314,6 @@ public final class RocksRecordStore implements CopyableStore {
   @Override
   public SpaceUse spaceUse() {
     return new SpaceUse(0, inside("measuring memtables", metrics::memtableBytes));
-  }
-
-  /** A compaction that runs already judges by an earlier time, and a purge would skip its files. */
-  private void restartCompactions() {
-    database.abortAllCompactions();
-    database.resumeAllCompactions();
-  }
-
-  private void compactAll() throws RocksDBException {
-    for (RowTable table : RowTable.values()) {
-      database.compactRange(rows.handle(table), null, null, options.purge());
-    }
   }
 
   /**

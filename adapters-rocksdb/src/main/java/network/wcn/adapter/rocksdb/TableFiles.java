@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import network.wcn.wire.stored.RowTable;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
@@ -13,11 +14,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/**
- * Frees space on a disk that is nearly full, by rewriting RocksDB's files one at a time. That needs
- * room for the live records of one file, while a usual compaction may write gigabytes before it
- * removes anything.
- */
+/** Rewrites RocksDB's files, which leaves out expired records: all at once, or one at a time. */
 final class TableFiles {
   private final RocksDB database;
   private final Rows rows;
@@ -25,6 +22,15 @@ final class TableFiles {
   TableFiles(RocksDB database, Rows rows) {
     this.database = database;
     this.rows = rows;
+  }
+
+  void rewriteAll(CompactRangeOptions options) throws RocksDBException {
+    // A compaction that runs already judges by an earlier time, and this one would skip its files.
+    database.abortAllCompactions();
+    database.resumeAllCompactions();
+    for (RowTable table : RowTable.values()) {
+      database.compactRange(rows.handle(table), null, null, options);
+    }
   }
 
   /** Writes the memtables to files, which frees the write-ahead logs, and returns all files. */
@@ -38,7 +44,10 @@ final class TableFiles {
         .toList();
   }
 
-  /** Rewrites a file at its level, unless a compaction has taken it meanwhile. */
+  /**
+   * Rewrites a file at its level, unless a compaction has taken it meanwhile. That needs room only
+   * for its live records, while a usual compaction may write gigabytes before it removes anything.
+   */
   void rewrite(LiveFileMetaData file) throws RocksDBException {
     try (CompactionOptions options =
         new CompactionOptions().setCompression(CompressionType.DISABLE_COMPRESSION_OPTION)) {

@@ -1,15 +1,9 @@
 package network.wcn.app.db.health;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.EnumMap;
-import java.util.EnumSet;
-import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -45,7 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class StoreWatch implements StoreListener, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StoreWatch.class);
   private static final long POLL_INTERVAL_SECONDS = 1;
-  private static final long TEST_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** With less free space the disk would be full again at once. */
   private static final long MIN_FREE_BYTES_TO_RESUME = 8L << 20;
@@ -55,24 +48,14 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
   private final Disk disk;
   private final long reserveBytes;
   private final Readiness readiness;
-  private final Ticker ticker;
   private final DiskWatchdog watchdog;
   private final Reclaimer reclaimer;
-  private final Map<Unready, Metrics.Counter> faults = new EnumMap<>(Unready.class);
+  private final Troubles troubles;
   private final Metrics.Counter reopenings;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("store-watch").daemon().factory());
   private volatile boolean isReserveTouched;
-
-  @GuardedBy("this")
-  private final Set<Unready> problems = EnumSet.noneOf(Unready.class);
-
-  @GuardedBy("this")
-  private boolean hasFailedSinceTest;
-
-  @GuardedBy("this")
-  private long lastTestNanos;
 
   /** Makes a watch; writes leave {@code reserveBytes} of the disk alone. */
   public StoreWatch(
@@ -97,34 +80,9 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
     this.reclaimer = new Reclaimer(reclaiming, ticker, metrics);
     this.reserveBytes = reserveBytes;
     this.readiness = readiness;
-    this.ticker = ticker;
+    this.troubles = new Troubles(readiness, metrics, ticker);
     this.watchdog = new DiskWatchdog(readiness, metrics, ticker);
-    this.lastTestNanos = ticker.nanos() - TEST_INTERVAL_NANOS;
     this.reopenings = metrics.counter("wcn_db_store_reopenings");
-    for (StoreException.Kind kind : StoreException.Kind.values()) {
-      meaningOf(kind).ifPresent(trouble -> export(trouble, metrics));
-    }
-  }
-
-  /** Returns why the server is not ready after a fault of this kind, if it is not. */
-  private static Optional<Unready> meaningOf(StoreException.Kind kind) {
-    return switch (kind) {
-      case DISK_FULL -> Optional.of(Unready.DISK_FULL);
-      case READ_ONLY -> Optional.of(Unready.DISK_READ_ONLY);
-      case IO -> Optional.of(Unready.DISK_FAILING);
-      case CORRUPT -> Optional.of(Unready.CORRUPT);
-      // Caused by the server itself, or only possible when a store is opened.
-      case FOREIGN, LOCKED, CLOSED, RESTORING -> Optional.empty();
-    };
-  }
-
-  private void export(Unready trouble, Metrics metrics) {
-    faults.put(trouble, metrics.counter("wcn_db_store_faults", "kind", trouble.text()));
-    metrics.gauge("wcn_db_store_trouble", () -> stands(trouble) ? 1 : 0, "kind", trouble.text());
-  }
-
-  private synchronized boolean stands(Unready trouble) {
-    return problems.contains(trouble);
   }
 
   /** Returns what times the calls to the disk; the caller starts and closes it. */
@@ -170,16 +128,17 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
     long room = use.roomBytes(usable);
     isReserveTouched = room < reserveBytes;
     if (isReserveTouched) {
-      met(Unready.DISK_FULL, reserveTouched());
+      troubles.met(Unready.DISK_FULL, reserveTouched());
     }
     boolean isFull = room < Math.max(reserveBytes, MIN_FREE_BYTES_TO_RESUME);
-    if (isFull && stands(Unready.DISK_FULL) && usable > use.unflushedBytes()) {
+    if (isFull && troubles.stands(Unready.DISK_FULL) && usable > use.unflushedBytes()) {
       reclaim(store);
     }
-    if (begin(isFull)) {
+    if (troubles.beginTest(isFull)) {
       // With all its room inside its own files, the engine can write although a test file cannot.
       boolean isRoomInside = !isFull && usable < MIN_FREE_BYTES_TO_RESUME;
-      finish((isRoomInside || diskWrites()) && (works(store) || worksOnceReopened(store)));
+      troubles.finishTest(
+          (isRoomInside || diskWrites()) && (works(store) || worksOnceReopened(store)));
     }
   }
 
@@ -223,25 +182,6 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
             .formatted(reserveBytes >> 20));
   }
 
-  /** Returns whether to test now if the problems are gone. */
-  private synchronized boolean begin(boolean isFull) {
-    boolean isPointless = isFull && problems.contains(Unready.DISK_FULL);
-    long now = ticker.nanos();
-    if (isPointless || passing().isEmpty() || now - lastTestNanos < TEST_INTERVAL_NANOS) {
-      return false;
-    }
-    lastTestNanos = now;
-    hasFailedSinceTest = false;
-    return true;
-  }
-
-  @GuardedBy("this")
-  private Set<Unready> passing() {
-    Set<Unready> passing = EnumSet.copyOf(problems);
-    passing.remove(Unready.CORRUPT);
-    return passing;
-  }
-
   private boolean diskWrites() {
     try {
       disk.tryWriting();
@@ -272,36 +212,8 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
       return false;
     }
     reopenings.increment();
-    synchronized (this) {
-      hasFailedSinceTest = false;
-    }
+    troubles.restartTest();
     return works(store);
-  }
-
-  private synchronized void finish(boolean works) {
-    if (works && !hasFailedSinceTest) {
-      pass(passing());
-    }
-  }
-
-  @GuardedBy("this")
-  private void pass(Set<Unready> gone) {
-    problems.removeAll(gone);
-    for (Unready trouble : gone) {
-      readiness.set(trouble, false);
-      log.atInfo().addKeyValue("trouble", trouble.text()).log("The store works again");
-    }
-  }
-
-  private synchronized void met(Unready trouble, StoreException fault) {
-    hasFailedSinceTest = true;
-    if (problems.add(trouble)) {
-      readiness.set(trouble, true);
-      log.atError()
-          .addKeyValue("trouble", trouble.text())
-          .setCause(fault)
-          .log("The store fails, and the database is not ready until that has passed");
-    }
   }
 
   @Override
@@ -318,16 +230,12 @@ public final class StoreWatch implements StoreListener, AutoCloseable {
 
   @Override
   public void failed(StoreException fault) {
-    meaningOf(fault.kind())
-        .ifPresent(trouble -> {
-          Optional.ofNullable(faults.get(trouble)).ifPresent(Metrics.Counter::increment);
-          met(trouble, fault);
-        });
+    troubles.failed(fault);
   }
 
   @Override
-  public synchronized void replaced() {
-    pass(EnumSet.copyOf(problems));
+  public void replaced() {
+    troubles.passAll();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package network.wcn.app.db.store;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +27,6 @@ import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.StoreMetric;
-import network.wcn.port.storage.engine.FileTree;
-import network.wcn.port.storage.engine.RetentionClock;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
@@ -64,40 +61,13 @@ public final class RestorableStore implements CopyableStore {
     this.directory = directory;
     this.listener = listener;
     this.commits = new CommitFile(directory);
-    OptionalLong usedAt = lastUseOfFirstRelease(directory); // Opening changes the files.
+    OptionalLong usedAt = FirstRelease.lastUseOf(directory); // Opening changes the files.
     LossCheck check = checkFiles();
     this.current = engine.open(directory);
     this.missing =
         new MissingShardsFile(
             directory, clock, usedAt.isPresent() && holdsRecords() ? usedAt : OptionalLong.empty());
     resumeAfter(check);
-  }
-
-  /** Returns when a database that does not say what it lacks was last in use, in Unix seconds. */
-  private static OptionalLong lastUseOfFirstRelease(Path directory) {
-    if (!Files.isDirectory(directory) || MissingShardsFile.existsIn(directory)) {
-      return OptionalLong.empty();
-    }
-    try {
-      long lastWrite = 0;
-      for (Path file : FileTree.filesOf(directory)) {
-        lastWrite = Math.max(lastWrite, modifiedSeconds(file));
-      }
-      // That release saved its clock only when it was closed. Later writes are counted from there,
-      // so that copying the directory does not make it younger.
-      long closedAt = RetentionClock.savedSeconds(directory);
-      return OptionalLong.of(
-          closedAt == 0
-              ? lastWrite
-              : closedAt + lastWrite - modifiedSeconds(directory.resolve(RetentionClock.FILE)));
-    } catch (IOException e) {
-      log.warn("It is not known when the database was last in use", e);
-      return OptionalLong.of(0);
-    }
-  }
-
-  private static long modifiedSeconds(Path file) throws IOException {
-    return Files.getLastModifiedTime(file).to(TimeUnit.SECONDS);
   }
 
   private boolean holdsRecords() {
@@ -406,9 +376,9 @@ public final class RestorableStore implements CopyableStore {
   public void close() {
     lock.readLock().lock();
     try {
-      commits.close();
       current.close();
     } finally {
+      commits.close();
       lock.readLock().unlock();
     }
   }

@@ -1,13 +1,14 @@
 package network.wcn.app.db.store;
 
 import java.util.function.Supplier;
+import network.wcn.app.base.disk.DiskCalls;
 import network.wcn.port.storage.StoreException;
 
 /**
  * Lets {@code StoreWatch} refuse writes to a full disk, time calls, and learn of failures and
  * restores.
  */
-public interface StoreListener {
+public interface StoreListener extends DiskCalls {
   StoreListener NONE = new StoreListener() {};
 
   default void restoring(boolean holds) {}
@@ -17,7 +18,7 @@ public interface StoreListener {
   /** A batch is about to be written; a {@link StoreException} refuses it. */
   default void writing() {}
 
-  /** Runs a call that is short on a healthy disk; {@code what} names it, such as "a write". */
+  @Override
   default <T> T timed(String what, Supplier<T> call) {
     return call.get();
   }

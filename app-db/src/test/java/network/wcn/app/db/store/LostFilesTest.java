@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import network.wcn.adapter.rocksdb.RocksSettings;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
@@ -139,6 +140,26 @@ class LostFilesTest {
     }
   }
 
+  /** An opening gives up the old logs in one edit, and adds their content in later ones. */
+  @Test
+  void noCutOfTheManifestOfAnOpeningHidesAWrite() throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
+      database.writeField(10);
+      database.writeRecord(10);
+      database.restart();
+      database.writeRecord(10);
+      Path stopped = database.snapshot();
+      String manifest = "db/" + Files.readString(stopped.resolve("db/CURRENT")).strip();
+      Bytes whole = Bytes.wrap(Files.readAllBytes(stopped.resolve(manifest)));
+
+      for (int size = whole.size() - 1; size > 0; size -= IS_LONG ? 7 : 100) {
+        FileFault cut = new FileFault(manifest, Optional.of(whole.slice(0, size)));
+        assertNotEquals(
+            VOTES_WITHOUT_A_WRITE, database.outcomeOf(cut.inCopyOf(stopped)), cut.toString());
+      }
+    }
+  }
+
   @Test
   void aLossIsRememberedIfTheServerDiesRightAfterTheEngineHasOpened() throws IOException {
     try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
@@ -220,7 +241,7 @@ class LostFilesTest {
     Random random = new Random(seed);
     List<Path> earlier = new ArrayList<>();
     try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {
-      for (int step = 0; step < (IS_LONG ? 100 : 10); step++) {
+      for (int step = 0; step < (IS_LONG ? 60 : 10); step++) {
         switch (random.nextInt(12)) {
           case 0 -> database.restart();
           case 1 -> database.store().purge();

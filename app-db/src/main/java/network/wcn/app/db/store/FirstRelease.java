@@ -1,0 +1,45 @@
+package network.wcn.app.db.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.RetentionClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Dates a directory of the first release, which wrote no {@link MissingShardsFile}. */
+final class FirstRelease {
+  private static final Logger log = LoggerFactory.getLogger(FirstRelease.class);
+
+  private FirstRelease() {}
+
+  /** Returns when a database that does not say what it lacks was last in use, in Unix seconds. */
+  static OptionalLong lastUseOf(Path directory) {
+    if (!Files.isDirectory(directory) || MissingShardsFile.existsIn(directory)) {
+      return OptionalLong.empty();
+    }
+    try {
+      long lastWrite = 0;
+      for (Path file : FileTree.filesOf(directory)) {
+        lastWrite = Math.max(lastWrite, modifiedSeconds(file));
+      }
+      // That release saved its clock only when it was closed. Later writes are counted from there,
+      // so that copying the directory does not make it younger.
+      long closedAt = RetentionClock.savedSeconds(directory);
+      return OptionalLong.of(
+          closedAt == 0
+              ? lastWrite
+              : closedAt + lastWrite - modifiedSeconds(directory.resolve(RetentionClock.FILE)));
+    } catch (IOException e) {
+      log.warn("It is not known when the database was last in use", e);
+      return OptionalLong.of(0);
+    }
+  }
+
+  private static long modifiedSeconds(Path file) throws IOException {
+    return Files.getLastModifiedTime(file).to(TimeUnit.SECONDS);
+  }
+}
