@@ -35,6 +35,9 @@ import java.util.zip.ZipOutputStream;
  *
  * <p>Libraries under the LGPL are copied unchanged beside JAR, whose manifest names them, so that
  * users can replace them. Licences and notices go into a directory for each library.
+ *
+ * <p>Native libraries are those of this machine's processor, or of the one that the property
+ * "wcn.architecture" names: amd64 or arm64.
  */
 void main(String[] arguments) throws IOException {
   List<Path> jars = Stream.of(arguments[0].split(":")).map(Path::of).toList();
@@ -138,7 +141,8 @@ static final Pattern NATIVE = Pattern.compile("^(META-INF/native/|librocksdbjni)
 
 static final Pattern FITTING =
     Pattern.compile(
-        System.getProperty("os.arch").equals("aarch64")
+        System.getProperty("wcn.architecture", System.getProperty("os.arch"))
+                .matches("aarch64|arm64")
             ? "(linux-aarch64|linux_aarch_64|epoll_aarch_64)[.]so$"
             : "(linux64|linux_x86_64|epoll_x86_64)[.]so$");
 

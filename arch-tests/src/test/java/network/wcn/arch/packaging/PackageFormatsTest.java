@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Packs an empty program as {@code packaging/build} packs the real ones. The real dpkg installs it
@@ -25,6 +26,10 @@ class PackageFormatsTest {
   private static final String DPKG =
       "dpkg --root=$PWD/machine --log=dpkg.log"
           + " --force-script-chrootless,not-root,bad-path,depends,architecture ";
+
+  /** Reads the answer when a role of AWS is assumed. */
+  private static final String XML_USER =
+      "software.amazon.awssdk.protocols.query.unmarshall.XmlDomParser";
 
   private final Path directory;
   private final Shell shell;
@@ -72,6 +77,49 @@ class PackageFormatsTest {
     assertEquals("docker.io/library/wcn-db:1.2.3", names.path("io.containerd.image.name").asText());
     assertEquals("1.2.3", names.path("org.opencontainers.image.ref.name").asText());
     assertEquals("wcn-db:1.2.3", inImage("manifest.json").at("/0/RepoTags/0").asText());
+  }
+
+  /**
+   * Debian 12 has the C library's loader below {@code /lib64}, and Debian 13 below {@code /usr}.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {".", "usr"})
+  void anImageHasShellAndLoaderWhereProgramsLookForThem(String prefix) throws Exception {
+    assumeTrue(shell.tried("command -v dpkg").status() == 0, "needs Debian or Ubuntu");
+
+    String found =
+        shell.run(
+            """
+            mkdir -p libc/{DEBIAN,%1$s/bin,%1$s/lib64}
+            echo shell >libc/%1$s/bin/busybox
+            echo loader >libc/%1$s/lib64/ld.so
+            printf 'Package: libc\\nVersion: 1\\nArchitecture: all\\n' >libc/DEBIAN/control
+            dpkg-deb --build libc >/dev/null 2>&1
+            work=$PWD/work
+            source "$project/packaging/images"
+            image_base libc.deb
+            cat work/base/{bin/sh,lib64/ld.so}
+            stat -c %%a work/data/{data,wcn/rocksdb,wcn/dump}
+            """
+                .formatted(prefix));
+
+    assertEquals("shell\nloader\n1777\n1777\n1777", found);
+  }
+
+  @Test
+  void aClassThatNeedsAMissingModuleIsNamed() throws Exception {
+    String java = System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1";
+    String jar =
+        Class.forName(XML_USER).getProtectionDomain().getCodeSource().getLocation().getPath();
+    String check = java + " \"$project/packaging/Modules.java\" %s " + jar;
+
+    Shell.Result withoutXml = shell.tried(check.formatted("java.base"));
+    Shell.Result asPacked =
+        shell.tried("source \"$project/packaging/build\"\n" + check.formatted("$modules"));
+
+    assertEquals(1, withoutXml.status());
+    assertTrue(withoutXml.output().contains(".class needs java.xml,"), withoutXml::output);
+    assertEquals(new Shell.Result(0, ""), asPacked);
   }
 
   private JsonNode inImage(String file) throws Exception {
