@@ -32,7 +32,7 @@ final class VotersCommand extends CommandGroup {
         "Exit status 1 if they have no majority."
       })
   int list(@Mixin ContractOptions contract) {
-    VoterTable voters = VoterTable.ask(contract.groupAccess().voters());
+    VoterTable voters = VoterTable.askAfterElection(contract.groupAccess().voters());
     voters.requireNetwork(contract.address());
     JsonObject json =
         new JsonObject()

@@ -1,5 +1,6 @@
 package network.wcn.cli.contract;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,10 +8,13 @@ import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 
 /**
  * Shows the members of a Raft group with their hosts and health.
@@ -21,6 +25,9 @@ import network.wcn.domain.identity.PeerId;
 public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) {
   public static final String NO_MAJORITY =
       "the voters have no majority, so the view cannot change and no node can start; see docs/private-network.md, Back up and restore";
+
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
   /** Asks the voters that are {@code named}, and the other members that they know. */
   public static VoterTable ask(List<VoterAddress> named) {
@@ -40,6 +47,18 @@ public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) 
     return new VoterTable(
         members.stream().map(member -> best(asked, member)).toList(),
         VoterHealth.majorityOf(asked));
+  }
+
+  /** Does the same, but waits some seconds for a majority: a leader may just have failed. */
+  public static VoterTable askAfterElection(List<VoterAddress> named) {
+    Ticker ticker = Ticker.system();
+    Deadline deadline = Deadline.after(ticker, ELECTION_TIMEOUT);
+    VoterTable table = ask(named);
+    while (!table.hasMajority() && !deadline.hasPassed(ticker)) {
+      CommandShell.pause(RETRY_PAUSE);
+      table = ask(named);
+    }
+    return table;
   }
 
   /** This machine may reach a member at another address than the voters do. */
