@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.storage.engine.FileTree;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,13 @@ class DamagedDirectoryTest {
   void aTornLastEntryIsCutOff() throws IOException {
     Path segment = newest("log_inprogress_");
     byte[] torn = Files.readAllBytes(segment);
-    System.arraycopy(new byte[] {100, 8, 3, 16}, 0, torn, content(segment).length + 4, 4);
+    CodedInputStream entries = CodedInputStream.newInstance(torn);
+    entries.skipRawBytes("RaftLog1".length());
+    for (int size; (size = entries.readRawVarint32()) > 0; ) {
+      entries.skipRawBytes(size + Integer.BYTES);
+    }
+    byte[] beginningOf100Bytes = {100, 8, 3, 16};
+    System.arraycopy(beginningOf100Bytes, 0, torn, entries.getTotalBytesRead() - 1, 4);
     Files.write(segment, torn);
 
     voter.start(0);
