@@ -9,6 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javax.net.ssl.KeyManager;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.wire.postcard.PostcardWriter;
@@ -36,6 +38,9 @@ final class RatisSetup {
 
   private static final int KEPT_SNAPSHOTS = 3;
 
+  /** It would print a stack trace, outside our log, each time that a name does not resolve. */
+  private static final Logger GRPC_LOG = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
+
   private final VoterConfig config;
   private final Parameters parameters = new Parameters();
 
@@ -46,6 +51,7 @@ final class RatisSetup {
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (server, _) -> server.intercept(addressee));
     keepFromExiting();
+    GRPC_LOG.setLevel(Level.SEVERE);
   }
 
   /**

@@ -1,6 +1,7 @@
 package network.wcn.app.voter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.adapter.raft.RaftDeployment;
 import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterLink;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
@@ -142,6 +144,22 @@ class KilledVotersIT {
 
     voters.start(others);
     voters.awaitReady();
+    change(1);
+    assertEveryVoterHasEveryChangeOnce();
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void aNameThatDoesNotResolveAtTheStartIsLookedUpAgain() throws IOException {
+    voters.kill(0, 1, 2);
+    voters.useName("voters.test");
+    voters.start(0, 1, 2);
+    List.of(0, 1, 2).forEach(voters::awaitRunning);
+    assertFalse(VoterLink.statusOf(voters.address(0)).hasQuorum());
+
+    voters.resolveName();
+    voters.awaitReady();
+
     change(1);
     assertEveryVoterHasEveryChangeOnce();
   }

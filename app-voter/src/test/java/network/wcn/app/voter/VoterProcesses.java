@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterLink;
 import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.CommandShell;
@@ -37,6 +39,7 @@ final class VoterProcesses implements AutoCloseable {
       Stream.generate(SecretKey::random).limit(MAX_VOTERS).toList();
   private final Map<Integer, Process> running = new HashMap<>();
   private List<Integer> group = List.of(0, 1, 2);
+  private String host = "127.0.0.1";
 
   VoterProcesses(Path directory) {
     this.directory = directory;
@@ -45,6 +48,15 @@ final class VoterProcesses implements AutoCloseable {
   /** Sets {@code RAFT_VOTERS} of those that start from now on. */
   void configure(Integer... numbers) {
     group = List.of(numbers);
+  }
+
+  /** Lets those that start from now on know each other by a name, which does not resolve yet. */
+  void useName(String name) {
+    host = name;
+  }
+
+  void resolveName() throws IOException {
+    Files.writeString(directory.resolve("hosts"), "127.0.0.1 " + host + "\n");
   }
 
   VoterAddress address(int number) {
@@ -61,7 +73,9 @@ final class VoterProcesses implements AutoCloseable {
         "SECRET_KEY", keys.get(number).secretText(),
         "RAFT_DIR", directory.resolve("voter-" + number).toString(),
         "RAFT_VOTERS",
-            addresses().stream().map(VoterAddress::toString).collect(Collectors.joining(",")),
+            addresses().stream()
+                .map(voter -> new VoterAddress(voter.peer(), host, voter.port()).toString())
+                .collect(Collectors.joining(",")),
         "RAFT_OWNER", TestAccount.OWNER.id().toString(),
         "RAFT_BIND_ADDRESS", "127.0.0.1",
         "METRICS_SERVER_PORT", String.valueOf(metricsPort(number)));
@@ -79,6 +93,7 @@ final class VoterProcesses implements AutoCloseable {
   void start(int... numbers) throws IOException {
     for (int number : numbers) {
       ProcessBuilder builder = ChildProcess.java(Main.class);
+      builder.command().add(1, "-Djdk.net.hosts.file=" + directory.resolve("hosts"));
       builder.environment().putAll(settings(number));
       builder
           .redirectErrorStream(true)
@@ -112,6 +127,17 @@ final class VoterProcesses implements AutoCloseable {
         CommandShell.pause(POLL_INTERVAL);
       }
     });
+  }
+
+  /** Waits until a voter that was just started runs Raft. */
+  void awaitRunning(int number) {
+    while (VoterHealth.of(List.of(address(number)))
+        .getFirst()
+        .status()
+        .filter(status -> status.standing().phase() == VoterStatus.Phase.RUNNING)
+        .isEmpty()) {
+      CommandShell.pause(POLL_INTERVAL);
+    }
   }
 
   /** Waits until a voter says what {@code wanted} accepts. */
