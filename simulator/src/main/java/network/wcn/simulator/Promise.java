@@ -12,6 +12,8 @@ enum Promise {
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),
   ANSWERS_COME_IN_TIME("every request is answered once, by its deadline"),
   CUTS_ARE_BYPASSED("a node serves while another operator can forward its calls"),
+  UPGRADES_KEEP_DATA("a directory of an earlier release needs no refill"),
+  LISTINGS_HARM_NOBODY("a node counts for its operator, whoever else lists it"),
   WORK_IS_BOUNDED("a request makes a bounded number of calls, and all of them end");
 
   private final String text;

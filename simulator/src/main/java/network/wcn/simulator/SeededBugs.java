@@ -17,45 +17,49 @@ public final class SeededBugs {
    * which tombstones are still remembered.
    */
   private static final SimulationSettings FEW_RECORDS =
-      new SimulationSettings(5, 6, 1, 2, 30, 3, 3, 16, 22, 0, 0, 0);
+      new SimulationSettings(5, 6, 1, 2, 30, 3, 3, 16, 22, 0, 0, 0, 0);
 
   /** Many records, most of which nobody touches any more after a rest of days. */
   private static final SimulationSettings MANY_RECORDS =
-      new SimulationSettings(5, 6, 8, 6, 5, 3, 3, 16, 72, 0, 0, 0);
+      new SimulationSettings(5, 6, 8, 6, 5, 3, 3, 16, 72, 0, 0, 0, 0);
 
   /** The same with rests of hours. */
   private static final SimulationSettings SHORT_RESTS =
-      new SimulationSettings(5, 6, 8, 6, 5, 3, 3, 16, 12, 0, 0, 0);
+      new SimulationSettings(5, 6, 8, 6, 5, 3, 3, 16, 12, 0, 0, 0, 0);
 
   /** Ten operators, so that a migration may replace all replicas, while many clients write. */
   private static final SimulationSettings MIGRATIONS =
-      new SimulationSettings(10, 30, 3, 6, 5, 3, 3, 16, 22, 0, 0, 0);
+      new SimulationSettings(10, 30, 3, 6, 5, 3, 3, 16, 22, 0, 0, 0, 0);
 
   /** Few clients, and rests of days after which operators come back to shards that they had. */
   private static final SimulationSettings RARE =
-      new SimulationSettings(10, 8, 3, 6, 5, 3, 3, 16, 72, 60, 0, 0);
+      new SimulationSettings(10, 8, 3, 6, 5, 3, 3, 16, 72, 60, 0, 0, 0);
 
   /** Two clients and many records, so that what only some replicas hold stays so for a while. */
   private static final SimulationSettings QUIET =
-      new SimulationSettings(5, 2, 20, 6, 5, 3, 3, 16, 4, 100, 0, 0);
+      new SimulationSettings(5, 2, 20, 6, 5, 3, 3, 16, 4, 100, 0, 0, 0);
 
   /** The same where operators come back after days to shards that they had. */
   private static final SimulationSettings COMING_BACK =
-      new SimulationSettings(10, 2, 20, 6, 5, 3, 3, 16, 72, 100, 0, 0);
+      new SimulationSettings(10, 2, 20, 6, 5, 3, 3, 16, 72, 100, 0, 0, 0);
 
   /**
    * Networks with regions, where what only some replicas hold stays so while the layout changes.
    */
   private static final SimulationSettings PLACED =
-      new SimulationSettings(7, 2, 20, 6, 5, 3, 3, 16, 4, 25, 100, 0);
+      new SimulationSettings(7, 2, 20, 6, 5, 3, 3, 16, 4, 25, 100, 0, 0);
 
   /** The same with rests of days, in which replicas that are away miss deletions for good. */
   private static final SimulationSettings PLACED_FOR_DAYS =
-      new SimulationSettings(7, 4, 8, 6, 5, 3, 3, 16, 72, 25, 100, 0);
+      new SimulationSettings(7, 4, 8, 6, 5, 3, 3, 16, 72, 25, 100, 0, 0);
 
   /** Networks with direct clients and cut routes, and few records, so that many expire. */
   private static final SimulationSettings DIRECT =
-      new SimulationSettings(7, 6, 1, 2, 5, 3, 3, 16, 4, 0, 0, 100);
+      new SimulationSettings(7, 6, 1, 2, 5, 3, 3, 16, 4, 0, 0, 100, 0);
+
+  /** Short runs, each of which ends with an operator's mistake. */
+  private static final SimulationSettings MISTAKES =
+      new SimulationSettings(5, 6, 1, 6, 5, 3, 3, 4, 1, 0, 0, 50, 100);
 
   private SeededBugs() {}
 
@@ -448,5 +452,54 @@ public final class SeededBugs {
                   "nowNanos + medianNanos.getAsLong()",
                   "nowNanos + medianNanos.getAsLong() - 4_000_000_000L")
               .in(DIRECT),
+          bug(
+                  "directoriesOfOtherNetworksAreServed",
+                  2,
+                  "instance/Claim",
+                  "network.equals(owner.network()) && ",
+                  "")
+              .in(MISTAKES),
+          bug(
+                  "outdatedDirectoriesAreNotRefilled",
+                  5,
+                  "DatabaseInstance",
+                  "disk.markIncomplete();",
+                  "")
+              .in(MISTAKES),
+          bug(
+                  "twinsBothVote",
+                  3,
+                  "DatabaseInstance",
+                  "compare(heartbeat, nowUnixSeconds, nowMillis)",
+                  "{}")
+              .in(MISTAKES),
+          bug(
+                  "otherOperatorsAreNoWitnesses",
+                  10,
+                  "HeartbeatWitness",
+                  "runsOf(own).add(heard.earlier(same));",
+                  "")
+              .in(MISTAKES),
+          bug(
+                  "nodesMissTheRestartOfTheirDatabase",
+                  2,
+                  "DatabaseInstance",
+                  "claimedRun.getAsLong() != run",
+                  "false")
+              .in(MISTAKES),
+          bug(
+                  "borrowedNodesVoteTwice",
+                  1,
+                  "NodeOwners",
+                  "ownerOf(view, node).equals(Optional.of(idAt(view, slot)))",
+                  "true")
+              .in(MISTAKES),
+          bug(
+                  "borrowedNodesCountForNobody",
+                  1,
+                  "Affiliation",
+                  "view.ownSlot(self, ofDatabase)",
+                  "OptionalInt.empty()")
+              .in(MISTAKES),
           bug("repairsNeverEnd", 0, "DelayedMapRepair", "context.budget().end();", ""));
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.instance.NetworkId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
@@ -45,6 +46,7 @@ import network.wcn.domain.membership.SlotMask;
 final class SimulatedChain {
   static final OperatorId OWNER = id(0xee);
 
+  static final NetworkId NETWORK = new NetworkId(id(0xcc), 1);
   private static final long LATEST_NANOS = 900 * World.MILLI;
   private static final long TOO_LATE_NANOS = 12 * World.SECOND;
   private static final int FIRST_KEYSPACE = 5;
@@ -56,6 +58,7 @@ final class SimulatedChain {
   /** The placements of all settings that the contract ever had; settings hold an index. */
   private final List<Map<Integer, Placement>> placements = new ArrayList<>(List.of(Map.of()));
 
+  private final Map<Integer, Integer> borrowed = new HashMap<>();
   private Ledger ledger;
 
   SimulatedChain(World world, SplittableRandom random) {
@@ -166,6 +169,25 @@ final class SimulatedChain {
         world.after(delay, () -> node.hear(heard));
       }
     }
+  }
+
+  /** Lets the operator of {@code slot} list the nodes of {@code owner} in place of its own. */
+  void listNodes(int slot, int owner) {
+    borrowed.put(slot, owner);
+    call(id(slot), new ContractCall.UpdateNodeOperatorData(id(slot), entry(owner).data()));
+  }
+
+  /** Returns the operator whose nodes are listed in {@code slot} now. */
+  int listedIn(int slot) {
+    return borrowed.getOrDefault(slot, slot);
+  }
+
+  /** Returns the operator whose nodes {@code view} lists in {@code slot}. */
+  static int listedIn(ContractView view, int slot) {
+    return view.operatorSlots()
+        .get(slot)
+        .map(entry -> Byte.toUnsignedInt(entry.data().at(0)))
+        .orElse(slot);
   }
 
   /** Reads the little that operators have on this chain. */

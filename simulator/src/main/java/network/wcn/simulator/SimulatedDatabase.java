@@ -7,6 +7,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.instance.DirectoryIdentity;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
@@ -47,6 +51,8 @@ final class SimulatedDatabase {
   private final List<Runnable> waitingForSync = new ArrayList<>();
   private Optional<TransferRecord> transferRecord = Optional.empty();
   private Completeness completeness = Completeness.lacking(MissingShards.NONE);
+  private DirectoryIdentity identity;
+  private DatabaseInstance instance;
   private boolean up = true;
   private long downSinceNanos;
   private long downSinceSeconds;
@@ -62,6 +68,43 @@ final class SimulatedDatabase {
     this.store =
         new SimulatedStore(isOfReference ? SimulatedDatabase::newer : SimulatedDatabase::merged);
     this.reads = new StorageReads(store, SMALL_PAGES, () -> completeness.missing(), () -> false);
+    this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
+    this.instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
+  }
+
+  private final class Disk implements DatabaseInstance.Disk {
+    @Override
+    public void markIncomplete() {
+      lose(false);
+    }
+
+    @Override
+    public boolean save(DirectoryIdentity next) {
+      identity = isFull ? identity : next;
+      return !isFull;
+    }
+  }
+
+  ClaimAnswer answer(Claim claim) {
+    return instance.answer(claim, clock.unixSeconds(), world.nowMillis());
+  }
+
+  DatabaseInstance.Standing standing() {
+    return instance.standing();
+  }
+
+  SimulatedDirectory snapshot() {
+    return new SimulatedDirectory(export(_ -> true), completeness, transferRecord, identity);
+  }
+
+  void restartOn(SimulatedDirectory directory) {
+    crash();
+    store.forget(_ -> true);
+    load(directory.records());
+    completeness = directory.completeness();
+    transferRecord = directory.transferRecord();
+    identity = directory.identity();
+    restart();
   }
 
   boolean isUp() {
@@ -85,6 +128,7 @@ final class SimulatedDatabase {
   void restart() {
     if (!up && !isOfReference) {
       completeness = completeness.afterDowntime(downSinceSeconds, clock.unixMicros());
+      instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
     }
     up = true;
   }

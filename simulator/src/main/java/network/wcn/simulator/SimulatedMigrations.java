@@ -33,7 +33,6 @@ final class SimulatedMigrations {
 
   private final World world;
   private final SimulatedNode node;
-  private final SimulatedDatabase database;
   private final PeerId self;
   private final ShardSet scope;
   private final SplittableRandom random;
@@ -42,10 +41,9 @@ final class SimulatedMigrations {
   private int wakes;
 
   /** Makes the part of node {@code number} of its operator. */
-  SimulatedMigrations(World world, SimulatedNode node, SimulatedDatabase database, int number) {
+  SimulatedMigrations(World world, SimulatedNode node, int number) {
     this.world = world;
     this.node = node;
-    this.database = database;
     this.self = SimulatedChain.peer(node.slot, number);
     this.scope = Workload.scope(world.settings);
     this.random = world.splitRandom();
@@ -76,7 +74,8 @@ final class SimulatedMigrations {
     if (wake == wakes && node.isUp()) {
       goOn();
       boolean isRunning =
-          node.view().migration().isPresent() || (database.isUp() && database.lacks(scope));
+          node.view().migration().isPresent()
+              || (node.database().isUp() && node.database().lacks(scope));
       long running = Math.clamp(world.restNanos(), World.SECOND, RESTING_NANOS);
       world.after(isRunning ? running : IDLE_NANOS, () -> wake(wake));
     }
@@ -105,17 +104,17 @@ final class SimulatedMigrations {
   private void carryOut(MigrationEffect effect) {
     switch (effect) {
       case MigrationEffect.Check(MissingShards known) ->
-          inDatabase(() -> driver.checked(database.merge(known), node.clock.unixNanos()));
+          inDatabase(() -> driver.checked(node.database().merge(known), node.clock.unixNanos()));
       case MigrationEffect.Load _ ->
-          inDatabase(() -> driver.loaded(database.transferRecord(), node.clock.unixNanos()));
+          inDatabase(() -> driver.loaded(node.database().transferRecord(), node.clock.unixNanos()));
       case MigrationEffect.Save(TransferRecord record) ->
           inDatabase(() -> {
-            database.save(record);
+            node.database().save(record);
             driver.saved(node.clock.unixNanos());
           });
       case MigrationEffect.Forget(ShardSet shards) ->
           inDatabase(() -> {
-            database.forget(key -> shards.contains(ShardId.of(key.key())));
+            node.database().forget(key -> shards.contains(ShardId.of(key.key())));
             driver.forgotten(node.clock.unixNanos());
           });
       case MigrationEffect.Complete(long migration) ->
@@ -153,7 +152,20 @@ final class SimulatedMigrations {
   }
 
   private List<SimulatedDatabase.Pulled> export(int source, ShardSet shards) {
-    return world.operator(source).database.export(key -> shards.contains(ShardId.of(key.key())));
+    return databaseOf(source).export(key -> shards.contains(ShardId.of(key.key())));
+  }
+
+  private SimulatedDatabase databaseOf(int slot) {
+    return (slot == node.slot ? node : nodeOf(slot).orElseThrow()).database();
+  }
+
+  /** Returns the node that is asked for the shards of another operator. */
+  private Optional<SimulatedNode> nodeOf(int slot) {
+    return node.operatorBehind(slot).stream()
+        .boxed()
+        .flatMap(behind -> world.operator(behind).nodes.stream())
+        .filter(SimulatedNode::isUp)
+        .findFirst();
   }
 
   /** Does something in the operator's database, which may be down, or end before it answers. */
@@ -161,7 +173,7 @@ final class SimulatedMigrations {
     later(
         50,
         () -> {
-          if (database.isUp() && random.nextInt(20) > 0) {
+          if (node.mayUseDatabase() && random.nextInt(20) > 0) {
             action.run();
           } else {
             driver.failed("the database does not answer", node.clock.unixNanos());
@@ -201,8 +213,8 @@ final class SimulatedMigrations {
           schedule.missed(fetch.id(), slot, refusal.toString(), miss, node.clock.unixNanos());
           return;
         }
-      } else if (!database.isUp()
-          || (pass instanceof ShardCopy.Pass.Vote && database.lacks(fetch.shards()))) {
+      } else if (!node.mayUseDatabase()
+          || (pass instanceof ShardCopy.Pass.Vote && node.database().lacks(fetch.shards()))) {
         schedule.postponed(fetch.id());
         return;
       }
@@ -219,8 +231,8 @@ final class SimulatedMigrations {
       if (!driver.schedule().equals(Optional.of(schedule))) {
         return; // The migration is over, and the links are closed.
       }
-      if (database.isUp()) {
-        database.load(records);
+      if (node.mayUseDatabase()) {
+        node.database().load(records);
         next();
       } else {
         schedule.postponed(fetch.id());
@@ -230,16 +242,15 @@ final class SimulatedMigrations {
 
   /** Returns why an operator does not let us have some shards, if so. */
   private Optional<Refusal> refusal(int slot, ShardSet shards, long keyspaceVersion) {
-    SimulatedOperator source = world.operator(slot);
-    Optional<SimulatedNode> asked = source.nodes.stream().filter(SimulatedNode::isUp).findFirst();
-    if (asked.isEmpty() || !source.database.isUp()) {
+    Optional<SimulatedNode> asked = nodeOf(slot);
+    if (asked.isEmpty() || !asked.get().mayUseDatabase()) {
       return Optional.of(Refusal.network("away"));
     }
     ClusterView view = asked.get().view();
     Optional<Refusal> refusal =
         NodeRights.refusalOfCopy(view, self, shards, keyspaceVersion, asked.get().clock.unixNanos())
             .or(() -> NodeRights.refusalAsSource(view, OptionalInt.of(slot), shards));
-    if (refusal.isEmpty() && source.database.lacks(shards)) {
+    if (refusal.isEmpty() && asked.get().database().lacks(shards)) {
       return Optional.of(Refusal.refilling());
     }
     return refusal.or(() ->

@@ -11,6 +11,7 @@ import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.direct.DirectRights;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractEvent;
@@ -48,14 +49,19 @@ final class SimulatedNode {
 
   private final World world;
   final int slot;
-  private final PeerId peer;
-  private final SimulatedOperator operator;
+  final PeerId peer;
   final Clocks.Clock clock;
   private final ViewSuccession succession;
   private final PeerClocks peerClocks = new PeerClocks();
   private final Optional<SimulatedMigrations> migrations;
   private SimulatedRoutes routes;
   private SimulatedRepairs repairs = new SimulatedRepairs();
+  private SimulatedDatabase database;
+  private boolean isUpgraded;
+
+  /** Present while a node that was upgraded is up. */
+  private Optional<SimulatedClaims> claims = Optional.empty();
+
   private ClusterView view;
   private boolean up = true;
   private boolean hasChain = true;
@@ -72,7 +78,7 @@ final class SimulatedNode {
     this.world = world;
     this.slot = slot;
     this.peer = SimulatedChain.peer(slot, number);
-    this.operator = operator;
+    this.database = operator.database;
     this.routes = new SimulatedRoutes(world, Optional.of(this));
     this.clock = world.clocks.ofProcess();
     ClusterViewReader reader = world.chain.reader();
@@ -80,9 +86,7 @@ final class SimulatedNode {
     this.succession = new ViewSuccession(reader, view);
     boolean signs = number == 0 || world.splitRandom().nextInt(4) == 0;
     this.migrations =
-        signs
-            ? Optional.of(new SimulatedMigrations(world, this, operator.database, number))
-            : Optional.empty();
+        signs ? Optional.of(new SimulatedMigrations(world, this, number)) : Optional.empty();
     migrations.ifPresent(SimulatedMigrations::restart);
   }
 
@@ -92,6 +96,40 @@ final class SimulatedNode {
 
   ClusterView view() {
     return view;
+  }
+
+  SimulatedDatabase database() {
+    return database;
+  }
+
+  Optional<SimulatedClaims> claims() {
+    return claims;
+  }
+
+  /** Makes claims from now on. */
+  void upgrade() {
+    isUpgraded = true;
+    restartWith(database);
+  }
+
+  void restartWith(SimulatedDatabase next) {
+    crash();
+    database = next;
+    restart();
+  }
+
+  /** Returns whether the database is up, and serves this node. */
+  boolean mayUseDatabase() {
+    return database.isUp() && claims.map(SimulatedClaims::isAdmitted).orElse(!isUpgraded);
+  }
+
+  /** Returns the operator whose nodes this one calls for the replica of {@code replica}, if any. */
+  OptionalInt operatorBehind(int replica) {
+    boolean counts =
+        claims.map(known -> !known.owners().nodesOf(view, replica).isEmpty()).orElse(true);
+    return counts
+        ? OptionalInt.of(SimulatedChain.listedIn(view.contract(), replica))
+        : OptionalInt.empty();
   }
 
   /** Hears the time of all operators, as happens every few seconds. */
@@ -112,6 +150,8 @@ final class SimulatedNode {
       up = false;
       repairs = new SimulatedRepairs();
       routes = new SimulatedRoutes(world, Optional.of(this));
+      claims.ifPresent(SimulatedClaims::end);
+      claims = Optional.empty();
       incarnation++;
       changedNanos = world.nowNanos();
     }
@@ -123,6 +163,7 @@ final class SimulatedNode {
       changedNanos = world.nowNanos();
       migrations.ifPresent(SimulatedMigrations::restart);
       readView();
+      claims = isUpgraded ? Optional.of(new SimulatedClaims(world, this)) : Optional.empty();
     }
   }
 
@@ -194,6 +235,7 @@ final class SimulatedNode {
 
   private void publish() {
     view = succession.current();
+    claims.ifPresent(known -> known.owners().follow(view));
     migrations.ifPresent(part -> part.follow(view));
   }
 
@@ -263,14 +305,15 @@ final class SimulatedNode {
   }
 
   private void askDatabase(StorageRequest request, Consumer<StorageResponse> answer) {
-    SimulatedDatabase database = operator.database;
     if (database.isUp()) {
       world.send(
           slot,
           slot,
           () -> {
-            if (database.isUp()) {
+            if (mayUseDatabase()) {
               database.serve(request, answer);
+            } else if (database.isUp()) {
+              answer.accept(StorageResponse.of(DatabaseInstance.OTHER_RUN));
             }
           });
     } else if (database.isKnownDown()) {
@@ -317,7 +360,7 @@ final class SimulatedNode {
     routes.call(
         replica,
         (node, answer) -> {
-          if (node.slot == replica) {
+          if (node.slot == operatorBehind(replica).orElse(replica)) {
             node.serve(peer, request, answer);
           } else {
             node.forward(peer, SimulatedChain.id(replica), request, answer);

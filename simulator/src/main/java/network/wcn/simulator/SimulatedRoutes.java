@@ -2,6 +2,7 @@ package network.wcn.simulator;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,7 +47,17 @@ final class SimulatedRoutes {
   /** Returns whether a node of that operator seems connected. */
   boolean isConnected(int slot) {
     return !world.network.isKnownCut(place, slot)
-        && world.operator(slot).nodes.stream().anyMatch(SimulatedNode::seemsOpen);
+        && operatorBehind(slot)
+            .filter(behind -> behind.nodes.stream().anyMatch(SimulatedNode::seemsOpen))
+            .isPresent();
+  }
+
+  /** A client calls whatever nodes are listed, and relies on them. */
+  private Optional<SimulatedOperator> operatorBehind(int slot) {
+    OptionalInt behind =
+        self.map(node -> node.operatorBehind(slot))
+            .orElseGet(() -> OptionalInt.of(world.chain.listedIn(slot)));
+    return behind.isPresent() ? Optional.of(world.operator(behind.getAsInt())) : Optional.empty();
   }
 
   /** Calls the replica of {@code slot}, by a detour if that is needed and the network has them. */
@@ -108,7 +119,8 @@ final class SimulatedRoutes {
 
   /** Calls a node of that operator; {@code whenEnded} hears the first of answer and timeout. */
   private void send(int slot, Delivery delivery, Consumer<ReplicaReply> whenEnded) {
-    Optional<SimulatedNode> node = slot == place ? self : world.operator(slot).anyOpen();
+    Optional<SimulatedNode> node =
+        slot == place ? self : operatorBehind(slot).flatMap(SimulatedOperator::anyOpen);
     Consumer<ReplicaReply> once = new Once(whenEnded);
     if (node.isEmpty() || world.network.isKnownCut(place, slot)) {
       // Reported later, never from within the call, so that the order of events is the shell's.

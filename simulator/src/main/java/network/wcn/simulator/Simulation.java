@@ -2,6 +2,7 @@ package network.wcn.simulator;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replication.ComparisonSchedule;
@@ -78,8 +79,19 @@ public final class Simulation {
       pass(Cuts.ISOLATION_NANOS + SETTLING_NANOS);
     }
     world.traits.geography().ifPresent(this::loseRegion);
+    makeMistake();
     return new SimulationReport(
         workload.answered(), workload.failed(), world.directAnswers, world.nowNanos());
+  }
+
+  private void makeMistake() {
+    SplittableRandom random = world.splitRandom();
+    if (random.nextInt(100) < world.settings.mistakePercent() && !world.traits.isMixed()) {
+      faults.heal();
+      pass(SETTLING_NANOS);
+      new Mistakes(world, workload, this::pass, random).makeOne();
+      heal(Scenario.ReadKind.RECORDS);
+    }
   }
 
   /** Where the placement promises it, all records have to be read without one region. */

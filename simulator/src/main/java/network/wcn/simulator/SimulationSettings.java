@@ -19,6 +19,8 @@ package network.wcn.simulator;
  *     number of replicas, and lose whole regions; not those with replicas of the reference
  * @param directPercent networks in which most clients call replicas themselves, single routes are
  *     cut, and calls take detours
+ * @param mistakePercent networks in which an operator at last uses a wrong, outdated or second
+ *     directory, or lists the nodes of another; not those with replicas of the reference
  */
 public record SimulationSettings(
     int operators,
@@ -32,10 +34,11 @@ public record SimulationSettings(
     int maxPauseHours,
     int rarePercent,
     int placedPercent,
-    int directPercent) {
+    int directPercent,
+    int mistakePercent) {
   /** A rough quarter of a minute with everything going on at once, spread over some days. */
   public static final SimulationSettings DEFAULT =
-      new SimulationSettings(7, 6, 3, 6, 5, 3, 3, 16, 72, 25, 50, 50);
+      new SimulationSettings(7, 6, 3, 6, 5, 3, 3, 16, 72, 25, 50, 50, 15);
 
   /** Returns these settings with regions in so many of the networks. */
   public SimulationSettings withPlacedPercent(int percent) {
@@ -51,7 +54,8 @@ public record SimulationSettings(
         maxPauseHours,
         rarePercent,
         percent,
-        directPercent);
+        directPercent,
+        mistakePercent);
   }
 
   /** Returns these settings with direct calls and detours in so many of the networks. */
@@ -68,6 +72,7 @@ public record SimulationSettings(
         maxPauseHours,
         rarePercent,
         placedPercent,
-        percent);
+        percent,
+        mistakePercent);
   }
 }

@@ -32,6 +32,7 @@ final class World {
   /** How many operations clients have completed without a coordinator. */
   long directAnswers;
 
+  private long runs;
   private long restUntilNanos;
   private boolean readsAskAll;
 
@@ -68,6 +69,15 @@ final class World {
 
   long nowNanos() {
     return queue.nowNanos();
+  }
+
+  long nowMillis() {
+    return nowNanos() / MILLI;
+  }
+
+  /** Returns a number for a run of a database that no other run has. */
+  long nextRun() {
+    return ++runs;
   }
 
   /** Notes that neither clients nor faults do anything for so long. */

@@ -22,7 +22,27 @@ public record Claim(
      * The same, and a directory without an owner gets this one. For a node that has reached another
      * operator, which shows that its settings are right.
      */
-    USE_AND_BIND
+    USE_AND_BIND;
+
+    /** How long a node that starts waits for all other nodes, and then for two operators. */
+    private static final long WAIT_FOR_ALL_MILLIS = 2_000;
+
+    private static final long WAIT_FOR_TWO_MILLIS = 5_000;
+
+    /**
+     * Returns what a node may want that has asked others for heartbeats. It waits for them first,
+     * or else a twin would take writes before it knows of its original.
+     *
+     * @param reachedOperators how many other operators have responded
+     */
+    public static Purpose after(
+        long waitedMillis, boolean haveAllResponded, long reachedOperators) {
+      long limit = reachedOperators >= 2 ? WAIT_FOR_ALL_MILLIS : WAIT_FOR_TWO_MILLIS;
+      if (!haveAllResponded && waitedMillis < limit) {
+        return CHECK;
+      }
+      return reachedOperators > 0 ? USE_AND_BIND : USE;
+    }
   }
 
   public Claim {

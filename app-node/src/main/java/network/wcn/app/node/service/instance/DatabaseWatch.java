@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes a node's claims at its database, opens and closes the {@link DatabaseGate} by the answers,
  * and shows them in {@code /health/ready}.
- *
- * <p>The gate stays closed until the other nodes were asked for heartbeats. Otherwise a twin would
- * take writes before it knows of its original.
  */
 public final class DatabaseWatch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DatabaseWatch.class);
@@ -112,7 +109,7 @@ public final class DatabaseWatch implements AutoCloseable {
 
   private void claim(ClusterView view, boolean mayServe) {
     Optional<OperatorId> own = operator.idIn(view);
-    Claim.Purpose purpose = own.map(this::purposeFor).orElse(Claim.Purpose.CHECK);
+    Claim.Purpose purpose = own.map(exchange::purposeFor).orElse(Claim.Purpose.CHECK);
     Optional<ClaimAnswer> answered =
         claims.make(own, purpose, own.map(exchange::known).orElse(List.of()));
     lacksClaims = answered.isEmpty();
@@ -135,13 +132,6 @@ public final class DatabaseWatch implements AutoCloseable {
     boolean isChecked = own.isEmpty() || purpose != Claim.Purpose.CHECK;
     boolean opens = mayServe && isChecked && answer.verdict() == Verdict.ACCEPTED;
     gate.admit(opens ? OptionalLong.of(answer.run()) : OptionalLong.empty());
-  }
-
-  private Claim.Purpose purposeFor(OperatorId own) {
-    if (!exchange.hasAsked(own)) {
-      return Claim.Purpose.CHECK;
-    }
-    return exchange.reachedOperators() > 0 ? Claim.Purpose.USE_AND_BIND : Claim.Purpose.USE;
   }
 
   private void show(Verdict now, Optional<String> problem) {

@@ -18,6 +18,7 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.instance.Heartbeat;
 import network.wcn.domain.instance.HeartbeatWitness;
@@ -47,11 +48,6 @@ public final class HeartbeatExchange implements AutoCloseable {
 
   /** For nodes that lack the method, whose logs must not fill up. */
   private static final Backoff UNSUPPORTED = new Backoff(INTERVAL, Duration.ofMinutes(5));
-
-  /** How long a node that starts waits for all operators, and then for two of them. */
-  private static final Duration WAIT_FOR_ALL = Duration.ofSeconds(2);
-
-  private static final Duration WAIT_FOR_TWO = Duration.ofSeconds(5);
 
   private final ViewSource views;
   private final OperatorLinks operators;
@@ -223,22 +219,16 @@ public final class HeartbeatExchange implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether the others have had their chance to tell what they know of {@code operator}.
-   */
-  synchronized boolean hasAsked(OperatorId operator) {
-    Duration waited = Duration.ofNanos(ticker.nanos() - firstRoundNanos);
-    return own.equals(Optional.of(operator))
-        && (peers.values().stream().allMatch(peer -> peer.hasResponded)
-            || waited.compareTo(reachedOperators() >= 2 ? WAIT_FOR_ALL : WAIT_FOR_TWO) >= 0);
-  }
-
-  /** Returns how many other operators have ever responded. */
-  synchronized long reachedOperators() {
-    Optional<OperatorId> ours = own;
-    return peers.values().stream()
-        .filter(peer -> peer.hasResponded && !ours.equals(Optional.of(peer.operator)))
-        .count();
+  /** Returns what a node of {@code operator} may ask of its database by now. */
+  synchronized Claim.Purpose purposeFor(OperatorId operator) {
+    if (!own.equals(Optional.of(operator))) {
+      return Claim.Purpose.CHECK;
+    }
+    List<Peer> responded = peers.values().stream().filter(peer -> peer.hasResponded).toList();
+    return Claim.Purpose.after(
+        TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - firstRoundNanos),
+        responded.size() == peers.size(),
+        responded.stream().filter(peer -> !peer.operator.equals(operator)).count());
   }
 
   private long nowMillis() {

@@ -1,0 +1,146 @@
+package network.wcn.simulator;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.HeartbeatWitness;
+import network.wcn.domain.membership.Affiliation;
+import network.wcn.domain.membership.ClusterOperator;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.NodeOwners;
+
+/**
+ * Makes the claims of one life of a simulated node at its database, exchanges heartbeats, and finds
+ * out whose disputed nodes are, as the production code decides.
+ */
+final class SimulatedClaims {
+  private static final long INTERVAL_NANOS = DatabaseInstance.CLAIM_INTERVAL_MILLIS * World.MILLI;
+  private static final long INTERVAL_WHILE_WAITING_NANOS = 250 * World.MILLI;
+
+  private final World world;
+  private final SimulatedNode node;
+  private final OperatorId operator;
+  private final long startedMillis;
+  private final HeartbeatWitness witness = new HeartbeatWitness();
+  private final NodeOwners owners = new NodeOwners();
+  private final Set<Integer> responded = new HashSet<>();
+  private OptionalLong run = OptionalLong.empty();
+  private Optional<OperatorId> ofDatabase = Optional.empty();
+  private boolean isOver;
+  private int rounds;
+
+  SimulatedClaims(World world, SimulatedNode node) {
+    this.world = world;
+    this.node = node;
+    this.operator = SimulatedChain.id(node.slot);
+    this.startedMillis = world.nowMillis();
+    owners.follow(node.view());
+    world.after(0, this::round);
+  }
+
+  /** The node has crashed. */
+  void end() {
+    isOver = true;
+  }
+
+  NodeOwners owners() {
+    return owners;
+  }
+
+  /** Returns whether the database would serve a request of this node now. */
+  boolean isAdmitted() {
+    return run.isPresent() && node.database().standing().refusal(run, world.nowMillis()).isEmpty();
+  }
+
+  private void round() {
+    if (isOver) {
+      return;
+    }
+    askDisputedNodes();
+    if (node.database().isUp()) {
+      claim();
+    }
+    if (ownOperator().isPresent()) {
+      rounds++;
+      world.operators.forEach(this::exchange);
+    }
+    world.after(run.isPresent() ? INTERVAL_NANOS : INTERVAL_WHILE_WAITING_NANOS, this::round);
+  }
+
+  private Optional<OperatorId> ownOperator() {
+    ClusterView view = node.view();
+    OptionalInt slot =
+        new Affiliation(
+                node.peer, Optional.empty(), ofDatabase, owners.firstLister(view, node.peer))
+            .slotIn(view);
+    return view.operator(slot.orElse(-1)).map(ClusterOperator::id);
+  }
+
+  private void askDisputedNodes() {
+    for (NodeEndpoint disputed : NodeOwners.disputed(node.view())) {
+      world.nodes().stream()
+          .filter(other -> other.peer.equals(disputed.peerId()))
+          .flatMap(other -> other.claims().flatMap(SimulatedClaims::ownOperator).stream())
+          .forEach(owner -> owners.nodeSaid(disputed, owner));
+    }
+  }
+
+  private void claim() {
+    long now = world.nowMillis();
+    Optional<OperatorId> own = ownOperator();
+    long others = responded.stream().filter(slot -> slot != node.slot).count();
+    Claim.Purpose purpose =
+        own.isPresent()
+            ? Claim.Purpose.after(
+                now - startedMillis, responded.size() == world.operators.size(), others)
+            : Claim.Purpose.CHECK;
+    boolean wasAdmitted = isAdmitted();
+    ClaimAnswer answer =
+        node.database()
+            .answer(new Claim(SimulatedChain.NETWORK, own, purpose, witness.of(operator, now)));
+    ofDatabase = answer.owner().map(DirectoryOwner::operator);
+    witness.heard(operator, answer.heartbeat().stream().toList(), now);
+    boolean isAccepted =
+        purpose != Claim.Purpose.CHECK && answer.verdict() == ClaimAnswer.Verdict.ACCEPTED;
+    run = isAccepted ? OptionalLong.of(answer.run()) : OptionalLong.empty();
+    if (isAccepted && !wasAdmitted) {
+      node.checkDatabase();
+    }
+  }
+
+  private void exchange(SimulatedOperator other) {
+    List<SimulatedNode> candidates =
+        other.nodes.stream().filter(each -> each != node && each.isUp()).toList();
+    if (candidates.isEmpty()) {
+      return;
+    }
+    SimulatedNode asked = candidates.get(rounds % candidates.size());
+    List<Heartbeat> told = witness.of(operator, world.nowMillis());
+    world.send(
+        node.slot,
+        asked.slot,
+        () ->
+            asked
+                .claims()
+                .flatMap(theirs ->
+                    theirs.witness.exchange(
+                        asked.view(), node.peer, operator, told, world.nowMillis()))
+                .ifPresent(
+                    known -> world.send(asked.slot, node.slot, () -> answered(asked.slot, known))));
+  }
+
+  private void answered(int slot, List<Heartbeat> known) {
+    responded.add(slot);
+    witness.answered(operator, SimulatedChain.id(slot), known, world.nowMillis());
+  }
+}
