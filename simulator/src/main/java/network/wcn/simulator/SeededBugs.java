@@ -454,49 +454,49 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  2,
+                  9,
                   "instance/Claim",
                   "network.equals(owner.network()) && ",
                   "")
               .in(MISTAKES),
           bug(
                   "outdatedDirectoriesAreNotRefilled",
-                  5,
+                  0,
                   "DatabaseInstance",
                   "disk.markIncomplete();",
                   "")
               .in(MISTAKES),
           bug(
                   "twinsBothVote",
-                  3,
+                  0,
                   "DatabaseInstance",
                   "compare(heartbeat, nowUnixSeconds, nowMillis)",
                   "{}")
               .in(MISTAKES),
           bug(
                   "otherOperatorsAreNoWitnesses",
-                  10,
+                  14,
                   "HeartbeatWitness",
                   "runsOf(own).add(heard.earlier(same));",
                   "")
               .in(MISTAKES),
           bug(
                   "nodesMissTheRestartOfTheirDatabase",
-                  2,
+                  5,
                   "DatabaseInstance",
                   "claimedRun.getAsLong() != run",
                   "false")
               .in(MISTAKES),
           bug(
                   "borrowedNodesVoteTwice",
-                  1,
+                  10,
                   "NodeOwners",
                   "ownerOf(view, node).equals(Optional.of(idAt(view, slot)))",
                   "true")
               .in(MISTAKES),
           bug(
                   "borrowedNodesCountForNobody",
-                  1,
+                  10,
                   "Affiliation",
                   "view.ownSlot(self, ofDatabase)",
                   "OptionalInt.empty()")

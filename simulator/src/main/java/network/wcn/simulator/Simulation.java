@@ -2,7 +2,6 @@ package network.wcn.simulator;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replication.ComparisonSchedule;
@@ -85,11 +84,10 @@ public final class Simulation {
   }
 
   private void makeMistake() {
-    SplittableRandom random = world.splitRandom();
-    if (random.nextInt(100) < world.settings.mistakePercent() && !world.traits.isMixed()) {
+    if (world.endsWithMistake) {
       faults.heal();
       pass(SETTLING_NANOS);
-      new Mistakes(world, workload, this::pass, random).makeOne();
+      new Mistakes(world, workload, this::pass, world.splitRandom()).makeOne();
       heal(Scenario.ReadKind.RECORDS);
     }
   }

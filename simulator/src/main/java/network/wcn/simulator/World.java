@@ -24,6 +24,9 @@ final class World {
   /** Whether some clients call replicas themselves, routes are cut, and calls take detours. */
   final boolean hasDirectCalls;
 
+  /** Whether an operator makes one of the {@link Mistakes} at last. */
+  final boolean endsWithMistake;
+
   /**
    * Apart from {@link #random}, so that a seed is the same network with and without direct calls.
    */
@@ -42,6 +45,8 @@ final class World {
     this.routeRandom = new SplittableRandom(~seed);
     this.hasDirectCalls = routeRandom.nextInt(100) < settings.directPercent();
     this.traits = Scenario.draw(random.split(), settings);
+    this.endsWithMistake =
+        Math.floorMod(seed, 100) < settings.mistakePercent() && !traits.isMixed();
     this.clocks = new Clocks(queue, random.split());
     this.network = new Links(queue, random.split(), settings);
     this.chain = new SimulatedChain(this, random.split());
