@@ -1,0 +1,17 @@
+/* Sets of replicas, as bits of a byte. */
+#define ONLY(r) (1 << (r))
+#define HAS(set, r) (((set) >> (r)) & 1)
+#define SIZE(set) (HAS(set, 0) + HAS(set, 1) + HAS(set, 2) + HAS(set, 3) + HAS(set, 4) + HAS(set, 5) + HAS(set, 6) + HAS(set, 7))
+#define IS_MAJORITY(set) (SIZE(set) >= 3)
+
+/* Five replicas: 0 to 4. */
+#define FIVE 31
+
+/* Sets "chosen" to any subset of "set", which is one of FIVE. */
+inline chooseSubset(chosen, set) {
+  select(chosen : 0 .. 31);
+  chosen = chosen & (set)
+}
+
+/* How far a write or a deletion has come. One that has failed is never acknowledged. */
+mtype:progress = { notBegun, running, acknowledged, failed }
