@@ -23,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -58,6 +59,14 @@ final class DelayRelay implements AutoCloseable {
   private final List<Entrance> entrances = new CopyOnWriteArrayList<>();
   private volatile boolean isClosed;
 
+  /**
+   * The way between a caller and a server.
+   *
+   * @param delay in each direction
+   * @param isCut whether packets are dropped now
+   */
+  record Way(Duration delay, BooleanSupplier isCut) {}
+
   /** Starts a relay without routes. */
   DelayRelay() throws IOException {
     receiver.start();
@@ -66,14 +75,12 @@ final class DelayRelay implements AutoCloseable {
   /**
    * Passes what arrives at {@code entrance} on to {@code server}, and the answers back.
    *
-   * @param delayOf the delay in each direction; asked once for each caller, and may be slow
+   * @param wayOf asked once for each caller, and may be slow
    */
   void route(
-      InetSocketAddress entrance,
-      InetSocketAddress server,
-      Function<InetSocketAddress, Duration> delayOf)
+      InetSocketAddress entrance, InetSocketAddress server, Function<InetSocketAddress, Way> wayOf)
       throws IOException {
-    Entrance opened = new Entrance(open(entrance), server, delayOf);
+    Entrance opened = new Entrance(open(entrance), server, wayOf);
     entrances.add(opened);
     opened.channel.register(selector, SelectionKey.OP_READ, opened);
     selector.wakeup();
@@ -119,23 +126,24 @@ final class DelayRelay implements AutoCloseable {
   }
 
   /** Sends the packet that was just received once its delay has passed. */
-  private void hold(CompletableFuture<Duration> delay, DatagramChannel from, SocketAddress to) {
+  private void hold(CompletableFuture<Way> way, DatagramChannel from, SocketAddress to) {
     long arrival = ticker.nanos();
     int size = received.flip().remaining();
     if (!room.tryAcquire(size)) {
       return;
     }
     ByteBuffer packet = ByteBuffer.allocate(size).put(received).flip();
-    Runnable sending =
-        () -> {
-          room.release(size);
-          send(packet, from, to);
-        };
     var _ =
-        delay.thenAccept(known -> {
-          var _ =
-              sender.schedule(
-                  sending, arrival + known.toNanos() - ticker.nanos(), TimeUnit.NANOSECONDS);
+        way.thenAccept(known -> {
+          Runnable sending =
+              () -> {
+                room.release(size);
+                if (!known.isCut().getAsBoolean()) {
+                  send(packet, from, to);
+                }
+              };
+          long remaining = arrival + known.delay().toNanos() - ticker.nanos();
+          var _ = sender.schedule(sending, remaining, TimeUnit.NANOSECONDS);
         });
   }
 
@@ -156,16 +164,14 @@ final class DelayRelay implements AutoCloseable {
   private final class Entrance implements Receiver {
     private final DatagramChannel channel;
     private final InetSocketAddress server;
-    private final Function<InetSocketAddress, Duration> delayOf;
+    private final Function<InetSocketAddress, Way> wayOf;
     private final Map<SocketAddress, Flow> flows = new HashMap<>();
 
     Entrance(
-        DatagramChannel channel,
-        InetSocketAddress server,
-        Function<InetSocketAddress, Duration> delayOf) {
+        DatagramChannel channel, InetSocketAddress server, Function<InetSocketAddress, Way> wayOf) {
       this.channel = channel;
       this.server = server;
-      this.delayOf = delayOf;
+      this.wayOf = wayOf;
     }
 
     @Override
@@ -181,7 +187,7 @@ final class DelayRelay implements AutoCloseable {
           flows.put(caller, flow);
         }
         flow.isIdle = false;
-        hold(flow.delay, flow.channel, server);
+        hold(flow.way, flow.channel, server);
       }
     }
 
@@ -217,20 +223,20 @@ final class DelayRelay implements AutoCloseable {
     private final Entrance entrance;
     private final InetSocketAddress caller;
     private final DatagramChannel channel;
-    private final CompletableFuture<Duration> delay;
+    private final CompletableFuture<Way> way;
     private boolean isIdle;
 
     Flow(Entrance entrance, InetSocketAddress caller) throws IOException {
       this.entrance = entrance;
       this.caller = caller;
       this.channel = open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      this.delay = CompletableFuture.supplyAsync(() -> entrance.delayOf.apply(caller), lookups);
+      this.way = CompletableFuture.supplyAsync(() -> entrance.wayOf.apply(caller), lookups);
     }
 
     @Override
     public void receiveAll() throws IOException {
       while (channel.receive(received.clear()) != null) {
-        hold(delay, entrance.channel, caller);
+        hold(way, entrance.channel, caller);
       }
     }
   }

@@ -33,6 +33,7 @@ import picocli.CommandLine.ScopeType;
       SwitchCommand.class,
       ShowCommand.class,
       EnvCommand.class,
+      CutCommand.class,
       NextEpochCommand.class
     },
     mixinStandardHelpOptions = true,

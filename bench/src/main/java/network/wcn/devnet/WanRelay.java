@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.http.HealthRoutes;
@@ -30,13 +31,14 @@ public final class WanRelay {
 
   private static final Logger log = LoggerFactory.getLogger(WanRelay.class);
 
-  /** How often the file is read for operators that have joined. */
+  /** How often the files are read for operators that have joined, and for a cut. */
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
   private final NetworkDirectory network;
   private final DelayRelay relay;
   private final CallerRegions callers;
   private final Set<Integer> routedPorts = new HashSet<>();
+  private volatile Optional<Region> cutOff = Optional.empty();
 
   private WanRelay(NetworkDirectory network, DelayRelay relay) {
     this.network = network;
@@ -68,9 +70,10 @@ public final class WanRelay {
     while (true) {
       CommandShell.pause(REFRESH_INTERVAL);
       try {
+        cutOff = new RegionCut(network.directory()).read();
         routeNewNodes();
       } catch (IOException e) {
-        log.warn("A new node cannot be reached", e);
+        log.warn("A change of the network cannot be followed", e);
       }
     }
   }
@@ -92,9 +95,14 @@ public final class WanRelay {
       relay.route(
           new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), port),
           new InetSocketAddress(InetAddress.ofLiteral(DevnetPlan.LOOPBACK), port),
-          caller ->
-              callers.ofPort(caller.getPort()).orElse(byDefault).roundTripTo(region).dividedBy(2));
+          caller -> way(callers.ofPort(caller.getPort()).orElse(byDefault), region));
       routedPorts.add(port);
     }
+  }
+
+  private DelayRelay.Way way(Region from, Region to) {
+    return new DelayRelay.Way(
+        from.roundTripTo(to).dividedBy(2),
+        () -> cutOff.filter(cut -> (cut == from) != (cut == to)).isPresent());
   }
 }

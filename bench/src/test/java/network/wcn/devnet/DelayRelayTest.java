@@ -54,7 +54,11 @@ class DelayRelayTest {
           entrance,
           new InetSocketAddress(LOOPBACK, server.getLocalPort()),
           caller ->
-              caller.getPort() == near.getLocalPort() ? Duration.ofMillis(1) : Duration.ofHours(1));
+              new DelayRelay.Way(
+                  caller.getPort() == near.getLocalPort()
+                      ? Duration.ofMillis(1)
+                      : Duration.ofHours(1),
+                  () -> false));
 
       send(distant, "from afar", entrance);
       send(near, "question", entrance);

@@ -10,12 +10,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import network.wcn.bench.Main;
-import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 
@@ -60,19 +58,15 @@ final class RecordedCalls {
         "STRANGER", "0x" + "ab".repeat(20));
   }
 
-  /** Returns a process with the variables of a server. */
+  /** Returns a process with the variables of a server, and for one database an admin port. */
   ProcessBuilder process(ServerName server, Class<?> main, String... arguments) {
-    Map<String, String> settings =
-        new HashMap<>(
-            new ServerCommand(network.devnet().network().directory(), network.file())
-                .settings(server, Program.JAVA));
+    ProcessBuilder builder = network.process(server, main, arguments);
+    Map<String, String> settings = builder.environment();
     if (server.equals(WITH_ADMIN_PORT)) {
       settings.put("ADMIN_SERVER_PORT", String.valueOf(adminPort));
       settings.put("ADMIN_PASSWORD", PASSWORD);
       settings.put("DUMP_DIR", scratch.resolve("dumps").toString());
     }
-    ProcessBuilder builder = ChildProcess.java(main, arguments);
-    builder.environment().putAll(settings);
     return builder;
   }
 

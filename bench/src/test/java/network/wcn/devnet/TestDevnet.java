@@ -18,6 +18,7 @@ import network.wcn.client.ClientNode;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
+import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 
@@ -89,6 +90,15 @@ final class TestDevnet implements AutoCloseable {
   private static CommandRun succeeded(CommandRun run) {
     assertEquals(ExitStatus.DONE, run.status(), run::told);
     return run;
+  }
+
+  /** Returns a process that has the variables of a server. */
+  ProcessBuilder process(ServerName server, Class<?> main, String... arguments) {
+    ProcessBuilder builder = ChildProcess.java(main, arguments);
+    builder
+        .environment()
+        .putAll(new ServerCommand(directory, file()).settings(server, Program.JAVA));
+    return builder;
   }
 
   /** Lets nodes wait less for each other when the keyspace changes. */

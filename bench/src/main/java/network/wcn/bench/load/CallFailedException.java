@@ -1,7 +1,7 @@
 package network.wcn.bench.load;
 
 /** A call had no answer or was refused; the message says why. */
-final class CallFailedException extends RuntimeException {
+public final class CallFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   CallFailedException(String reason) {

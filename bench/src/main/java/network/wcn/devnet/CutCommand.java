@@ -1,0 +1,35 @@
+package network.wcn.devnet;
+
+import java.util.Optional;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.JsonObject;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn devnet cut}: partitions a devnet with regions. */
+@Command(
+    name = "cut",
+    description = "Drops all packets between one region and the others, within a second.")
+final class CutCommand implements Runnable {
+  private static final String NONE = "none";
+
+  @Mixin private DevnetCommand.Place place = new DevnetCommand.Place();
+
+  @Parameters(paramLabel = "REGION", description = "Like us; " + NONE + " ends the cut.")
+  private String name = NONE;
+
+  @Override
+  public void run() {
+    NetworkDirectory network = place.devnet().network();
+    Optional<Region> region = Region.find(name).filter(network.read().regions()::contains);
+    if (region.isEmpty() && !name.equals(NONE)) {
+      throw new CommandException(
+          "the network has no region \"%s\"; wcn devnet --regions gives it some".formatted(name));
+    }
+    new RegionCut(network.directory()).write(region);
+    place.answer(
+        region.map(cut -> cut + " is cut off").orElse("All regions reach each other"),
+        new JsonObject().put("cut", name));
+  }
+}

@@ -1,0 +1,39 @@
+package network.wcn.devnet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.input.InputException;
+
+/** The file by which {@link CutCommand} tells the {@link WanRelay} which region is cut off. */
+final class RegionCut {
+  private final Path file;
+
+  /** Takes the directory of a devnet. */
+  RegionCut(Path network) {
+    this.file = network.resolve(ServerName.WAN.toString()).resolve("cut");
+  }
+
+  void write(Optional<Region> region) {
+    try {
+      if (region.isPresent()) {
+        Files.writeString(file, region.get().toString());
+      } else {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new CommandException("cannot write " + file + ": " + InputException.describe(e), e);
+    }
+  }
+
+  Optional<Region> read() throws IOException {
+    try {
+      return Region.find(Files.readString(file));
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
+  }
+}

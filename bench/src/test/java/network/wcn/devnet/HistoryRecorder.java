@@ -1,0 +1,126 @@
+package network.wcn.devnet;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import network.wcn.bench.BenchCommand;
+import network.wcn.bench.load.CallFailedException;
+import network.wcn.bench.load.LoadClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
+
+/** Lets callers with different clocks read and write the same few keys, and notes every answer. */
+final class HistoryRecorder implements AutoCloseable {
+  private static final int CALLERS = 8;
+  private static final int KEYS = 12;
+  private static final Duration CLOCK_DIFFERENCE = Duration.ofMillis(100);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration BACKOFF = Duration.ofMillis(200);
+
+  /** A line of the history, as {@code bench/src/test/go/checker} reads it. */
+  record Entry(
+      int caller, String key, String kind, long version, long start, long end, boolean failed) {}
+
+  private final LoadClient client;
+  private final Namespace namespace;
+  private final Queue<Entry> entries = new ConcurrentLinkedQueue<>();
+  private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
+  private final long originNanos = System.nanoTime();
+
+  HistoryRecorder(TestDevnet network) {
+    client = BenchCommand.connect(network.devnet().network().file()).withCallTimeout(CALL_TIMEOUT);
+    namespace = network.file().clientNamespaces().getFirst();
+  }
+
+  /** Makes random operations until this is closed. */
+  void startCallers() {
+    for (int i = 0; i < CALLERS; i++) {
+      int caller = i;
+      callers.execute(() -> callAtRandom(caller));
+    }
+  }
+
+  private void callAtRandom(int caller) {
+    SplittableRandom random = new SplittableRandom(caller);
+    List<String> kinds = List.of("get", "get", "get", "get", "set", "set", "set", "del");
+    while (!callers.isShutdown()) {
+      if (call(caller, kinds.get(random.nextInt(kinds.size())), "key-" + random.nextInt(KEYS))
+          .failed()) {
+        LockSupport.parkNanos(BACKOFF.toNanos());
+      }
+    }
+  }
+
+  /** Makes one operation: get, set or del. */
+  Entry call(int caller, String kind, String key) {
+    long start = System.nanoTime() - originNanos;
+    long version = kind.equals("get") ? 0 : nextVersion(caller);
+    boolean failed = false;
+    try {
+      if (client.ask(operation(kind, Bytes.utf8(key), version)) instanceof Answer.Found found) {
+        version = found.record().map(live -> Long.parseLong(live.value().toUtf8())).orElse(0L);
+      }
+    } catch (CallFailedException _) {
+      failed = true;
+    }
+    Entry entry =
+        new Entry(caller, key, kind, version, start, System.nanoTime() - originNanos, failed);
+    entries.add(entry);
+    return entry;
+  }
+
+  /** Returns the caller's time, changed so that no other caller has the same version. */
+  private static long nextVersion(int caller) {
+    Instant now = Instant.now().plus(CLOCK_DIFFERENCE.multipliedBy(caller));
+    return ChronoUnit.MICROS.between(Instant.EPOCH, now) / CALLERS * CALLERS + caller;
+  }
+
+  private Operation operation(String kind, Bytes key, long micros) {
+    RecordVersion version = new RecordVersion(micros);
+    return switch (kind) {
+      case "set" -> {
+        Expiration later = new Expiration(version.unixSeconds() + Duration.ofDays(1).toSeconds());
+        yield new Operation.Set(namespace, key, Bytes.utf8(Long.toString(micros)), later, version);
+      }
+      case "del" -> new Operation.Del(namespace, key, version);
+      default -> new Operation.Get(namespace, key);
+    };
+  }
+
+  long count(boolean failed) {
+    return entries.stream().filter(entry -> entry.failed() == failed).count();
+  }
+
+  /** Lets the callers end, and writes the history. */
+  void finish(Path file) throws IOException {
+    callers.close();
+    ObjectMapper json = new ObjectMapper();
+    List<String> lines = new ArrayList<>();
+    for (Entry entry : entries) {
+      lines.add(json.writeValueAsString(entry));
+    }
+    Files.write(file, lines);
+  }
+
+  @Override
+  public void close() {
+    callers.close();
+    client.close();
+  }
+}

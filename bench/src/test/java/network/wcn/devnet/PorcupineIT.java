@@ -1,0 +1,171 @@
+package network.wcn.devnet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import network.wcn.bench.Main;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.tck.process.ChildProcess;
+import network.wcn.tck.process.CommandRun;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Records what clients of real processes see under faults, and has Porcupine check it.
+ *
+ * @see "docs/auditing.md#histories-of-real-processes"
+ */
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+class PorcupineIT {
+  private static final Path RESULTS = Path.of("target/porcupine").toAbsolutePath();
+  private static final Path CHECKER = RESULTS.resolve("checker");
+  private static final Class<?> NODE_MAIN = network.wcn.app.node.Main.class;
+  private static final int LEGAL = 0;
+  private static final int ILLEGAL = 1;
+  private static final int OPERATIONS_PER_FAULT = 300;
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void buildTheChecker() throws IOException, InterruptedException {
+    Files.createDirectories(RESULTS);
+    ChildProcess.run(
+        new ProcessBuilder("go", "build", "-buildvcs=false", "-o", CHECKER.toString())
+            .directory(Path.of("src/test/go/checker").toFile()));
+  }
+
+  @Test
+  void killsPausesCutsWrongClocksAndAMigrationLeaveALegalHistory() throws Exception {
+    try (TestDevnet network =
+            new TestDevnet(directory, "--chain", "raft", "--regions", "eu,us,ap");
+        HistoryRecorder history = new HistoryRecorder(network)) {
+      network.shortenWaits();
+      history.startCallers();
+      awaitOperations(history);
+
+      killDatabases(network, history, "1/db", "2/db");
+      killDatabases(network, history, "3/db", "4/db");
+      pause(network, history, "5/db", "1/node-1", "1/node-2");
+      cutOffRegions(network, history);
+      runWithWrongClock(network, history, ServerName.node(4, 2), "+20s");
+      runWithWrongClock(network, history, ServerName.node(4, 2), "-1d");
+      CommandRun _ = network.devnet("join");
+      killDatabases(network, history, "2/db", "3/db");
+
+      assertEquals(LEGAL, check(history, "faults"));
+    }
+  }
+
+  /** The seeded bug: a database that has lost an acknowledged write is made to vote. */
+  @Test
+  void anEmptyReplicaThatVotesIsCaught() throws Exception {
+    try (TestDevnet network = new TestDevnet(directory, "--chain", "raft");
+        HistoryRecorder history = new HistoryRecorder(network)) {
+      each(network, "kill", "4/db", "5/db");
+      callUntilAnswered(history, "set");
+      each(network, "kill", "1/db", "2/db", "3/db");
+      ServerName emptied = ServerName.database(3);
+      FileTree.remove(Program.JAVA.dataOf(network.file().find(emptied).server()));
+      ChildProcess.run(network.process(emptied, Main.class, "db", "release", "--create"));
+      each(network, "start", "3/db", "4/db", "5/db");
+      callUntilAnswered(history, "get");
+
+      assertEquals(ILLEGAL, check(history, "seeded-bug"));
+    }
+  }
+
+  private static void callUntilAnswered(HistoryRecorder history, String kind) {
+    TestDevnet.await(
+        () -> !history.call(0, kind, "key").failed(), TIMEOUT, "no " + kind + " works");
+  }
+
+  private static void killDatabases(TestDevnet network, HistoryRecorder history, String... names) {
+    each(network, "kill", names);
+    awaitOperations(history);
+    each(network, "start", names);
+    awaitOperations(history);
+  }
+
+  private static void pause(TestDevnet network, HistoryRecorder history, String... names)
+      throws IOException, InterruptedException {
+    signal(network, "-STOP", names);
+    awaitOperations(history);
+    signal(network, "-CONT", names);
+    awaitOperations(history);
+  }
+
+  /** The clients are in Europe: first on the side of the majority, then on the other. */
+  private static void cutOffRegions(TestDevnet network, HistoryRecorder history) {
+    CommandRun _ = network.devnet("cut", "us");
+    awaitOperations(history);
+    CommandRun _ = network.devnet("cut", "eu");
+    long failed = history.count(true);
+    TestDevnet.await(() -> history.count(true) > failed + 20, TIMEOUT, "a minority serves");
+    CommandRun _ = network.devnet("cut", "none");
+    awaitOperations(history);
+  }
+
+  private static void runWithWrongClock(
+      TestDevnet network, HistoryRecorder history, ServerName node, String offset)
+      throws IOException {
+    network.devnet().kill(node);
+    ProcessBuilder builder = network.process(node, NODE_MAIN);
+    builder.command().addAll(0, List.of("faketime", "-m", "-f", offset));
+    builder.environment().put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+    builder.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+    try (ChildProcess faked = ChildProcess.start(builder)) {
+      int port = network.file().find(node).server().metricsPort();
+      TestDevnet.await(() -> Devnet.page(port, "/ping").isPresent(), TIMEOUT, "no " + node);
+      awaitOperations(history);
+      awaitOperations(history);
+      // The node is a child of faketime.
+      List<ProcessHandle> children = faked.handle().children().toList();
+      children.forEach(ProcessHandle::destroyForcibly);
+      children.forEach(child -> child.onExit().join());
+    }
+    network.devnet().start(node);
+  }
+
+  private static void each(TestDevnet network, String verb, String... names) {
+    for (String name : names) {
+      CommandRun _ = network.devnet(verb, name);
+    }
+  }
+
+  private static void signal(TestDevnet network, String signal, String... names)
+      throws IOException, InterruptedException {
+    for (String name : names) {
+      long pid =
+          Objects.requireNonNull(network.devnet().running().get(ServerName.parse(name))).pid();
+      ChildProcess.run(new ProcessBuilder("kill", signal, Long.toString(pid)));
+    }
+  }
+
+  private static void awaitOperations(HistoryRecorder history) {
+    long goal = history.count(false) + OPERATIONS_PER_FAULT;
+    TestDevnet.await(() -> history.count(false) >= goal, TIMEOUT, "the network does not serve");
+  }
+
+  /** Returns the checker's exit status. History and page stay in {@link #RESULTS}. */
+  private static int check(HistoryRecorder history, String name)
+      throws IOException, InterruptedException {
+    Path file = RESULTS.resolve(name + ".jsonl");
+    history.finish(file);
+    Path page = RESULTS.resolve(name + ".html");
+    try (ChildProcess checker =
+        ChildProcess.start(
+            new ProcessBuilder(CHECKER.toString(), file.toString(), page.toString()))) {
+      int status = checker.awaitExit();
+      System.out.println(checker.lines() + ", of which " + history.count(true) + " failed");
+      return status;
+    }
+  }
+}
