@@ -53,8 +53,8 @@
     <!-- Most tests are over before the full compiler (4) pays. -->
     <wcn.test.compiler>1</wcn.test.compiler>
 
-    <!-- Off: InvalidBlockTag repeats what -Xdoclint checks; ImmutableEnumChecker cannot see List.of. -->
-    <wcn.compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:InvalidBlockTag:OFF -Xep:ImmutableEnumChecker:OFF -XepOpt:NullAway:AnnotatedPackages=network.wcn -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</wcn.compiler.checks>
+    <!-- Off: InvalidBlockTag repeats what -Xdoclint checks; ImmutableEnumChecker cannot see List.of; the scripts in packaging have no package. -->
+    <wcn.compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:InvalidBlockTag:OFF -Xep:ImmutableEnumChecker:OFF -Xep:DefaultPackage:OFF -XepOpt:NullAway:AnnotatedPackages=network.wcn,com.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</wcn.compiler.checks>
     <!-- Javadoc has to be well formed, and its links and tags right. Not every member needs it. -->
     <wcn.javadoc.checks>-Xdoclint:all,-missing</wcn.javadoc.checks>
 
@@ -625,6 +625,11 @@
             <includes>
               <include>**/*IT.java</include>
             </includes>
+            <!-- Benchmarks run only when they are named. -->
+            <excludes>
+              <exclude>**/*BenchIT.java</exclude>
+              <exclude>**/*$*</exclude>
+            </excludes>
             <systemPropertyVariables>
               <wcn.root>${maven.multiModuleProjectDirectory}</wcn.root>
               <wcn.vectors>${wcn.vectors}</wcn.vectors>
@@ -720,6 +725,16 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
+        <!-- In the root: the sources that belong to no module. arch-tests compiles them. -->
+        <configuration>
+          <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <include>packaging/*.java</include>
+              <include>examples/*/src/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -96,6 +96,35 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- Only so that the compiler's checks and Error Prone see the sources that belong to no module. -->
+          <execution>
+            <id>other-sources</id>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/../packaging</root>
+                <root>${project.basedir}/../examples/mailbox/src/main/java</root>
+                <root>${project.basedir}/../examples/mailbox/src/test/java</root>
+              </compileSourceRoots>
+              <testExcludes>
+                <exclude>module-info.java</exclude>
+                <exclude>target/**</exclude>
+              </testExcludes>
+              <outputDirectory>${project.build.directory}/other-classes</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- What the tests of all modules together run, in target/site/jacoco-aggregate. -->
     <profile>

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,12 @@ class AlertsTest {
   @Tag("alerts")
   @Test
   void anOperatorWithoutItsDatabaseIsDownAndAnAlertSaysSoAfterAQuarterOfAnHour() throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/promtool")), "needs apt-get install prometheus");
+    assumeTrue(isOnPath("promtool"), "needs promtool, of Prometheus");
     ChildProcess.run(new ProcessBuilder("promtool", "test", "rules", "../ops/alerts.test.yml"));
+  }
+
+  private static boolean isOnPath(String program) {
+    return Stream.of(Objects.requireNonNull(System.getenv("PATH")).split(":", -1))
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
   }
 }

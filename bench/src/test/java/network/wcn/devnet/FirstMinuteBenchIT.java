@@ -20,17 +20,14 @@ import network.wcn.bench.storage.ProcessMemory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Starts 15 servers with the Java options of the packages, and prints their speed, CPU time and
  * memory from their start on: under a load without maps, then with maps, then idle.
  *
- * <p>Takes four minutes, so it runs only with {@code -Dwcn.long=true}. {@code JAVA_OPTS} tries
- * other options.
+ * <p>Takes four minutes. {@code JAVA_OPTS} tries other options.
  */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class FirstMinuteBenchIT {
   private static final int CALLERS = 100;
   private static final Duration WINDOW = Duration.ofSeconds(15);

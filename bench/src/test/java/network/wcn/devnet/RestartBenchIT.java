@@ -19,17 +19,15 @@ import network.wcn.bench.load.ServerLinks;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Restarts a node under load, several times. Prints how long clients have waited at most, and what
  * share of its usual calls the node serves in each half second after it is ready.
  *
- * <p>Takes two minutes, so it runs only with {@code -Dwcn.long=true}. {@code -Dwcn.callers=N} sets
- * another number of callers than 16, {@code -Dwcn.restarts=N} other than 5 restarts.
+ * <p>Takes two minutes. {@code -Dwcn.callers=N} sets another number of callers than 16, {@code
+ * -Dwcn.restarts=N} other than 5 restarts.
  */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class RestartBenchIT {
   private static final int CALLERS = Integer.getInteger("wcn.callers", 16);
   private static final int RESTARTS = Integer.getInteger("wcn.restarts", 5);

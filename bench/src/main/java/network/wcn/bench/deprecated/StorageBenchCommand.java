@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
     hidden = true,
     mixinStandardHelpOptions = true,
     description =
-        "Deprecated: runs EngineBenchmarkIT, DatabaseBenchIT and TransferBenchIT by ./wcn test.")
+        "Deprecated: runs EngineBenchIT, DatabaseBenchIT and TransferBenchIT by ./wcn test.")
 public final class StorageBenchCommand extends TestAlias {
   enum Part {
-    ENGINES("EngineBenchmarkIT"),
+    ENGINES("EngineBenchIT"),
     SERVER("DatabaseBenchIT"),
     TRANSFERS("TransferBenchIT");
 
@@ -48,8 +48,6 @@ public final class StorageBenchCommand extends TestAlias {
     return Map.of(
         "it.test",
         parts.stream().map(part -> part.test).collect(Collectors.joining(",")),
-        "wcn.long",
-        true,
         "wcn.records",
         records,
         "wcn.jmh",

@@ -49,16 +49,14 @@ import org.junit.jupiter.api.io.TempDir;
  * writes, background work under load, a start after {@code kill -9}, and that expired records leave
  * the disk. Its heap and cache are the same at every size.
  *
- * <p>{@code -Dwcn.long=true} compares 2 and 20 million records, which needs 15 GB of disk. {@code
- * -Dwcn.records=A,B} chooses other sizes, {@code -Dwcn.engine=lmdb} the other engine, and {@code
- * -Dwcn.templates=DIR} keeps the filled databases for the next run.
+ * <p>It compares 2 and 20 million records, which needs 15 GB of disk. {@code -Dwcn.records=A,B}
+ * chooses other sizes, {@code -Dwcn.engine=lmdb} the other engine, and {@code -Dwcn.templates=DIR}
+ * keeps the filled databases for the next run.
  */
 class LargeDatabaseBenchIT {
-  private static final boolean IS_LONG = Boolean.getBoolean("wcn.long");
-  private static final String SIZES =
-      System.getProperty("wcn.records", IS_LONG ? "2000000,20000000" : "20000");
+  private static final String SIZES = System.getProperty("wcn.records", "2000000,20000000");
   private static final String ENGINE = System.getProperty("wcn.engine", "rocksdb");
-  private static final Duration PHASE = IS_LONG ? Duration.ofSeconds(5) : Duration.ofMillis(100);
+  private static final Duration PHASE = Duration.ofSeconds(5);
   private static final int STEADY_PER_SECOND = 1_000;
   private static final int AT_FULL_SPEED = 0;
 

@@ -45,17 +45,14 @@ import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Prints how fast data moves to a new operator, and what clients notice of it.
  *
- * <p>Takes some minutes, so it runs only with {@code -Dwcn.long=true}. {@code -Dwcn.records=N}
- * moves another number of records of 1 KiB than 200,000, {@code -Dwcn.bandwidth=N} sets another
- * limit in bytes per second.
+ * <p>Takes some minutes. {@code -Dwcn.records=N} moves another number of records of 1 KiB than
+ * 200,000, {@code -Dwcn.bandwidth=N} sets another limit in bytes per second.
  */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class MigrationBenchIT {
   private static final int VALUE_BYTES = 1_024;
   private static final int RECORDS = Integer.getInteger("wcn.records", 200_000);

@@ -41,17 +41,15 @@ import network.wcn.port.time.WallClock;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Prints how fast one database server is with different numbers of event loops, and how busy its
  * threads are. The load generator is light: one thread, shared streams, answers are not decoded.
  *
- * <p>Runs only with {@code -Dwcn.long=true}, on Linux. {@code -Dwcn.loops=1,2,4} chooses the
- * numbers, and {@code -Dwcn.seconds=N} the time for each row, after as long to warm up.
+ * <p>Runs only on Linux. {@code -Dwcn.loops=1,2,4} chooses the numbers, and {@code -Dwcn.seconds=N}
+ * the time for each row, after as long to warm up.
  */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class EventLoopsBenchIT {
   private static final int SECONDS = Integer.getInteger("wcn.seconds", 5);
   private static final int CONNECTIONS = 8;

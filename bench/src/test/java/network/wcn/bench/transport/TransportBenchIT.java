@@ -26,7 +26,6 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.wire.identity.SecretKey;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -34,10 +33,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Prints how fast the QUIC libraries are, each as client and as server. Every call has a stream of
  * its own, as in the network's protocol; with {@code -Dwcn.shared=true} all calls share one.
  *
- * <p>Takes some minutes, so it runs only with {@code -Dwcn.long=true}. {@code -Dwcn.seconds=N} is
- * the time for each number of callers, after as long to warm up.
+ * <p>Takes some minutes. {@code -Dwcn.seconds=N} is the time for each number of callers, after as
+ * long to warm up.
  */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class TransportBenchIT {
   private static final Pattern SERVING = Pattern.compile("^serving (\\d+) (\\S+)$");
   private static final List<Integer> CALLERS = List.of(1, 16, 100, 1_000);

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.Collection;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
@@ -13,11 +12,9 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 /**
  * Measures how fast our storage engines are, beside plain RocksDB.
  *
- * <p>Takes some minutes, so it runs only with {@code -Dwcn.long=true}. {@code -Dwcn.jmh="-p
- * engine=lmdb -t 4"} hands options to JMH.
+ * <p>Takes some minutes. {@code -Dwcn.jmh="-p engine=lmdb -t 4"} hands options to JMH.
  */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
-class EngineBenchmarkIT {
+class EngineBenchIT {
   @Test
   void enginesAreMeasuredBesidePlainRocksDb() throws Exception {
     String options = System.getProperty("wcn.jmh", "");
