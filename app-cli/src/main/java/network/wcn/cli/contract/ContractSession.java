@@ -36,10 +36,6 @@ import network.wcn.wire.onchain.SettingsCodec;
 public final class ContractSession {
   private static final int MAX_READS_AFTER_CHANGE = 100;
 
-  private static final String KEY_NOT_CONFIRMED =
-      "nothing in the contract confirms the cluster key (--encryption-key). If wcn admin view shows"
-          + " the right addresses, give --skip-key-check";
-
   private final ClusterContract contract;
   private final Optional<ClusterKey> clusterKey;
   private final ContractOptions options;
@@ -176,7 +172,6 @@ public final class ContractSession {
     OperatorDataCodec codec = new OperatorDataCodec(clusterKey());
     if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
       // A check value would confirm the key from now on, also a wrong one.
-      options.note("Warning: " + KEY_NOT_CONFIRMED);
       return options.checked(() -> new OperatorEntry(operator.id(), codec.encode(operator)));
     }
     int maxSizeBytes = view().settings().maxOperatorDataBytes();
@@ -217,7 +212,9 @@ public final class ContractSession {
   public void requireConfirmedKey() {
     ClusterKey _ = clusterKey();
     if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
-      throw new CommandException("no node was asked: " + KEY_NOT_CONFIRMED);
+      throw new CommandException(
+          "no node was asked, as the cluster key may be wrong. If wcn admin view shows the right"
+              + " addresses, give --skip-key-check");
     }
   }
 
@@ -238,6 +235,11 @@ public final class ContractSession {
               options.skipsKeyCheck()
                   ? ClusterKeyCheck.Verdict.RIGHT
                   : ClusterKeyCheck.judge(view(), data, Set.of(), Set.of()));
+      if (keyVerdict.get() == ClusterKeyCheck.Verdict.UNKNOWN) {
+        options.note(
+            "Warning: nothing in the contract confirms the cluster key (--encryption-key); if it is"
+                + " wrong, so are all addresses");
+      }
     }
     return keyVerdict.get();
   }

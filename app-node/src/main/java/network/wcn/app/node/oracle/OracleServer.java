@@ -118,7 +118,7 @@ public final class OracleServer {
             new OnChainData(probeSettings.encryptionKey()),
             probeSettings.secretKey().peerId(),
             /* publicAddress= */ Optional.empty())
-        .require(targets.get().orElseThrow().view().contract());
+        .require(targets.get().orElseThrow().view());
     RpcTransport transport = OracleAdapters.transport(probeSettings);
     lifecycle.onClose("transport", transport);
     NodeAddresses addresses = new NodeAddresses(probeSettings.publicAddress());

@@ -398,7 +398,7 @@ public final class NodeServer {
       throw new StartException("Failed to read the cluster's contract", e);
     }
     try {
-      adapters.ownClusterKey().require(tracker.view().contract());
+      adapters.ownClusterKey().require(tracker.view());
     } catch (StartException wrongKey) {
       tracker.close();
       throw wrongKey;

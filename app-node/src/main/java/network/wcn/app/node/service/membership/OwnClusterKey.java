@@ -14,6 +14,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterKeyCheck.Location;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ipv4Address;
@@ -31,6 +32,9 @@ public record OwnClusterKey(ContractDataReader reader, PeerId self, Optional<Hos
       "ask the network's owner for SMART_CONTRACT_ENCRYPTION_KEY; if that is right, the contract"
           + " lists this node at another address than PUBLIC_ADDRESS";
 
+  private static final String UNCONFIRMED =
+      "Nothing in the contract confirms the cluster key (SMART_CONTRACT_ENCRYPTION_KEY)";
+
   private static final Logger log = LoggerFactory.getLogger(OwnClusterKey.class);
 
   public ClusterKeyCheck.Verdict judge(ContractView view) {
@@ -42,18 +46,24 @@ public record OwnClusterKey(ContractDataReader reader, PeerId self, Optional<Hos
   }
 
   /**
-   * Lets a server start unless its key is wrong.
+   * Lets a server start unless its key is wrong. One that the contract lists may be serving
+   * already, so a key that is only unconfirmed does not stop it.
    *
-   * @throws StartException if it is
+   * @throws StartException if the key is wrong, or unconfirmed and the server not listed
    */
-  public void require(ContractView view) {
-    switch (judge(view)) {
+  public void require(ClusterView view) {
+    switch (judge(view.contract())) {
       case RIGHT -> {}
       case WRONG -> throw new StartException("The cluster key is wrong: " + ADVICE);
-      case UNKNOWN ->
-          log.warn(
-              "Nothing in the contract confirms the cluster key (SMART_CONTRACT_ENCRYPTION_KEY)."
-                  + " With PUBLIC_ADDRESS, a listed node can check it");
+      case UNKNOWN -> {
+        if (!view.isNode(self)) {
+          throw new StartException(
+              UNCONFIRMED
+                  + ". Compare it with the owner's. If it is right, have this node listed, or any"
+                  + " operator's data changed with --skip-key-check");
+        }
+        log.warn(UNCONFIRMED + ". With PUBLIC_ADDRESS, a node can check it");
+      }
     }
   }
 

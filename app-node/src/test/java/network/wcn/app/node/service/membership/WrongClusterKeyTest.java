@@ -25,6 +25,8 @@ import network.wcn.port.time.Ticker;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OnChainData;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a node with a wrong cluster key dials no other. Its transport sends nothing. */
 class WrongClusterKeyTest {
@@ -58,18 +60,18 @@ class WrongClusterKeyTest {
           TestNetwork.CLOCK,
           Ticker.system());
 
-  WrongClusterKeyTest() {
-    network.replaceNode(0, NODE.peerId());
-  }
-
   private Set<Api> dialled() {
     return transport.dialled().stream()
         .map(link -> link.target().api())
         .collect(Collectors.toSet());
   }
 
-  @Test
-  void aNodeDoesNotStart() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aNodeDoesNotStart(boolean isListed) {
+    if (isListed) {
+      network.replaceNode(0, NODE.peerId());
+    }
     Lifecycle lifecycle = new Lifecycle(new Readiness(), Ticker.system());
     try {
       StartException failed =
@@ -77,7 +79,7 @@ class WrongClusterKeyTest {
               StartException.class,
               () -> new NodeServer(adapters).start(lifecycle, new Readiness()));
 
-      assertTrue(failed.toString().contains("cluster key is wrong"), failed::toString);
+      assertTrue(failed.toString().contains("cluster key"), failed::toString);
       assertEquals(Set.of(Api.DATABASE), dialled());
     } finally {
       lifecycle.shutDown();
@@ -86,6 +88,7 @@ class WrongClusterKeyTest {
 
   @Test
   void theDoctorNamesTheKey() {
+    network.replaceNode(0, NODE.peerId());
     Checkup checkup = new Checkup();
 
     new NodeDoctor(adapters).examine(checkup, true);
