@@ -305,7 +305,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  71,
+                  8,
                   "ReplicaState",
                   "return !exact && record.isEmpty();",
                   "return false;")
