@@ -17,7 +17,8 @@ import picocli.CommandLine.Help.Ansi;
 void main(String[] arguments) throws IOException {
   Path folders = Path.of(arguments[0]);
   CommandLine wcn = InstalledMain.commandLine();
-  write(folders.resolve("wcn/share/bash-completion/completions/wcn"), AutoComplete.bash("wcn", wcn));
+  write(
+      folders.resolve("wcn/share/bash-completion/completions/wcn"), AutoComplete.bash("wcn", wcn));
   writePage(folders, "wcn", wcn, arguments[1]);
   for (String server : List.of("db", "node", "voter")) {
     writePage(folders, "wcn-" + server, wcn.getSubcommands().get(server), arguments[1]);
@@ -63,7 +64,8 @@ static Stream<CommandLine> withSubcommands(CommandLine command) {
 
 /** Returns a line that roff prints as it is, so that options can be copied from the page. */
 static String literal(String line) {
-  return "\\&" + line.stripTrailing().replace("\\", "\\e").replace("-", "\\-").replace("'", "\\(aq");
+  return "\\&"
+      + line.stripTrailing().replace("\\", "\\e").replace("-", "\\-").replace("'", "\\(aq");
 }
 
 static void write(Path file, String content) throws IOException {

@@ -38,8 +38,8 @@ void main(String[] arguments) throws IOException {
       }
     }
   }
-  userByModule.forEach(
-      (module, user) -> System.err.println(user + " needs " + module + ", which the runtime lacks"));
+  userByModule.forEach((module, user) ->
+      System.err.println(user + " needs " + module + ", which the runtime lacks"));
   System.exit(userByModule.isEmpty() ? 0 : 1);
 }
 
