@@ -14,6 +14,8 @@ public final class CopyException extends RuntimeException {
     REFUSED,
     /** The source may lack data. */
     INCOMPLETE_SOURCE,
+    /** The target may have lost what was copied to it. */
+    INCOMPLETE_TARGET,
     /** The target holds something else than an unfinished copy of this source. */
     WRONG_TARGET,
     /** The final comparison found a difference. */

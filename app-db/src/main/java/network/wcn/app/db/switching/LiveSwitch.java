@@ -96,6 +96,11 @@ public final class LiveSwitch implements AutoCloseable {
     }
   }
 
+  /** Returns whether the server of {@code directory} passes requests on to another database. */
+  public static boolean isUnderWayIn(Path directory) {
+    return SwitchFile.existsIn(directory);
+  }
+
   /** Goes on with the switch that the directory is in, if there is one. */
   public synchronized void resume() {
     imported = ours.checkpoint().map(Checkpoint::progress).filter(CopyProgress::isComplete);
@@ -170,7 +175,7 @@ public final class LiveSwitch implements AutoCloseable {
       if (direction == Direction.TO_REFERENCE) {
         requireUnused(reference);
       }
-      enter(new SwitchFile(prepared, other, 0), reference);
+      enter(new SwitchFile(prepared, other, 0, 0), reference);
     } catch (RuntimeException e) {
       reference.close();
       throw e;
@@ -206,7 +211,11 @@ public final class LiveSwitch implements AutoCloseable {
     copyOf(prepared).beginWhileWritten();
     startCopy(
         enter(
-            new SwitchFile(before.state().in(Phase.COPYING), before.reference(), bytesPerSecond),
+            new SwitchFile(
+                before.state().in(Phase.COPYING),
+                before.reference(),
+                bytesPerSecond,
+                ours.missingSince()),
             prepared.reference()));
   }
 
@@ -263,13 +272,19 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   private synchronized void note(Session of, DatabaseCopy.Status status) {
-    requireCurrent(of);
+    requireValid(of);
     progress = status;
   }
 
-  private void requireCurrent(Session of) {
+  private void requireValid(Session of) {
     if (!of.equals(session)) {
       throw new CancellationException("the copy was cancelled");
+    }
+    // The comparison finds neither a lost deletion, nor a loss in the shards that it has passed.
+    if (of.file().isImport() && of.file().missingSince() != ours.missingSince()) {
+      throw new CopyException(
+          CopyException.Kind.INCOMPLETE_TARGET,
+          ours.name() + " may have lost records during the copy; the log says why. Copy again");
     }
   }
 
@@ -283,7 +298,7 @@ public final class LiveSwitch implements AutoCloseable {
   private void runCopy(Session copying) {
     try {
       LockSupport.parkNanos(settings.drain().toNanos());
-      requireCurrent(copying);
+      requireValid(copying);
       DatabaseCopy copy = copyOf(copying);
       complete(copying, copy, copy.copyWhileWritten());
     } catch (RuntimeException e) {
@@ -292,7 +307,7 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   private synchronized void complete(Session copying, DatabaseCopy copy, CopyCounts counts) {
-    requireCurrent(copying);
+    requireValid(copying);
     progress = DatabaseCopy.Status.finished(counts);
     SwitchFile complete = copying.file().in(Phase.COMPLETE);
     if (complete.isImport()) {

@@ -59,6 +59,11 @@ public final class LocalDatabase implements CopyTarget {
     store.missing().markIncomplete();
   }
 
+  /** Returns a number that changes whenever records may have been lost here. */
+  long missingSince() {
+    return store.missing().forRead().since();
+  }
+
   /** Removes all records. */
   void clear() {
     store.forget(List.of(PositionRange.ALL));

@@ -16,9 +16,11 @@ import network.wcn.port.storage.engine.StoreDirectory;
  *
  * @param reference the other database
  * @param bytesPerSecond what the copy reads at most; 0 for no limit
+ * @param missingSince {@link LocalDatabase#missingSince} when the copy began
  * @see "docs/switching.md#files"
  */
-record SwitchFile(SwitchState state, DatabaseAddress reference, long bytesPerSecond) {
+record SwitchFile(
+    SwitchState state, DatabaseAddress reference, long bytesPerSecond, long missingSince) {
   private static final String NAME = "SWITCH";
   private static final int FORMAT = 1;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,6 +40,10 @@ record SwitchFile(SwitchState state, DatabaseAddress reference, long bytesPerSec
     }
   }
 
+  static boolean existsIn(Path directory) {
+    return Files.exists(directory.resolve(NAME));
+  }
+
   private static SwitchFile of(JsonNode json) {
     int format = json.required("format").asInt();
     if (format != FORMAT) {
@@ -49,11 +55,12 @@ record SwitchFile(SwitchState state, DatabaseAddress reference, long bytesPerSec
             SwitchState.Direction.valueOf(json.required("direction").asText()),
             SwitchState.Phase.valueOf(json.required("phase").asText())),
         DatabaseAddress.parse(json.required("reference").asText()),
-        json.required("bytes_per_second").asLong());
+        json.required("bytes_per_second").asLong(),
+        json.path("missing_since").asLong());
   }
 
   SwitchFile in(SwitchState.Phase phase) {
-    return new SwitchFile(state.in(phase), reference, bytesPerSecond);
+    return new SwitchFile(state.in(phase), reference, bytesPerSecond, missingSince);
   }
 
   boolean isImport() {
@@ -67,7 +74,8 @@ record SwitchFile(SwitchState state, DatabaseAddress reference, long bytesPerSec
             .put("direction", state.direction().name())
             .put("phase", state.phase().name())
             .put("reference", reference.toString())
-            .put("bytes_per_second", bytesPerSecond);
+            .put("bytes_per_second", bytesPerSecond)
+            .put("missing_since", missingSince);
     try {
       FileTree.replace(directory.resolve(NAME), Bytes.utf8(json + "\n"));
     } catch (IOException e) {

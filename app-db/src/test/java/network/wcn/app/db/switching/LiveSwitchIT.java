@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import network.wcn.adapter.rocksdb.RocksSettings;
@@ -157,6 +158,56 @@ class LiveSwitchIT {
     assertTrue(copy().orThrow().has(Phase.COMPLETE));
     assertEquals(reference.records(), liveOfOurs());
     assertFailed(CopyException.Kind.WRONG_STEP, ask(Action.CANCEL));
+  }
+
+  @Test
+  void aCopyThatLosesRecordsWhileItIsComparedNeverTakesOver() {
+    fill(reference, 100);
+    AtomicInteger passes = new AtomicInteger();
+    reference.halfWay(() -> {
+      if (passes.incrementAndGet() == 2) {
+        isHalfWay.complete(null);
+        mayGoOn.join();
+      }
+    });
+    ask(Action.FROM).orThrow();
+    ask(Action.COPY).orThrow();
+    isHalfWay.join();
+
+    // A new opening finds a loss, of records in the half that was compared already.
+    store.forget(List.of(new PositionRange(0, Long.MAX_VALUE)));
+    store.missing().markIncomplete();
+    mayGoOn.complete(null);
+
+    assertFailed(CopyException.Kind.INCOMPLETE_TARGET, awaitEnd());
+    assertEquals(ShardId.COUNT, store.missing().count());
+    assertTrue(copy().orThrow().has(Phase.COMPLETE));
+    assertEquals(reference.records(), liveOfOurs());
+  }
+
+  @Test
+  void aCopyDoesNotGoOnWithoutADeletionThatItsLostLogHeld() throws IOException {
+    fill(reference, 100);
+    copyHalf(Action.FROM);
+    store.purge();
+    StoredRecord deletion = StoredRecord.tombstone(version(2));
+    store.apply(List.of(new Merge(keyOfFirstHalf(), deletion)));
+    reference.write(keyOfFirstHalf(), deletion);
+    reference.compact();
+    live.close();
+    store.close();
+    mayGoOn.complete(null);
+    for (Path file : FileTree.filesOf(directory)) {
+      if (file.toString().endsWith(".log")) {
+        Files.delete(file);
+      }
+    }
+
+    openStore();
+
+    assertFailed(CopyException.Kind.INCOMPLETE_TARGET, awaitEnd());
+    assertTrue(copy().orThrow().has(Phase.COMPLETE));
+    assertEquals(reference.records(), liveOfOurs());
   }
 
   @Test
