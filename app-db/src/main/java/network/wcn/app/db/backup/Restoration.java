@@ -13,6 +13,7 @@ import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.RestoreTarget;
+import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.domain.instance.DirectoryIdentity;
 import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.ops.BackupPolicy;
@@ -102,6 +103,12 @@ public final class Restoration {
 
   /** Replaces an open database. If anything is wrong, it is as it was before. */
   void replace(RestorableStore store, Path dump) {
+    // The server would go on with the switch, and forget it at its next start.
+    if (LiveSwitch.isUnderWayIn(database)) {
+      throw new DumpException(
+          DumpProblem.RESTORE_FAILED,
+          "the database takes part in a switch, see wcn db switch status. To give that up, stop the server and restore then");
+    }
     logging(
         dump,
         () -> {

@@ -110,11 +110,15 @@ public final class RestorableStore implements CopyableStore {
         drain,
         () -> {
           close(current);
-          LossCheck check = checkFiles();
-          current = engine.open(directory);
-          missing.readAgain();
-          resumeAfter(check);
+          openAgain();
         });
+  }
+
+  private void openAgain() {
+    LossCheck check = checkFiles();
+    current = engine.open(directory);
+    missing.readAgain();
+    resumeAfter(check);
   }
 
   /**
@@ -152,7 +156,7 @@ public final class RestorableStore implements CopyableStore {
   private void undo(Replacement restored, RuntimeException failure) {
     try {
       restored.undo();
-      current = engine.open(directory);
+      openAgain();
     } catch (IOException | RuntimeException worse) {
       failure.addSuppressed(worse);
       listener.failed(

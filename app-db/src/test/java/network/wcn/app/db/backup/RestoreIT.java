@@ -24,6 +24,7 @@ import network.wcn.domain.ops.DumpRow;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.storage.engine.StoreDirectory;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,43 @@ class RestoreIT extends BackupFixture {
       shop.fill(10, "newer", 3);
       assertEquals("newer", shop.valueOf(3));
       assertEquals(List.of(), leftovers(shop.database));
+    }
+  }
+
+  @Test
+  void aRestoreThatIsUndoneDoesNotHideALostLog() throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      shop.store.missing().markComplete();
+      DumpRow row = backups.backUp(shop.store);
+      shop.fill(10, "acknowledged", 1);
+      for (Path file : FileTree.filesOf(shop.database)) {
+        if (file.toString().endsWith(".log")) {
+          Files.delete(file);
+        }
+      }
+      shop.engine.failNextOpening();
+
+      assertProblem(
+          DumpProblem.RESTORE_FAILED, () -> backups.restore(Optional.of(shop.store), nameOf(row)));
+
+      assertFalse(shop.store.missing().completeness().votes());
+    }
+  }
+
+  @Test
+  void aServerThatSwitchesIsNotRestored() throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      DumpRow row = backups.backUp(shop.store);
+      shop.fill(10, "new", 1);
+      Path switchFile = Files.createFile(shop.database.resolve("SWITCH"));
+
+      assertProblem(
+          DumpProblem.RESTORE_FAILED, () -> backups.restore(Optional.of(shop.store), nameOf(row)));
+
+      assertEquals("new", shop.valueOf(3));
+      assertTrue(Files.exists(switchFile));
     }
   }
 
