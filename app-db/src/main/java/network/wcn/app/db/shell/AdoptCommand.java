@@ -38,7 +38,8 @@ final class AdoptCommand implements Runnable {
     DatabaseAccess database = options.access();
     database.requireDatabase();
     Path directory = database.directory();
-    try (ProcessLock _ = StoreDirectory.lock(directory)) {
+    try (Ownership _ = new Ownership(directory);
+        ProcessLock _ = StoreDirectory.lock(directory)) {
       Optional<DirectoryOwner> owner = adopt(new IdentityFile(directory));
       output.answer(
           new JsonObject()

@@ -8,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.port.storage.engine.StoreDirectory;
@@ -49,6 +50,7 @@ final class ReleaseCommand implements Runnable {
       if (open.isPresent()) {
         try (RestorableStore store = open.get()) {
           store.missing().release();
+          adoptIfCopy(database.directory());
         }
       } else {
         askServer(database.directory());
@@ -56,6 +58,18 @@ final class ReleaseCommand implements Runnable {
     }
     output.answer(
         new JsonObject().put("directory", database.directory()).put("answers_reads", true));
+  }
+
+  /** Otherwise the first start of a copy would undo the release. */
+  private static void adoptIfCopy(Path directory) {
+    IdentityFile file = new IdentityFile(directory);
+    if (file.read() instanceof IdentityFile.Content.Intact intact && intact.isCopy()) {
+      try {
+        file.write(intact.identity());
+      } catch (IOException e) {
+        throw StoreDirectory.failed("adopting " + directory, e);
+      }
+    }
   }
 
   private static void askServer(Path directory) {

@@ -1,6 +1,7 @@
 package network.wcn.app.db.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -123,6 +124,29 @@ class InstanceGuardTest {
 
     assertEquals(VOTES, start(adopted, NETWORK));
     assertEquals(IS_REFILLED, start(copy(original, directory.resolve("copy")), NETWORK));
+  }
+
+  @Test
+  void aCopyThatWasReleasedBeforeItsFirstStartVotes() throws IOException {
+    Path copy = copy(used("original", NETWORK), directory.resolve("copy"));
+
+    assertEquals(ExitStatus.DONE, DatabaseCommand.execute("release", "--dir=" + dataOf(copy)));
+
+    assertEquals(VOTES, start(copy, NETWORK));
+  }
+
+  @Test
+  void whatRootAdoptsStaysWithTheOwnerOfTheDirectory() throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"));
+    Path copy = copy(used("original", NETWORK), directory.resolve("copy"));
+    for (Path owned : List.of(dataOf(copy), identityOf(copy))) {
+      Files.setAttribute(owned, "unix:uid", 1001);
+    }
+
+    assertEquals(ExitStatus.DONE, adopt(copy));
+
+    assertEquals(1001, Files.getAttribute(identityOf(copy), "unix:uid"));
+    assertEquals(VOTES, start(copy, NETWORK));
   }
 
   @Test
