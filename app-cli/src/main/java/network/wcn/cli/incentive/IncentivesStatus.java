@@ -185,7 +185,7 @@ final class IncentivesStatus {
               operator.clusterAddress(),
               operator.owner(),
               Tokens.rounded(weight),
-              weight.compareTo(next.minStakeWeight()) < 0 ? "  too little" : ""));
+              next.isEnoughStake(weight) ? "" : "  too little"));
       rows.add(
           new JsonObject()
               .put("id", operator.id())

@@ -12,6 +12,7 @@ import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.RunningEpoch;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
@@ -127,13 +128,11 @@ final class RewardText {
     return String.join("\n", lines);
   }
 
-  private static List<String> week(RewardSummary summary, RewardSummary.Week week) {
+  private static List<String> week(RewardSummary summary, RunningEpoch week) {
     List<String> lines = new ArrayList<>();
-    boolean isRegistered = week.operator().isEligible(summary.epoch());
-    boolean hasStake = summary.weightAtStart().compareTo(week.parameters().minStakeWeight()) >= 0;
-    if (!isRegistered) {
+    if (!week.isRegistered()) {
       lines.add("  It is not paid: the operator was registered after it began.");
-    } else if (!hasStake) {
+    } else if (!week.hasEnoughStake()) {
       lines.add(
           "  It is not paid to this account: "
               + IncentiveError.INSUFFICIENT_STAKE_WEIGHT
@@ -146,7 +145,7 @@ final class RewardText {
             lines.add(
                 "  Score so far: "
                     + Scores.percent(score)
-                    + (isRegistered && hasStake
+                    + (week.isPaid()
                         ? ", which earns "
                             + Tokens.rounded(week.parameters().reward(score))
                             + " WCT if nothing more is missed."

@@ -27,7 +27,7 @@ public record Claim(
   public static final int MAX_EPOCHS_PER_CALL = 52;
 
   public boolean hasEnoughStake() {
-    return stakeWeight.compareTo(parameters.minStakeWeight()) >= 0;
+    return parameters.isEnoughStake(stakeWeight);
   }
 
   /** Returns what the epoch earned, whether it was paid or not. */

@@ -11,12 +11,6 @@ import network.wcn.domain.Checks;
  * @param hours in no particular order
  */
 public record EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
-  /** Fewer answers in one round say more about the oracle's network than about the operators. */
-  private static final int MIN_ANSWERS_PER_ROUND = 2;
-
-  private static final long MAX_CLOCK_BEHIND_SECONDS = 60;
-  private static final long MAX_BLOCK_AGE_SECONDS = 86_400;
-
   /**
    * One hour of one operator.
    *
@@ -31,27 +25,6 @@ public record EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
 
   public EpochSamples {
     hours = Map.copyOf(hours);
-  }
-
-  /**
-   * Returns whether a round of probes counts. One answer is not enough: it may come from the
-   * oracle's own machine while its uplink is dead.
-   *
-   * @param answers how many operators of the cluster were up
-   */
-  public static boolean isRoundTrusted(long answers) {
-    return answers >= MIN_ANSWERS_PER_ROUND;
-  }
-
-  /**
-   * Returns whether an oracle's clock may date a round. A verdict is never replaced, so one in the
-   * wrong unit would count for a week that it says nothing about. No block is from the future, but
-   * the newest one may be old: a test chain makes none while it is idle.
-   *
-   * @param chainTime of the newest block; both are Unix seconds
-   */
-  public static boolean isClockTrusted(long now, long chainTime) {
-    return chainTime - now <= MAX_CLOCK_BEHIND_SECONDS && now - chainTime <= MAX_BLOCK_AGE_SECONDS;
   }
 
   public HourSamples hour(int hour, long id) {

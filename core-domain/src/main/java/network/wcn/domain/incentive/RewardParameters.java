@@ -58,6 +58,11 @@ public record RewardParameters(
     return Scores.combined(Scores.uptime(uptimeUnits), latency, uptimeWeightBps);
   }
 
+  /** Returns whether an owner with this stake weight at an epoch's start is paid for it. */
+  public boolean isEnoughStake(BigInteger weight) {
+    return weight.compareTo(minStakeWeight) >= 0;
+  }
+
   /** Returns what a score earns. It does not depend on the scores of others. */
   public BigInteger reward(int scoreBps) {
     return maxReward

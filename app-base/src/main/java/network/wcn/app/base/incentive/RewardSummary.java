@@ -17,6 +17,7 @@ import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.RunningEpoch;
 import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.UnpaidWeeks;
 import network.wcn.port.cluster.ChainException;
@@ -47,21 +48,8 @@ public record RewardSummary(
     UnpaidWeeks unpaidWeeks,
     Optional<IncentiveRefusal> stakingRefusal,
     List<Claim> claims,
-    Optional<Week> week,
+    Optional<RunningEpoch> week,
     List<String> problems) {
-
-  /**
-   * An operator's running epoch.
-   *
-   * @param uptime empty if no oracle was asked, or none answered
-   */
-  public record Week(
-      RegisteredOperator operator, RewardParameters parameters, Optional<OperatorUptime> uptime) {
-    /** Returns the score that the epoch gets if the operator stays up from now on. */
-    public Optional<Integer> scoreBps() {
-      return uptime.map(seen -> seen.entry(parameters).scoreBps());
-    }
-  }
 
   public RewardSummary {
     claims = List.copyOf(claims);
@@ -92,11 +80,12 @@ public record RewardSummary(
     if (performance.filter(reader -> reader.isPaused(IncentiveContract.REWARDS)).isPresent()) {
       problems.add("Performance rewards cannot be claimed: their contract is paused.");
     }
+    BigInteger weightAtStart = staking.weightAt(account, epoch.start());
     return new RewardSummary(
         account,
         now,
         staking.lock(account),
-        staking.weightAt(account, epoch.start()),
+        weightAtStart,
         minStakeWeight(contracts, epoch.plus(1)),
         staking.vesting(account),
         staking.unpaidWeeks(account),
@@ -108,9 +97,11 @@ public record RewardSummary(
             .filter(claim -> claim.id() != 0)
             .toList(),
         operator.map(own ->
-            new Week(
+            new RunningEpoch(
+                epoch,
                 own,
                 performance.orElseThrow().parameters(epoch),
+                weightAtStart,
                 oracle.flatMap(client -> uptime(client, epoch, own.id(), problems)))),
         problems);
   }
@@ -166,18 +157,6 @@ public record RewardSummary(
     return unpaidWeeks.owed(now);
   }
 
-  private boolean isPaid(Week running) {
-    return running.operator().isEligible(epoch())
-        && weightAtStart.compareTo(running.parameters().minStakeWeight()) >= 0;
-  }
-
-  /** Returns what the running epoch pays if nothing more is missed; empty if that is unknown. */
-  private Optional<BigInteger> reward(Week running) {
-    return isPaid(running)
-        ? running.scoreBps().map(running.parameters()::reward)
-        : Optional.of(BigInteger.ZERO);
-  }
-
   /** Returns the claims that are due, oldest first. */
   public List<Claim> due() {
     return claims.stream().filter(claim -> claim.refusal(now).isEmpty()).toList();
@@ -224,15 +203,15 @@ public record RewardSummary(
         .put("weight_wei", lock.weightAt(now).toString());
   }
 
-  private JsonObject json(Week running) {
+  private JsonObject json(RunningEpoch running) {
     JsonObject json =
         new JsonObject()
             .put("id", running.operator().id())
             .put("cluster_address", running.operator().clusterAddress())
             .put("network_key", running.operator().key())
-            .put("paid_for_epoch", isPaid(running))
+            .put("paid_for_epoch", running.isPaid())
             .put("max_reward_wei", running.parameters().maxReward().toString())
-            .put("reward_wei", reward(running).map(BigInteger::toString))
+            .put("reward_wei", running.reward().map(BigInteger::toString))
             .put("score_bps", running.scoreBps());
     running
         .uptime()

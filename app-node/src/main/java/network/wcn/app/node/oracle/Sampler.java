@@ -1,32 +1,22 @@
 package network.wcn.app.node.oracle;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.RoundRules;
+import network.wcn.domain.incentive.RoundRules.Drop;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.port.metrics.Metrics;
-import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes one round of probes and records it. A round is dropped, which counts as uptime for all, if
- * the fault may be the oracle's: it was paused itself, hardly anybody answered, its list of nodes
- * is old, or its clock is wrong.
- */
+/** Takes one round of probes, and records it unless {@link RoundRules} drop it. */
 final class Sampler {
-  /** An operator may have moved its nodes since. */
-  private static final long MAX_TARGET_AGE_SECONDS = 60;
-
-  /** A round that ends so long after its timeout was held up here. */
-  private static final Duration MAX_OVERRUN = Duration.ofSeconds(2);
-
   private static final Logger log = LoggerFactory.getLogger(Sampler.class);
 
   private final Probe probe;
@@ -63,13 +53,9 @@ final class Sampler {
 
   /** Probes for the unit that runs at {@code now}. An interrupted round records nothing. */
   void sample(Targets targets, long now) throws InterruptedException {
-    if (Math.abs(now - targets.readAt()) > MAX_TARGET_AGE_SECONDS) {
-      drop("the chain has not told the nodes for a minute");
-      return;
-    }
-    if (!EpochSamples.isClockTrusted(now, targets.chainTime())) {
-      drop(
-          "this machine's clock differs from the chain's by " + (now - targets.chainTime()) + " s");
+    Optional<Drop> drop = RoundRules.beforeRound(now, targets.readAt(), targets.chainTime());
+    if (drop.isPresent()) {
+      drop(drop.get(), now - targets.chainTime(), 0);
       return;
     }
     if (!isWarm) {
@@ -78,23 +64,14 @@ final class Sampler {
       Map<OperatorId, Long> _ = probe.round(targets.view());
       isWarm = true;
     }
-    Deadline latest = Deadline.after(ticker, timeout.plus(MAX_OVERRUN));
+    long startNanos = ticker.nanos();
     Map<OperatorId, Long> up = probe.round(targets.view());
-    if (latest.hasPassed(ticker)) {
-      drop("the oracle itself was paused or overloaded");
+    drop = RoundRules.afterRound(Duration.ofNanos(ticker.nanos() - startNanos), timeout, up.size());
+    if (drop.isPresent()) {
+      drop(drop.get(), now - targets.chainTime(), up.size());
       return;
     }
-    if (!EpochSamples.isRoundTrusted(up.size())) {
-      drop(
-          up.size()
-              + " operators answered; is SECRET_KEY that of a listed node, and does UDP get through?");
-      return;
-    }
-    Map<Long, OptionalLong> round = new HashMap<>();
-    for (RegisteredOperator operator : targets.operators()) {
-      Long micros = up.get(operator.clusterAddress());
-      round.put(operator.id(), micros == null ? OptionalLong.empty() : OptionalLong.of(micros));
-    }
+    Map<Long, OptionalLong> round = RoundRules.verdicts(targets.operators(), up);
     store.record(now, round);
     round.forEach((id, latency) ->
         metrics
@@ -107,7 +84,17 @@ final class Sampler {
             .increment());
   }
 
-  private void drop(String reason) {
+  private void drop(Drop why, long clockOffsetSeconds, int answers) {
+    String reason =
+        switch (why) {
+          case OLD_TARGETS -> "the chain has not told the nodes for a minute";
+          case WRONG_CLOCK ->
+              "this machine's clock differs from the chain's by " + clockOffsetSeconds + " s";
+          case OVERRUN -> "the oracle itself was paused or overloaded";
+          case TOO_FEW_ANSWERS ->
+              answers
+                  + " operators answered; is SECRET_KEY that of a listed node, and does UDP get through?";
+        };
     dropped.increment();
     log.atWarn().addKeyValue("reason", reason).log("A round of probes counts as uptime for all");
   }

@@ -18,6 +18,7 @@ import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.RunningEpoch;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.port.incentive.IncentiveContracts;
@@ -88,14 +89,14 @@ public final class RewardsWatch implements AutoCloseable {
         "wcn_rewards_score_ratio",
         known(own ->
             own.week()
-                .flatMap(RewardSummary.Week::scoreBps)
+                .flatMap(RunningEpoch::scoreBps)
                 .map(bps -> (double) bps / Scores.MAX_BPS)
                 .orElse(Double.NaN)));
     metrics.gauge(
         "wcn_rewards_missed_seconds",
         known(own ->
             own.week()
-                .flatMap(RewardSummary.Week::uptime)
+                .flatMap(RunningEpoch::uptime)
                 .map(uptime -> (double) uptime.unitsDown() * Epoch.UNIT_SECONDS)
                 .orElse(Double.NaN)));
   }

@@ -12,6 +12,7 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.Isolation;
 import network.wcn.domain.transfer.MigrationStatus;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
@@ -90,7 +91,11 @@ public final class HealthWatch {
     boolean isDatabaseReachable = database.isReachable();
     boolean isViewStale = tracker.age().compareTo(viewMaxAge) > 0;
     Isolation.State now =
-        isolation.judge(reach, isDatabaseReachable, isViewStale || detoured > 1, ticker.nanos());
+        isolation.judge(
+            reach,
+            isDatabaseReachable,
+            Isolation.isImpaired(isViewStale, detoured),
+            ticker.nanos());
     readiness.set(Unready.DB_UNREACHABLE, !isDatabaseReachable);
     MigrationStatus status = copying.get();
     boolean isUnfilled = status.phase() == MigrationStatus.Phase.UNFILLED;

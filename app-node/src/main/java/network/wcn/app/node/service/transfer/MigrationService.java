@@ -26,6 +26,7 @@ import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.transfer.CallCounts;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.MigrationStatus;
@@ -247,7 +248,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
           } catch (ShardReader.MissedException e) {
             ShardReader.Miss miss = e.miss();
             Optional<Finding> counted =
-                effect.mayBeNewNetwork() && miss.kind() == TransferSchedule.Miss.REFUSED
+                CallCounts.mayReplace(effect, miss.kind())
                     ? writeCounts.ask(nodes)
                     : Optional.empty();
             return () ->

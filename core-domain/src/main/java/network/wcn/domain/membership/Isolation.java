@@ -1,4 +1,4 @@
-package network.wcn.app.node.service.status;
+package network.wcn.domain.membership;
 
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,8 @@ public final class Isolation {
     this.grace = grace;
   }
 
-  enum State {
+  /** How well a node can serve. */
+  public enum State {
     NORMAL,
     DEGRADED,
     ISOLATED
@@ -42,9 +43,9 @@ public final class Isolation {
    * @param isCutOff whether it can serve less than half of it
    * @param hasLosses whether some shards have no replica to spare
    */
-  record Reach(boolean isCutOff, boolean hasLosses) {
+  public record Reach(boolean isCutOff, boolean hasLosses) {
     /** Under strategy 0 all operators are alike; {@code operators} includes the node's own. */
-    static Reach ofOperators(int operators, int reachable) {
+    public static Reach ofOperators(int operators, int reachable) {
       return new Reach(2 * reachable < operators, operators - reachable > LOSSES_WITHOUT_EFFECT);
     }
 
@@ -52,7 +53,7 @@ public final class Isolation {
      * With a placement shards count: a lost region may have most of the operators, and stop
      * nothing.
      */
-    static Reach of(Keyspace keyspace, List<Integer> reachable) {
+    public static Reach of(Keyspace keyspace, List<Integer> reachable) {
       if (keyspace.placement().isEmpty() || reachable.size() == keyspace.members().size()) {
         return ofOperators(keyspace.members().size(), reachable.size());
       }
@@ -63,8 +64,17 @@ public final class Isolation {
     }
   }
 
+  /**
+   * Returns whether a node serves worse than it should, whatever it reaches.
+   *
+   * @param forwardedOperators how many operators it reaches only through a forwarder
+   */
+  public static boolean isImpaired(boolean isViewStale, long forwardedOperators) {
+    return isViewStale || forwardedOperators > LOSSES_WITHOUT_EFFECT;
+  }
+
   /** Returns the state of a node that sees this. */
-  State judge(Reach reach, boolean isDatabaseReachable, boolean isImpaired, long nowNanos) {
+  public State judge(Reach reach, boolean isDatabaseReachable, boolean isImpaired, long nowNanos) {
     boolean isCutOff = reach.isCutOff() || !isDatabaseReachable;
     if (!isCutOff) {
       cutOffSinceNanos = Optional.empty();
@@ -83,7 +93,7 @@ public final class Isolation {
   }
 
   /** Returns whether the node still waits for its first connections, as last judged. */
-  boolean isConnecting() {
+  public boolean isConnecting() {
     return isConnecting;
   }
 

@@ -1,8 +1,8 @@
-package network.wcn.app.node.service.status;
+package network.wcn.domain.membership;
 
-import static network.wcn.app.node.service.status.Isolation.State.DEGRADED;
-import static network.wcn.app.node.service.status.Isolation.State.ISOLATED;
-import static network.wcn.app.node.service.status.Isolation.State.NORMAL;
+import static network.wcn.domain.membership.Isolation.State.DEGRADED;
+import static network.wcn.domain.membership.Isolation.State.ISOLATED;
+import static network.wcn.domain.membership.Isolation.State.NORMAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,6 +39,13 @@ class IsolationTest {
   @Test
   void aStaleViewDegrades() {
     assertEquals(DEGRADED, isolation.judge(Isolation.Reach.ofOperators(8, 8), true, true, 0));
+  }
+
+  @Test
+  void aStaleViewOrASecondOperatorBehindAForwarderImpairs() {
+    assertFalse(Isolation.isImpaired(false, 1));
+    assertTrue(Isolation.isImpaired(false, 2));
+    assertTrue(Isolation.isImpaired(true, 0));
   }
 
   @Test

@@ -1,0 +1,81 @@
+package network.wcn.domain.incentive;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.identity.OperatorId;
+
+/**
+ * Decides whether an oracle's round of probes counts, and who is down in it. A round is dropped if
+ * the fault may be the oracle's. That counts as uptime for all, so it costs no operator any pay.
+ */
+public final class RoundRules {
+  private static final long MAX_TARGET_AGE_SECONDS = 60;
+  private static final long MAX_CLOCK_BEHIND_SECONDS = 60;
+  private static final long MAX_BLOCK_AGE_SECONDS = 86_400;
+  private static final Duration MAX_OVERRUN = Duration.ofSeconds(2);
+  private static final int MIN_ANSWERS = 2;
+
+  private RoundRules() {}
+
+  /** Why a round is dropped. */
+  public enum Drop {
+    /** The list of nodes is old: an operator may have moved its nodes since. */
+    OLD_TARGETS,
+    /**
+     * The oracle's clock differs from the chain's. A verdict is never replaced, so one in the wrong
+     * unit would count for a week that it says nothing about.
+     */
+    WRONG_CLOCK,
+    /** The round ended long after its timeout, so the oracle itself was held up. */
+    OVERRUN,
+    /** One answer may come from the oracle's own machine while its uplink is dead. */
+    TOO_FEW_ANSWERS
+  }
+
+  /**
+   * Returns why a round must not begin at {@code now}, if so. All times are Unix seconds.
+   *
+   * @param targetsReadAt when the oracle read the list of nodes
+   * @param chainTime that of the newest block then
+   */
+  public static Optional<Drop> beforeRound(long now, long targetsReadAt, long chainTime) {
+    if (Math.abs(now - targetsReadAt) > MAX_TARGET_AGE_SECONDS) {
+      return Optional.of(Drop.OLD_TARGETS);
+    }
+    // No block is from the future, but the newest may be old: an idle test chain makes none.
+    boolean isClockWrong =
+        chainTime - now > MAX_CLOCK_BEHIND_SECONDS || now - chainTime > MAX_BLOCK_AGE_SECONDS;
+    return isClockWrong ? Optional.of(Drop.WRONG_CLOCK) : Optional.empty();
+  }
+
+  /**
+   * Returns why a round that has ended does not count, if so.
+   *
+   * @param answers how many operators of the cluster were up
+   */
+  public static Optional<Drop> afterRound(Duration took, Duration timeout, int answers) {
+    if (took.compareTo(timeout.plus(MAX_OVERRUN)) >= 0) {
+      return Optional.of(Drop.OVERRUN);
+    }
+    return answers < MIN_ANSWERS ? Optional.of(Drop.TOO_FEW_ANSWERS) : Optional.empty();
+  }
+
+  /**
+   * Returns the latency of each registered operator by its ID; empty for one that is down.
+   *
+   * @param latencyMicros of those that answered, by their address in the cluster
+   */
+  public static Map<Long, OptionalLong> verdicts(
+      List<RegisteredOperator> operators, Map<OperatorId, Long> latencyMicros) {
+    Map<Long, OptionalLong> verdicts = new HashMap<>();
+    for (RegisteredOperator operator : operators) {
+      Long micros = latencyMicros.get(operator.clusterAddress());
+      verdicts.put(operator.id(), micros == null ? OptionalLong.empty() : OptionalLong.of(micros));
+    }
+    return Map.copyOf(verdicts);
+  }
+}

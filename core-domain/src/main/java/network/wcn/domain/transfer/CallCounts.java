@@ -1,0 +1,44 @@
+package network.wcn.domain.transfer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.transfer.TransferSchedule.Finding;
+
+/**
+ * The calls that another operator's database has counted since it started. Outside a migration,
+ * nodes of the reference tell nothing else about their data. So in a new network these counts
+ * decide whether an empty replica beside them may vote.
+ *
+ * @param total all calls, of any method
+ * @param writes the calls of each of {@link #WRITES}; a method that is absent has none
+ */
+public record CallCounts(long total, Map<RpcMethod, Long> writes) {
+  /** The methods that can put a value into an empty database. */
+  public static final List<RpcMethod> WRITES =
+      List.of(StorageMethod.SET, StorageMethod.HSET, StorageMethod.WRITE_DATA);
+
+  public CallCounts {
+    writes = Map.copyOf(writes);
+  }
+
+  /**
+   * Returns whether counts may stand in for a probe that was missed: only if the operator refused
+   * it, and the network has never had a migration.
+   */
+  public static boolean mayReplace(MigrationEffect.Probe probe, TransferSchedule.Miss miss) {
+    return probe.mayBeNewNetwork() && miss == TransferSchedule.Miss.REFUSED;
+  }
+
+  /** Returns what the counts show; nothing if the database does not count its calls. */
+  public Optional<Finding> finding() {
+    // A database that counts has counted at least the call that asked for the counts.
+    if (total == 0) {
+      return Optional.empty();
+    }
+    boolean isWritten = WRITES.stream().anyMatch(write -> writes.getOrDefault(write, 0L) > 0);
+    return Optional.of(isWritten ? Finding.HOLDS_DATA : Finding.UNWRITTEN);
+  }
+}
