@@ -31,7 +31,8 @@ import javax.tools.ToolProvider;
  * A bug that we put into the code on purpose, to check that the simulator finds it.
  *
  * @param name what goes wrong
- * @param seed the first one that notices it
+ * @param seed tried first; a change of the simulator may give it a history that does not notice the
+ *     bug
  * @param file class whose source is changed
  * @param line code that occurs in it exactly once
  * @param broken what stands there instead
@@ -39,7 +40,7 @@ import javax.tools.ToolProvider;
  */
 record SeededBug(
     String name, int seed, String file, String line, String broken, SimulationSettings settings) {
-  private static final int MAX_SEEDS = 300;
+  private static final int MAX_SEEDS = 1_000;
 
   /** Returns the same mistake in other networks. */
   SeededBug in(SimulationSettings other) {

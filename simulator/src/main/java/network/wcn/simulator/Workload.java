@@ -217,8 +217,13 @@ final class Workload {
         });
   }
 
+  /** Lets time pass, and checks the clients' deadlines after every event. */
+  void pass(long nanos) {
+    world.queue.runUntil(world.nowNanos() + nanos, this::checkDeadlines);
+  }
+
   /** Fails if a client waits past its deadline. */
-  void checkDeadlines() {
+  private void checkDeadlines() {
     if (running.isEmpty()) {
       return;
     }

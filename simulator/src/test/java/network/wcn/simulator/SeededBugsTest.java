@@ -1,12 +1,10 @@
 package network.wcn.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,11 +24,13 @@ class SeededBugsTest {
   @ParameterizedTest
   @MethodSource("bugs")
   void aMistakeIsNoticed(SeededBug bug) throws IOException {
-    Optional<SeededBug.Noticed> noticed = bug.findNoticed(SOURCES);
+    SeededBug.Noticed noticed =
+        bug.findNoticed(SOURCES).orElseThrow(() -> new AssertionError("no seed notices " + bug));
 
-    assertEquals(
-        Optional.of((long) bug.seed()), noticed.map(SeededBug.Noticed::seed), "seed that notices");
-    System.out.printf("%s: seed %d finds broken: %s%n", bug, bug.seed(), noticed.get().promise());
-    assertDoesNotThrow(() -> Simulation.run(bug.seed(), bug.settings()), "without the mistake");
+    System.out.printf("%s: seed %d finds broken: %s%n", bug, noticed.seed(), noticed.promise());
+    if (noticed.seed() != bug.seed()) {
+      System.out.printf("%s: put this seed into SeededBugs, to save the search%n", bug);
+    }
+    assertDoesNotThrow(() -> Simulation.run(noticed.seed(), bug.settings()), "without the mistake");
   }
 }

@@ -178,6 +178,9 @@ class RecordReadCoordinationTest {
     group.store(KEY, kept, 0, 1);
     group.store(
         KEY, new StoredRecord(Retention.withoutPayload(kept.header()), Bytes.empty()), 2, 3, 4);
+    StoredRecord moved =
+        StoredRecord.bareExpiration(kept.header().expiration(), ReplicaGroup.version(1));
+    group.store(KEY, moved, 0, 1, 2, 3, 4);
     group.begin(GET);
     group.settle();
 
