@@ -45,7 +45,7 @@ final class ClockSync {
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   @GuardedBy("this")
-  private final CorrectedClock<Object> clock = new CorrectedClock<>();
+  private CorrectedClock<Object> clock = new CorrectedClock<>();
 
   private volatile List<List<ClientNode>> nodesByOperator = List.of();
   private volatile Deadline nextRefresh;
@@ -102,9 +102,11 @@ final class ClockSync {
   /** Asks until the clock is confirmed or corrected, for two seconds at most; blocks. */
   void synchronize(Deadline latest) {
     Deadline deadline = latest.earlier(Deadline.after(ticker, TIMEOUT));
+    CorrectedClock<Object> earlier;
     synchronized (this) {
       isInDoubt = true;
-      clock.forget();
+      earlier = clock;
+      clock = new CorrectedClock<>();
     }
     try {
       for (int round = 1; !deadline.hasPassed(ticker); round++) {
@@ -118,9 +120,17 @@ final class ClockSync {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
+      keepIfUnanswered(earlier);
       isInDoubt = false;
     }
     warnIfWrong();
+  }
+
+  /** If no node has answered, a clock that was wrong and has not jumped is still wrong. */
+  private synchronized void keepIfUnanswered(CorrectedClock<Object> earlier) {
+    if (clock.operatorCount() == 0 && !earlier.hasStepped(wall.unixMicros(), ticker.nanos())) {
+      clock = earlier;
+    }
   }
 
   /** Waits for all answers, or for one that confirms the machine's clock. */

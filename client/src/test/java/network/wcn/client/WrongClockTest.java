@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,24 @@ class WrongClockTest {
     records.set("key", "value", MINUTE);
 
     assertEquals(Optional.of("value"), records.getString("key"));
+  }
+
+  @Test
+  void aCorrectionOutlastsAQuestionThatNoNodeAnswers() {
+    Records right = connect(() -> 0);
+    Records slow = connect(() -> -30);
+    for (int i = 1; i <= 3; i++) {
+      network.refusing.put(node(i).address(), Refusal.invalid("the value is too large"));
+    }
+    assertThrows(OperationException.class, () -> slow.set("other", "refused", MINUTE));
+    network.refusing.clear();
+    right.set("key", "first", MINUTE);
+    awaitVersion(right, "key");
+    network.tellsTime = false;
+
+    slow.set("key", "second", MINUTE);
+
+    assertEquals(Optional.of("second"), right.getString("key"));
   }
 
   @Test
