@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,10 +17,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
+import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
+import network.wcn.port.incentive.StakingReader;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.cluster.RecordedEvents;
 import network.wcn.tck.cluster.TestAccount;
@@ -223,6 +228,32 @@ class HostedProvidersIT extends EvmFaultFixture {
 
     assertEquals(1, provider.requestCount());
     assertFalse(isAvailable(provider.url()));
+  }
+
+  @Test
+  void aProviderThatRunsNoCreationCodeIsNamedAsTheCause() {
+    OperatorId owner = TestAccount.OWNER.id();
+    EvmConnection connection =
+        opened(
+            new EvmConnection(
+                settings(provider.url()),
+                Optional.of(EvmDeployment.signer(TestAccount.OWNER)),
+                metrics));
+    OperatorId distributor =
+        new IncentiveDeployment(connection, owner, (_, _, _) -> {}).deployTestStaking();
+    StakingReader staking = EvmIncentiveContracts.ofDistributor(connection, distributor).staking();
+    Supplier<String> failure =
+        () -> assertThrows(ChainException.class, () -> staking.unpaidWeeks(owner)).toString();
+
+    provider.refuseIf("eth_call", call -> !call.path(0).hasNonNull("to"), "missing field `to`");
+    assertThat(failure.get()).contains("use another provider", "missing field `to`");
+
+    provider.behave();
+    provider.change("eth_call", _ -> TextNode.valueOf("0x"));
+    assertThat(failure.get()).contains("use another provider", "its answer was empty");
+
+    provider.refuse("eth_call", "backend is down");
+    assertThat(failure.get()).contains("backend is down").doesNotContain("use another provider");
   }
 
   @Test

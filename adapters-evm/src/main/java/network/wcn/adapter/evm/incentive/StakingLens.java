@@ -23,6 +23,10 @@ final class StakingLens {
 
   private static final String WEEKS = "((uint256,uint256,uint256,uint256)[])";
 
+  private static final String PROVIDER_REFUSES =
+      "the provider answers other calls, but not the eth_call without \"to\" that reads staking"
+          + " rewards: use another provider";
+
   private final EvmConnection chain;
   private final OperatorId distributor;
 
@@ -55,8 +59,7 @@ final class StakingLens {
             Abi.big(skipped),
             Abi.big(WEEKS_PER_PAGE));
     try {
-      Bytes answer =
-          chain.callConstructor(ContractArtifact.creationCode("StakingLens").concat(arguments));
+      Bytes answer = run(ContractArtifact.creationCode("StakingLens").concat(arguments));
       Tuple[] weeks = TupleType.parse(WEEKS).decode(answer.toArray()).get(0);
       return Stream.of(weeks).map(StakingLens::week).toList();
     } catch (RevertException
@@ -70,6 +73,22 @@ final class StakingLens {
               + e.getMessage(),
           e);
     }
+  }
+
+  /** Providers that do not run creation code answer an error, or nothing. */
+  private Bytes run(Bytes creationCode) {
+    Bytes answer;
+    try {
+      answer = chain.callConstructor(creationCode);
+    } catch (ChainException fault) {
+      // If an ordinary call fails too, that failure is the one to report.
+      boolean _ = new ContractReader(chain, distributor).flag("isKilled()");
+      throw new ChainException(PROVIDER_REFUSES + " (" + fault.getMessage() + ")", fault);
+    }
+    if (answer.isEmpty()) {
+      throw new ChainException(PROVIDER_REFUSES + " (its answer was empty)");
+    }
+    return answer;
   }
 
   private static UnpaidWeeks.Week week(Tuple week) {
