@@ -1,6 +1,7 @@
 package network.wcn.adapter.evm;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,6 +10,7 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.cluster.ContractRefusedException;
 import network.wcn.port.metrics.Metrics;
 
 /**
@@ -79,6 +81,28 @@ public final class EvmClusterContract implements ClusterContract {
   @Override
   public Optional<OperatorId> signer() {
     return signer.map(ChainSigner::account);
+  }
+
+  /** Returns the chain's ID. */
+  public long chainId() {
+    return chain.chainId();
+  }
+
+  /**
+   * Returns what calls of {@link #signer()} would cost; nothing is sent. Each is tried on the
+   * present state, so none may need an earlier one.
+   *
+   * @throws ContractRefusedException if a rule of the contract forbids one
+   * @throws IllegalStateException if there is no signer
+   */
+  public TransactionCost cost(List<ContractCall> calls) {
+    OperatorId account =
+        signer().orElseThrow(() -> new IllegalStateException("this connection has no key"));
+    List<PlannedTransaction> plan =
+        calls.stream()
+            .map(call -> PlannedTransaction.call(contract, ContractAbi.encode(call)))
+            .toList();
+    return RefusalAbi.translating(() -> TransactionCost.estimate(chain, account, plan));
   }
 
   @Override

@@ -18,6 +18,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractText;
+import network.wcn.cli.contract.FeeCheck;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
@@ -110,9 +111,9 @@ final class DeployCommand implements Runnable {
                 .toList());
     Layout wanted = layout(firstView(genesis), members);
     DeploymentCost cost = chain.cost(genesis);
-    if (!contract.isDryRun() && !cost.isAffordable()) {
-      throw new CommandException(
-          "the account %s has %s ether, this takes about %s; fund it, or look at the costs by --dry-run"
+    if (!cost.isAffordable()) {
+      throw FeeCheck.tooLittleEther(
+          "the account %s has %s ether, this takes about %s; fund it first"
               .formatted(chain.account(), ether(cost.balanceWei()), ether(cost.wei())));
     }
     JsonObject preview = preview(chain, initial, members, cost).putAll(preview(wanted));

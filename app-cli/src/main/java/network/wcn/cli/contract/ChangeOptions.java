@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.wcn.adapter.evm.EvmClusterContract;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.NotDoneException;
@@ -43,7 +44,8 @@ public final class ChangeOptions extends ContractOptions {
 
   @Option(
       names = "--dry-run",
-      description = "Show the change and check it against the contract's rules; send nothing.")
+      description =
+          "Show the change and its fee, and check it against the contract's rules; send nothing.")
   private boolean isDryRun;
 
   public ChangeOptions() {}
@@ -74,8 +76,15 @@ public final class ChangeOptions extends ContractOptions {
       finish(change.json(), "unchanged", "Nothing to change: the contract says that already.");
       return false;
     }
-    check(session, Stream.concat(preparations.stream(), Stream.of(change.call())).toList());
-    if (!isAgreed(change.text(), change.json(), isAskedByReference(change.call()))) {
+    List<ContractCall> calls =
+        Stream.concat(preparations.stream(), Stream.of(change.call())).toList();
+    check(session, calls);
+    String text =
+        change.text()
+            + chainOfDryRun(session)
+                .map(chain -> "\n" + FeeCheck.check(chain, calls, change.json()))
+                .orElse("");
+    if (!isAgreed(text, change.json(), isAskedByReference(change.call()))) {
       return false;
     }
     if (!isApproved && session.contract().version().compareTo(session.view().version()) > 0) {
@@ -86,6 +95,13 @@ public final class ChangeOptions extends ContractOptions {
     requireSameSettings(session, change.call());
     send(session, change);
     return true;
+  }
+
+  /** Returns the contract in a dry run on a chain, which tries the calls and tells their fee. */
+  private Optional<EvmClusterContract> chainOfDryRun(ContractSession session) {
+    return isDryRun && session.contract() instanceof EvmClusterContract chain
+        ? Optional.of(chain)
+        : Optional.empty();
   }
 
   /** Sends calls to which the user has agreed, one after another. */
@@ -124,15 +140,18 @@ public final class ChangeOptions extends ContractOptions {
 
   /** Refuses what the contract would refuse, before the user is asked. */
   public void check(ContractSession session, List<ContractCall> calls) {
+    OperatorId account = session.account();
     if (calls.getLast() instanceof ContractCall.AcceptOwnership) {
-      note("Only the contract knows the next owner, so this was not tried.");
+      if (chainOfDryRun(session).isEmpty()) {
+        note("Only the contract knows the next owner, so this was not tried.");
+      }
       return;
     }
     long now = System.currentTimeMillis() / 1_000;
     Ledger ledger = Ledger.showing(session.view());
     for (ContractCall call : calls) {
       ledger =
-          switch (ledger.apply(session.account(), call, now)) {
+          switch (ledger.apply(account, call, now)) {
             case LedgerOutcome.Changed(Ledger next, _) -> next;
             case LedgerOutcome.OwnershipChanged(Ledger next, _) -> next;
             case LedgerOutcome.Refused(ContractRefusal refusal) ->

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.FeeCheck;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;

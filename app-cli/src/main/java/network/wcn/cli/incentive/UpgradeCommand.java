@@ -7,6 +7,7 @@ import network.wcn.adapter.evm.incentive.Governance;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.FeeCheck;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;

@@ -196,14 +196,40 @@ class DeployCommandIT {
   }
 
   @Test
-  void aDryRunTellsThePriceEvenToAnEmptyAccount() {
-    CommandRun tried = run("", BEGGAR, deploy("--dry-run", "--json"));
+  void aDryRunOfAChangeShowsTheFeeAndFailsWithoutEther() {
+    String contract = address(run("", OWNER, deploy("--clock-skew-ms", "502", "--yes")));
+    String dryRun = " --dry-run --contract-address " + contract;
+    String transfer = "admin ownership transfer --new-owner " + BEGGAR.id();
+    String[] accept = ("admin ownership accept --json" + dryRun).split(" ", -1);
+
+    CommandRun one = run("", OWNER, (transfer + dryRun).split(" ", -1));
+    assertTrue(one.out().contains("The fee is about 0.0"), one.told());
+    String migration = "admin migration start --replicas 3 --force --clients-upgraded";
+    CommandRun two = run("", OWNER, (migration + dryRun).split(" ", -1));
+    assertTrue(two.out().contains(" gas in 2 transactions."), two.told());
+    assertEquals("OwnableUnauthorizedAccount", run("", BEGGAR, accept).json().get("kind").asText());
+
+    CommandRun offered =
+        run("", OWNER, (transfer + " --yes --contract-address " + contract).split(" ", -1));
+    assertEquals(ExitStatus.DONE, offered.status(), offered.err());
+    CommandRun unpaid = run("", BEGGAR, accept);
+    assertEquals(ExitStatus.FAILED, unpaid.status());
+    assertEquals("InsufficientEther", unpaid.json().get("kind").asText());
+  }
+
+  @Test
+  void aDryRunTellsThePriceAndFailsWithoutEther() {
+    CommandRun tried = run("", OWNER, deploy("--clock-skew-ms", "503", "--dry-run", "--json"));
     assertEquals(ExitStatus.DONE, tried.status(), tried.err());
     assertEquals("dry_run", tried.json().get("result").asText());
     assertEquals(31_337, tried.json().get("chain_id").asInt());
-    assertEquals(BigInteger.ZERO, tried.json().get("balance_wei").bigIntegerValue());
-    assertTrue(tried.json().get("code_gas").asInt() > 2_000_000, tried.out());
+    assertTrue(tried.json().get("cost_wei").bigIntegerValue().signum() > 0, tried.out());
     assertFalse(tried.json().has("contract_address"));
+
+    CommandRun unpaid = run("", BEGGAR, deploy("--dry-run", "--json"));
+    assertEquals(ExitStatus.FAILED, unpaid.status());
+    assertEquals("InsufficientEther", unpaid.json().get("kind").asText());
+    assertTrue(unpaid.out().contains("has 0 ether, this takes about 0.0"), unpaid.out());
 
     CommandRun refused = run("", BEGGAR, deploy("--yes"));
     assertEquals(ExitStatus.FAILED, refused.status());
