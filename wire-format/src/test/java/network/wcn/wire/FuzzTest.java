@@ -58,7 +58,9 @@ import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.DirectCodec;
+import network.wcn.wire.storage.ErrorResponses;
 import network.wcn.wire.storage.ForwardRequest;
+import network.wcn.wire.storage.InstanceCodec;
 import network.wcn.wire.storage.ShardPageCodec;
 import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
@@ -82,7 +84,7 @@ class FuzzTest {
 
   /** Public methods that take bytes which nobody has sent. */
   private static final Set<String> NO_DECODERS =
-      Set.of("encode", "of", "seal", "sign", "issue", "bytes", "fixed", "isSafe");
+      Set.of("encode", "of", "seal", "sign", "issue", "bytes", "fixed", "isSafe", "withRun");
 
   /** A decoder as {@code Class.method}, and how it is fuzzed. */
   private record Fuzzed(String decoder, DecoderFuzz fuzz) {}
@@ -109,6 +111,8 @@ class FuzzTest {
     onChain();
     operations();
     directCalls();
+    instances();
+    errorResponses();
     transfers();
     stored();
     return all;
@@ -246,6 +250,35 @@ class FuzzTest {
                 responses);
           }
         });
+  }
+
+  private void instances() {
+    String operator = "11".repeat(20);
+    String network = "22".repeat(20) + "05";
+    String oneHeartbeat = "01075aac02";
+    add(
+        "InstanceCodec.decodeClaim",
+        again(InstanceCodec::decodeClaim, InstanceCodec::encodeClaim),
+        List.of(Bytes.fromHex(network + "01" + operator + "02" + oneHeartbeat)));
+    add(
+        "InstanceCodec.decodeAnswer",
+        again(InstanceCodec::decodeAnswer, InstanceCodec::encodeAnswer),
+        List.of(Bytes.fromHex("0201" + network + operator + "07" + oneHeartbeat)));
+    add(
+        "InstanceCodec.decodeAnnouncement",
+        again(InstanceCodec::decodeAnnouncement, InstanceCodec::encodeAnnouncement),
+        List.of(Bytes.fromHex(operator + oneHeartbeat)));
+    add(
+        "InstanceCodec.runOf",
+        InstanceCodec::runOf,
+        List.of(InstanceCodec.withRun(Bytes.fromHex("ab"), 7)));
+  }
+
+  private void errorResponses() {
+    add(
+        "ErrorResponses.kindOf",
+        response -> ErrorResponses.kindOf(StorageMethod.GET, response),
+        List.of(Bytes.fromHex("010200")));
   }
 
   private void directCalls() {
