@@ -23,7 +23,7 @@ final class ExpectedMerge {
 
   private static final Comparator<StoredRecord> EXPIRATION =
       Comparator.comparing((StoredRecord row) -> row.header().expirationVersion())
-          .thenComparing(row -> row.header().expiration());
+          .thenComparing(row -> row.header().expiration(), Comparator.reverseOrder());
 
   private ExpectedMerge() {}
 
