@@ -98,14 +98,14 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "ofTwoValuesOfOneVersionTheFirstStays",
-                  0,
+                  1,
                   "StoredRecord",
                   "payload.compareTo(other.payload) >= 0 ? this : other",
                   "this")
               .in(FEW_RECORDS),
           bug(
                   "aValueBeatsADeleteOfItsVersion",
-                  0,
+                  1,
                   "RecordHeader",
                   "order = kind.compareTo(incoming.kind);",
                   "order = incoming.kind.compareTo(kind);")
@@ -133,7 +133,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "tombstonesAreForgottenAfterAnHour",
-                  3,
+                  10,
                   "Retention",
                   "return header.isRemembered(nowUnixSeconds)",
                   "return header.isRemembered(nowUnixSeconds + TOMBSTONE_TTL_SECONDS - 3_600)")
@@ -147,7 +147,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "oldValuesAreCopiedWhoeverLacksThem",
-                  19,
+                  86,
                   "ReplicaState",
                   "if (!isOldValue(newest, nowUnixSeconds)) {",
                   "if (newest != null) {")
@@ -161,7 +161,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "undecidedOldValuesAreAnswered",
-                  19,
+                  223,
                   "ReplicaState",
                   "mayLack < majority ?",
                   "mayLack <= replicas.size() ?")
@@ -189,14 +189,14 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "repairsRaiseThePayloadVersion",
-                  1,
+                  0,
                   "StorageRequest",
                   "write.incoming().map(this::withRepair)",
                   "write.incoming()")
               .in(FEW_RECORDS),
           bug(
                   "aLostWriteCountsAsWritten",
-                  6,
+                  26,
                   "WriteCoordination",
                   "if (reply.isDone()) {",
                   "if (reply.isDone() || reply instanceof ReplicaReply.Failed) {")
@@ -210,14 +210,14 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "deletesAreNotRepaired",
-                  2,
+                  3,
                   "PendingCalls",
                   "case TOMBSTONE -> new Operation.Del(key, header.version());",
                   "case TOMBSTONE -> new Operation.SetExp(key, header.expiration(), header.version());")
               .in(FEW_RECORDS),
           bug(
                   "expiredValuesAreAnswered",
-                  0,
+                  3,
                   "RecordHeader",
                   "return kind == PayloadKind.VALUE && !expiration.isPast(nowUnixSeconds);",
                   "return kind == PayloadKind.VALUE;")
@@ -369,7 +369,7 @@ public final class SeededBugs {
               .in(COMING_BACK),
           bug(
                   "copyingBeginsTooEarly",
-                  101,
+                  35,
                   "KeyspaceSchedule",
                   "return plus(plus(switchNanos, skewNanos), PULL_DELAY.toNanos());",
                   "return 0;")
@@ -403,14 +403,14 @@ public final class SeededBugs {
               .in(PLACED),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
-                  164,
+                  73,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "joiners.size()")
               .in(PLACED),
           bug(
                   "joinersWithoutALeaverCopyNothing",
-                  26,
+                  25,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "leavers.size()")
@@ -447,7 +447,7 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directClientsAreSecondsBehind",
-                  76,
+                  67,
                   "NetworkClock",
                   "nowNanos + medianNanos.getAsLong()",
                   "nowNanos + medianNanos.getAsLong() - 4_000_000_000L")
