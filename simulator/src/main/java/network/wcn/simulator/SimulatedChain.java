@@ -18,6 +18,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
@@ -47,6 +48,10 @@ final class SimulatedChain {
   static final OperatorId OWNER = id(0xee);
 
   static final NetworkId NETWORK = new NetworkId(id(0xcc), 1);
+
+  /** The ID of all clients; every operator lists it. */
+  static final PeerId CLIENT = peer(0, 100);
+
   private static final long LATEST_NANOS = 900 * World.MILLI;
   private static final long TOO_LATE_NANOS = 12 * World.SECOND;
   private static final int FIRST_KEYSPACE = 5;
@@ -202,7 +207,8 @@ final class SimulatedChain {
         nodes.add(
             new NodeEndpoint(peer, new Ipv4Address(slot), Optional.empty(), 3010 + node, 3012));
       }
-      return new NodeOperator(entry.id(), "operator " + slot, nodes, List.of());
+      return new NodeOperator(
+          entry.id(), "operator " + slot, nodes, List.of(AuthorizedClient.of(CLIENT)));
     }
 
     @Override

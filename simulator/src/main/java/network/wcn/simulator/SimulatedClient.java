@@ -147,7 +147,12 @@ final class SimulatedClient {
       long sentNanos = world.nowNanos();
       Consumer<StorageResponse> answer =
           response -> world.send(node.slot, Links.CLIENTS, () -> answered(attempt, response));
-      world.send(Links.CLIENTS, node.slot, () -> node.coordinate(operation, answer));
+      world.send(
+          Links.CLIENTS,
+          node.slot,
+          () ->
+              node.admission()
+                  .serve(SimulatedChain.CLIENT, SimulatedClient.this, operation, answer));
       watch(attempt, node, sentNanos);
     }
 

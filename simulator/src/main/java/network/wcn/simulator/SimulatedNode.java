@@ -57,6 +57,7 @@ final class SimulatedNode {
   private SimulatedRoutes routes;
   private SimulatedRepairs repairs = new SimulatedRepairs();
   private SimulatedDatabase database;
+  private SimulatedAdmission admission;
   private boolean isUpgraded;
 
   /** Present while a node that was upgraded is up. */
@@ -76,6 +77,7 @@ final class SimulatedNode {
    */
   SimulatedNode(World world, int slot, SimulatedOperator operator, int number) {
     this.world = world;
+    this.admission = new SimulatedAdmission(world, this);
     this.slot = slot;
     this.peer = SimulatedChain.peer(slot, number);
     this.database = operator.database;
@@ -100,6 +102,10 @@ final class SimulatedNode {
 
   SimulatedDatabase database() {
     return database;
+  }
+
+  SimulatedAdmission admission() {
+    return admission;
   }
 
   Optional<SimulatedClaims> claims() {
@@ -153,6 +159,7 @@ final class SimulatedNode {
       claims.ifPresent(SimulatedClaims::end);
       claims = Optional.empty();
       incarnation++;
+      admission.close();
       changedNanos = world.nowNanos();
     }
   }
@@ -160,6 +167,7 @@ final class SimulatedNode {
   void restart() {
     if (!up) {
       up = true;
+      admission = new SimulatedAdmission(world, this);
       changedNanos = world.nowNanos();
       migrations.ifPresent(SimulatedMigrations::restart);
       readView();
@@ -288,7 +296,11 @@ final class SimulatedNode {
           answer.accept(StorageResponse.of(reason.refusal()));
         };
     switch (DirectRights.judge(
-        view, direct, Workload.NAMESPACE::equals, isClockWrong(), clock.unixNanos())) {
+        view,
+        direct,
+        namespace -> admission.mayUseDirectly(SimulatedChain.CLIENT, namespace),
+        isClockWrong(),
+        clock.unixNanos())) {
       case DirectRights.Verdict.Refuse(DirectRefusal reason) -> refuse.accept(reason);
       case DirectRights.Verdict.Serve(int to, StorageRequest request) -> {
         Consumer<StorageResponse> checked =

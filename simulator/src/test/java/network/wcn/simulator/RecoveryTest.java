@@ -22,7 +22,7 @@ class RecoveryTest {
   private static final RecordKey KEY = new RecordKey.Single(Workload.NAMESPACE, Workload.key(0));
 
   /** Five operators, one client, one key, and no lost messages. */
-  private static final SimulationSettings CALM =
+  static final SimulationSettings CALM =
       new SimulationSettings(5, 1, 1, 1, 0, 0, 0, 4, 1, 0, 0, 0, 0);
 
   private final World world =
