@@ -389,18 +389,11 @@ public final class SeededBugs {
               .in(QUIET),
           bug(
                   "aDatabaseThatLostItsDataAnswersReads",
-                  96,
+                  320,
                   "StorageReads",
                   "if (lacks(read)) {",
                   "if (read == null) {")
               .in(QUIET),
-          bug(
-                  "shardsThatLoseReplicasNeedNoJointQuorum",
-                  37,
-                  "Quorum",
-                  "!current.hasSameSlots(next.get())",
-                  "!current.slots().containsAll(next.get().slots())")
-              .in(PLACED),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
                   73,

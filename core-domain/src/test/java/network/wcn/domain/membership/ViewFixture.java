@@ -14,6 +14,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.keyspace.Placement;
 
 /**
  * Makes clusters for tests. The operator of slot i has the ID of 20 bytes i + 1; its data is one
@@ -83,6 +84,7 @@ public final class ViewFixture {
   /** Reads the data that the fixture writes. */
   static final class FakeData implements ContractDataReader {
     int decodedCount;
+    Map<Integer, Placement> placements = Map.of();
 
     @Override
     public ClusterOperator operator(OperatorEntry entry) {
@@ -116,7 +118,8 @@ public final class ViewFixture {
           Duration.ofMillis(Long.parseLong(millis[1])),
           10,
           0,
-          0);
+          0,
+          placements);
     }
   }
 }
