@@ -129,24 +129,24 @@ final class SimulatedMigrations {
                 world.chain.call(SimulatedChain.id(node.slot), call);
                 driver.completed(node.clock.unixNanos());
               });
-      case MigrationEffect.Pull(Fetch fetch, long keyspaceVersion) ->
-          new Pull(fetch, keyspaceVersion).next();
-      case MigrationEffect.Probe(Probe probe, long keyspaceVersion, boolean _) ->
-          probe(probe, keyspaceVersion, driver.schedule().orElseThrow());
+      case MigrationEffect.Pull pull -> new Pull(pull).next();
+      case MigrationEffect.Probe probe -> probe(probe);
     }
   }
 
-  private void probe(Probe probe, long keyspaceVersion, TransferSchedule schedule) {
+  private void probe(MigrationEffect.Probe effect) {
+    Probe probe = effect.probe();
     later(
         100,
         () -> {
-          Optional<Refusal> refusal = refusal(probe.source(), probe.shards(), keyspaceVersion);
+          Optional<Refusal> refusal =
+              refusal(probe.source(), probe.shards(), effect.keyspaceVersion());
           if (refusal.isPresent()) {
             TransferSchedule.Miss miss = TransferSchedule.Miss.of(refusal.get());
-            schedule.probeMissed(probe, refusal.toString(), miss, node.clock.unixNanos());
+            driver.probeMissed(effect, refusal.toString(), miss, node.clock.unixNanos());
           } else {
             boolean isEmpty = export(probe.source(), probe.shards()).isEmpty();
-            schedule.probed(probe, isEmpty ? Finding.EMPTY : Finding.HOLDS_DATA);
+            driver.probed(effect, isEmpty ? Finding.EMPTY : Finding.HOLDS_DATA);
           }
         });
   }
@@ -183,15 +183,14 @@ final class SimulatedMigrations {
 
   /** Carries out one fetch, pass by pass. */
   private final class Pull {
+    private final MigrationEffect.Pull effect;
     private final Fetch fetch;
-    private final long keyspaceVersion;
-    private final TransferSchedule schedule = driver.schedule().orElseThrow();
     private final ShardCopy copy;
     private final Iterator<ShardCopy.Pass> passes;
 
-    Pull(Fetch fetch, long keyspaceVersion) {
-      this.fetch = fetch;
-      this.keyspaceVersion = keyspaceVersion;
+    Pull(MigrationEffect.Pull effect) {
+      this.effect = effect;
+      this.fetch = effect.fetch();
       this.copy = new ShardCopy(fetch, node.clock.unixSeconds());
       this.passes = copy.passes().iterator();
     }
@@ -200,22 +199,22 @@ final class SimulatedMigrations {
       if (passes.hasNext()) {
         later(100, () -> read(passes.next()));
       } else {
-        schedule.fetched(fetch.id());
+        driver.pulled(effect);
       }
     }
 
     private void read(ShardCopy.Pass pass) {
       int slot = pass.source().orElse(node.slot);
       if (pass instanceof ShardCopy.Pass.Copy) {
-        Optional<Refusal> refusal = refusal(slot, fetch.shards(), keyspaceVersion);
+        Optional<Refusal> refusal = refusal(slot, fetch.shards(), effect.keyspaceVersion());
         if (refusal.isPresent()) {
           TransferSchedule.Miss miss = TransferSchedule.Miss.of(refusal.get());
-          schedule.missed(fetch.id(), slot, refusal.toString(), miss, node.clock.unixNanos());
+          driver.pullMissed(effect, slot, refusal.toString(), miss, node.clock.unixNanos());
           return;
         }
       } else if (!node.mayUseDatabase()
           || (pass instanceof ShardCopy.Pass.Vote && node.database().lacks(fetch.shards()))) {
-        schedule.postponed(fetch.id());
+        driver.pullPostponed(effect);
         return;
       }
       List<SimulatedDatabase.Pulled> records = new ArrayList<>();
@@ -228,14 +227,14 @@ final class SimulatedMigrations {
     }
 
     private void store(List<SimulatedDatabase.Pulled> records) {
-      if (!driver.schedule().equals(Optional.of(schedule))) {
+      if (!driver.awaits(effect)) {
         return; // The migration is over, and the links are closed.
       }
       if (node.mayUseDatabase()) {
         node.database().load(records);
         next();
       } else {
-        schedule.postponed(fetch.id());
+        driver.pullPostponed(effect);
       }
     }
   }

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
 import network.wcn.domain.Backoff;
+import network.wcn.domain.InvariantException;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
@@ -16,32 +17,17 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.transfer.MigrationStatus.Phase;
 import network.wcn.domain.transfer.TransferRecord.Stage;
+import network.wcn.domain.transfer.TransferSchedule.Finding;
+import network.wcn.domain.transfer.TransferSchedule.Miss;
 
 /**
  * Decides what one operator has to do when it gets new shards, or when its database has lost data:
  * which shards to copy from other operators, and when to tell the smart contract that they are
  * there.
  *
- * <p>The driver is in one {@link State} at a time. {@link #state} derives it from the view, the
- * operator's {@link TransferRecord} and the time, so a node that restarts is in the same state.
- *
- * <pre>
- *  from         event                                                 to
- *  any          the node's clock is wrong                             SUSPENDED
- *  any          a migration starts or ends; the database lost data    LOADING
- *  SUSPENDED    the clock is right                                    where it was
- *  LOADING      the work is another node's                            STANDING_BY
- *  LOADING      the work is nobody's, or its lease has expired        CLAIMING
- *  LOADING      the work is this node's                               CLEANING or later
- *  STANDING_BY  5 s pass                                              LOADING
- *  CLAIMING     the claim is saved; another node may have saved later LOADING
- *  CLEANING     stale data is removed                                 WAITING, or IDLE
- *  WAITING      other operators send shards from now on               COPYING
- *  COPYING      all shards of the migration are on disk               REPORTING
- *  COPYING      all lost shards are on disk                           IDLE
- *  REPORTING    the contract has noted it                             IDLE
- *  IDLE         an hour has passed since shards were given up         CLEANING
- * </pre>
+ * <p>The driver is in one {@link MigrationState} at a time, which has the table of legal moves. The
+ * next state follows from the view, the operator's {@link TransferRecord} and the time, so a node
+ * that restarts comes to the same state.
  *
  * <p>In every state it tells the database what has arrived, and asks {@linkplain Completeness what
  * is missing}.
@@ -80,35 +66,12 @@ public final class MigrationDriver {
   /** How many shards are pulled at once where the network sets no limit. */
   private static final int MAX_MIGRATION_FETCHES = 64;
 
-  /** What the driver does. */
-  private enum State {
-    /** Decides nothing by a wrong clock. */
-    SUSPENDED,
-    /** Reads the operator's record from its database. */
-    LOADING,
-    /** Leaves the work to another node of the operator, and watches its lease. */
-    STANDING_BY,
-    /** Writes its name into the record, so that the operator's other nodes stand by. */
-    CLAIMING,
-    /**
-     * Removes old data of shards that are new to the operator, which could bring deleted records
-     * back; after a migration, the shards that it gave up.
-     */
-    CLEANING,
-    /** Waits until every write reaches the new replicas, or all nodes know of an abort. */
-    WAITING,
-    /** Copies new or lost shards from other operators. */
-    COPYING,
-    /** Tells the contract that the operator has all of its shards. */
-    REPORTING,
-    IDLE
-  }
-
   private final TransferState progress;
   private final boolean signs;
   private final Function<ClusterView, OptionalInt> ownSlot;
   private final ShardSet scope;
   private Optional<ClusterView> view = Optional.empty();
+  private MigrationState state = MigrationState.LOADING;
   private boolean isClockWrong;
 
   /** What was begun and not reported yet. */
@@ -122,6 +85,10 @@ public final class MigrationDriver {
   private long loadedAt;
   private long latest;
   private Optional<TransferSchedule> schedule = Optional.empty();
+
+  /** Counts the schedules, so that a late report on an earlier one is ignored. */
+  private int scheduleId;
+
   private int fetchedBefore;
   private long nextStepAt = Long.MIN_VALUE;
   private int failures;
@@ -166,7 +133,11 @@ public final class MigrationDriver {
     }
   }
 
-  /** Returns what is to be done now; ask after every report, and once a second. */
+  /**
+   * Returns what is to be done now; ask after every report, and once a second.
+   *
+   * @throws InvariantException if the driver would make an illegal move
+   */
   public List<MigrationEffect> next(long nowUnixNanos) {
     if (nowUnixNanos < latest - SECOND
         || Math.max(nextStepAt, nextCheckAt) > nowUnixNanos + MAX_BACKOFF) {
@@ -184,17 +155,17 @@ public final class MigrationDriver {
       step = nextStep(nowUnixNanos);
       step.ifPresent(effects::add);
     }
-    if (state(nowUnixNanos) == State.COPYING) {
+    if (advance(nowUnixNanos) == MigrationState.COPYING) {
       ContractView contract = view.orElseThrow().contract();
       long version = contract.keyspaceVersion();
       boolean mayBeNewNetwork = contract.migration().id() == 0;
       planned()
           .nextProbes(nowUnixNanos)
-          .forEach(
-              probe -> effects.add(new MigrationEffect.Probe(probe, version, mayBeNewNetwork)));
+          .forEach(probe ->
+              effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork)));
       planned()
           .next(nowUnixNanos)
-          .forEach(fetch -> effects.add(new MigrationEffect.Pull(fetch, version)));
+          .forEach(fetch -> effects.add(new MigrationEffect.Pull(scheduleId, fetch, version)));
     }
     return List.copyOf(effects);
   }
@@ -203,36 +174,41 @@ public final class MigrationDriver {
     return view.map(ownSlot).orElseGet(OptionalInt::empty);
   }
 
-  /** Returns the state of a driver whose node is listed: the first whose condition holds. */
-  private State state(long now) {
+  private MigrationState advance(long now) {
+    state = state.moveTo(dueState(now));
+    return state;
+  }
+
+  /** Returns the state that is due in a listed node: the first whose condition holds. */
+  private MigrationState dueState(long now) {
     if (isClockWrong) {
-      return State.SUSPENDED;
+      return MigrationState.SUSPENDED;
     }
     if (!progress.isLoaded()) {
-      return State.LOADING;
+      return MigrationState.LOADING;
     }
     if (progress.isBehind()
         || progress.otherDriver(now).isPresent()
         || (progress.isMigrating() && !signs)) {
-      return State.STANDING_BY;
+      return MigrationState.STANDING_BY;
     }
     if (!progress.isOurs()) {
-      return State.CLAIMING;
+      return MigrationState.CLAIMING;
     }
     TransferRecord known = progress.record();
     if (signs
         && !known.isClean()
         && (progress.isMigrating() || now - known.since() >= GIVEN_UP_RETENTION)) {
-      return State.CLEANING;
+      return MigrationState.CLEANING;
     }
     if (shards().isPulling() && planned().isComplete() && now >= pullStart()) {
-      return State.REPORTING;
+      return MigrationState.REPORTING;
     }
     if (!shards().isPulling() && !progress.isRefilling()) {
-      return State.IDLE;
+      return MigrationState.IDLE;
     }
     boolean doOthersSend = progress.isMigrating() ? now >= pullStart() : isResyncAccepted(now);
-    return doOthersSend ? State.COPYING : State.WAITING;
+    return doOthersSend ? MigrationState.COPYING : MigrationState.WAITING;
   }
 
   private Optional<MigrationEffect.Step> nextStep(long now) {
@@ -242,7 +218,7 @@ public final class MigrationDriver {
     if (now >= nextCheckAt || hasRefillEnded) {
       return Optional.of(new MigrationEffect.Check(progress.missing().orElse(MissingShards.NONE)));
     }
-    return switch (state(now)) {
+    return switch (advance(now)) {
       case SUSPENDED -> Optional.empty();
       case LOADING -> Optional.of(new MigrationEffect.Load());
       case STANDING_BY -> {
@@ -301,6 +277,7 @@ public final class MigrationDriver {
                   ? new TransferSchedule(plan, maxFetches(MAX_MIGRATION_FETCHES))
                   : TransferSchedule.ofRefill(
                       plan, maxFetches(ShardTransfer.MAX_CONCURRENT_RESYNCS)));
+      scheduleId++;
       fetchedBefore = there.count();
     }
     return schedule.orElseThrow();
@@ -333,6 +310,7 @@ public final class MigrationDriver {
       // First comes what this was read for: after a slow question it would be too old.
       nextCheckAt = Math.max(nextCheckAt, nowUnixNanos + SECOND);
       if (progress.loaded(found)) {
+        state = state.moveTo(MigrationState.LOADING);
         schedule = Optional.empty(); // Another node may have removed what this one has copied.
       }
     }
@@ -379,9 +357,43 @@ public final class MigrationDriver {
     nextCheckAt = Math.max(nextCheckAt, Math.min(nextStepAt, nowUnixNanos + CHECK_INTERVAL));
   }
 
-  /** Returns the schedule to which the ends of pulls are reported, while there is one. */
-  public Optional<TransferSchedule> schedule() {
-    return schedule;
+  /** A probe was answered. */
+  public void probed(MigrationEffect.Probe probe, Finding finding) {
+    scheduleOf(probe).ifPresent(running -> running.probed(probe.probe(), finding));
+  }
+
+  /** A probe failed; it is repeated after a pause. */
+  public void probeMissed(MigrationEffect.Probe probe, String why, Miss miss, long nowUnixNanos) {
+    scheduleOf(probe)
+        .ifPresent(running -> running.probeMissed(probe.probe(), why, miss, nowUnixNanos));
+  }
+
+  /** All passes of a pull are complete, and what they stored is on our disk. */
+  public void pulled(MigrationEffect.Pull pull) {
+    scheduleOf(pull).ifPresent(running -> running.fetched(pull.fetch().id()));
+  }
+
+  /** A pull failed because of the operator of slot {@code source}; those before it answered. */
+  public void pullMissed(
+      MigrationEffect.Pull pull, int source, String why, Miss miss, long nowUnixNanos) {
+    scheduleOf(pull)
+        .ifPresent(running -> running.missed(pull.fetch().id(), source, why, miss, nowUnixNanos));
+  }
+
+  /** A pull failed through no fault of the operators that were asked. */
+  public void pullPostponed(MigrationEffect.Pull pull) {
+    scheduleOf(pull).ifPresent(running -> running.postponed(pull.fetch().id()));
+  }
+
+  /**
+   * Returns whether a report on {@code pull} still counts: not once the driver has planned anew.
+   */
+  public boolean awaits(MigrationEffect.Pull pull) {
+    return scheduleOf(pull).isPresent();
+  }
+
+  private Optional<TransferSchedule> scheduleOf(MigrationEffect.Scheduled effect) {
+    return schedule.filter(_ -> effect.scheduleId() == scheduleId);
   }
 
   /** Returns how many shards the database does not answer reads of, as far as we know. */
@@ -426,7 +438,7 @@ public final class MigrationDriver {
     if (isStandingBy) {
       return Phase.STANDING_BY;
     }
-    return switch (state(now)) {
+    return switch (dueState(now)) {
       case COPYING -> Phase.PULLING;
       case REPORTING -> Phase.REPORTING;
       default -> Phase.PREPARING;

@@ -11,6 +11,12 @@ public sealed interface MigrationEffect {
   /** An action on our own database or the contract: only one runs at a time. */
   sealed interface Step extends MigrationEffect {}
 
+  /** A call to other operators: many run at a time. */
+  sealed interface Scheduled extends MigrationEffect {
+    /** Returns which of the driver's schedules it belongs to. */
+    int scheduleId();
+  }
+
   /** Tell the operator's database what it lacks, as far as we know, and ask what it says. */
   record Check(MissingShards known) implements Step {}
 
@@ -31,7 +37,8 @@ public sealed interface MigrationEffect {
    *
    * @param keyspaceVersion the newest one
    */
-  record Pull(TransferSchedule.Fetch fetch, long keyspaceVersion) implements MigrationEffect {}
+  record Pull(int scheduleId, TransferSchedule.Fetch fetch, long keyspaceVersion)
+      implements Scheduled {}
 
   /**
    * Find out whether another operator holds any record of some shards.
@@ -40,6 +47,7 @@ public sealed interface MigrationEffect {
    * @param mayBeNewNetwork whether the network has never had a migration. Only then may the answer
    *     be {@link TransferSchedule.Finding#UNWRITTEN}
    */
-  record Probe(TransferSchedule.Probe probe, long keyspaceVersion, boolean mayBeNewNetwork)
-      implements MigrationEffect {}
+  record Probe(
+      int scheduleId, TransferSchedule.Probe probe, long keyspaceVersion, boolean mayBeNewNetwork)
+      implements Scheduled {}
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CallCountsTest {
   private static MigrationEffect.Probe probe(boolean mayBeNewNetwork) {
     return new MigrationEffect.Probe(
-        new TransferSchedule.Probe(ShardSet.ALL, 1), 0, mayBeNewNetwork);
+        1, new TransferSchedule.Probe(ShardSet.ALL, 1), 0, mayBeNewNetwork);
   }
 
   @Test

@@ -26,7 +26,6 @@ import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.transfer.MigrationStatus.Phase;
-import network.wcn.domain.transfer.TransferSchedule.Fetch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +45,7 @@ class MigrationDriverTest {
 
   private final ClusterViewReader reader = ViewFixture.reader();
   private final List<String> log = new ArrayList<>();
+  private final List<MigrationEffect.Pull> pulls = new ArrayList<>();
   private Ledger ledger = newLedger();
   private Optional<TransferRecord> disk = Optional.empty();
   private MissingShards missing = MissingShards.NONE;
@@ -149,12 +149,13 @@ class MigrationDriverTest {
       }
       case MigrationEffect.Probe probe -> {
         mayBeNewNetwork = probe.mayBeNewNetwork();
-        driver.schedule().orElseThrow().probed(probe.probe(), TransferSchedule.Finding.HOLDS_DATA);
+        driver.probed(probe, TransferSchedule.Finding.HOLDS_DATA);
       }
-      case MigrationEffect.Pull(Fetch fetch, long _) -> {
+      case MigrationEffect.Pull pull -> {
+        pulls.add(pull);
         if (pulled < mostPulls) {
-          pulled += fetch.shards().count();
-          driver.schedule().orElseThrow().fetched(fetch.id());
+          pulled += pull.fetch().shards().count();
+          driver.pulled(pull);
         }
       }
     }
@@ -409,15 +410,32 @@ class MigrationDriverTest {
     mostPulls = 0;
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 20);
-    Optional<TransferSchedule> inFlight = driver.schedule();
-    assertTrue(inFlight.isPresent());
+    MigrationEffect.Pull inFlight = pulls.getLast();
 
     isSavingInTime = false;
     run(driver, 20);
     isSavingInTime = true;
     run(driver, 20);
 
-    assertEquals(inFlight, driver.schedule());
+    assertTrue(driver.awaits(inFlight));
+  }
+
+  @Test
+  void aPullOfAnAbortedMigrationDoesNotCountForTheNextOne() {
+    startMigration(SIX);
+    mostPulls = 0;
+    MigrationDriver driver = driver(JOINER, NODE);
+    run(driver, 20);
+    MigrationEffect.Pull old = pulls.getFirst();
+    call(OWNER, new ContractCall.AbortMigration(1));
+    run(driver, 20);
+    startMigration(SIX);
+    run(driver, 30);
+
+    driver.pulled(old);
+
+    assertEquals(Phase.PULLING, driver.status(now).phase());
+    assertEquals(0, driver.status(now).fetched());
   }
 
   @Test

@@ -227,14 +227,12 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             complete(migration);
             return () -> driver.completed(now());
           });
-      case MigrationEffect.Pull(TransferSchedule.Fetch fetch, long keyspaceVersion) ->
-          pull(fetch, keyspaceVersion, driver.schedule().orElseThrow());
-      case MigrationEffect.Probe probe -> probe(probe, driver.schedule().orElseThrow());
+      case MigrationEffect.Pull pull -> pull(pull);
+      case MigrationEffect.Probe probe -> probe(probe);
     }
   }
 
-  /** Begins a probe; its result is reported to {@code schedule}. */
-  private void probe(MigrationEffect.Probe effect, TransferSchedule schedule) {
+  private void probe(MigrationEffect.Probe effect) {
     ShardCopier open = copier();
     TransferSchedule.Probe probe = effect.probe();
     List<NodeEndpoint> nodes = parts.disputes.nodesOf(newest.orElseThrow(), probe.source());
@@ -244,7 +242,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
           try {
             boolean holdsData =
                 open.holdsAny(probe.source(), probe.shards(), effect.keyspaceVersion());
-            return () -> schedule.probed(probe, holdsData ? Finding.HOLDS_DATA : Finding.EMPTY);
+            return () -> driver.probed(effect, holdsData ? Finding.HOLDS_DATA : Finding.EMPTY);
           } catch (ShardReader.MissedException e) {
             ShardReader.Miss miss = e.miss();
             Optional<Finding> counted =
@@ -253,15 +251,14 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
                     : Optional.empty();
             return () ->
                 counted.ifPresentOrElse(
-                    finding -> schedule.probed(probe, finding),
-                    () -> schedule.probeMissed(probe, miss.why(), miss.kind(), now()));
+                    finding -> driver.probed(effect, finding),
+                    () -> driver.probeMissed(effect, miss.why(), miss.kind(), now()));
           }
         });
   }
 
-  /** Begins a copy; its result is reported to {@code schedule}. */
-  private void pull(
-      TransferSchedule.Fetch wanted, long keyspaceVersion, TransferSchedule schedule) {
+  private void pull(MigrationEffect.Pull effect) {
+    TransferSchedule.Fetch wanted = effect.fetch();
     ShardCopier open = copier();
     ShardCopy copy = new ShardCopy(wanted, parts.adapters.clock().unixSeconds());
     threads.start(
@@ -269,23 +266,24 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         () -> {
           try {
             Optional<ShardCopier.Failure> failure =
-                open.fetch(wanted.shards(), copy, keyspaceVersion);
-            return () -> ended(wanted.id(), failure, schedule);
+                open.fetch(wanted.shards(), copy, effect.keyspaceVersion());
+            return () -> ended(effect, failure);
           } catch (TransferException e) {
             return () -> {
               databaseProblem = Optional.ofNullable(e.getMessage());
-              schedule.postponed(wanted.id());
+              driver.pullPostponed(effect);
             };
           }
         });
   }
 
-  private void ended(int id, Optional<ShardCopier.Failure> failure, TransferSchedule schedule) {
+  private void ended(MigrationEffect.Pull pull, Optional<ShardCopier.Failure> failure) {
     databaseProblem = Optional.empty();
     failure.ifPresentOrElse(
         failed ->
-            schedule.missed(id, failed.source(), failed.miss().why(), failed.miss().kind(), now()),
-        () -> schedule.fetched(id));
+            driver.pullMissed(
+                pull, failed.source(), failed.miss().why(), failed.miss().kind(), now()),
+        () -> driver.pulled(pull));
   }
 
   /** What blocks and may fail; returns how to report that it did not. */
