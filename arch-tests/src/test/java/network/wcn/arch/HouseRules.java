@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
@@ -119,6 +120,25 @@ final class HouseRules {
     return slices().matching(pattern).should().notDependOnEachOther();
   }
 
+  /**
+   * No package under {@code root} depends on itself through others.
+   *
+   * @param assemblers classes that put the packages below their own together; what they use does
+   *     not count
+   */
+  static ArchRule hasNoCycles(String root, String... assemblers) {
+    Set<String> names = Set.of(assemblers);
+    return slices()
+        .matching(root + ".(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(
+            describe(
+                "assemblers",
+                (JavaClass type) -> names.contains(type.getName().replaceFirst("\\$.*", ""))),
+            DescribedPredicate.alwaysTrue());
+  }
+
   /** Public methods and constructors of {@code packages} speak the JDK's and our own types only. */
   static ArchRule hidesItsLibrary(String packages, String... ours) {
     DescribedPredicate<JavaClass> known = oneOf("java..", "javax..").or(resideInAnyPackage(ours));
@@ -169,6 +189,31 @@ final class HouseRules {
         .should()
         .dependOnClassesThat()
         .resideInAPackage(adapters);
+  }
+
+  /**
+   * Classes of {@code packages} may use the types of {@code adapters}, but only their wiring calls
+   * a constructor or static method of one that has to be closed.
+   */
+  static ArchRule opensAdaptersInWiringOnly(String packages, String wiring, String adapters) {
+    return noClasses()
+        .that()
+        .resideInAPackage(packages)
+        .and()
+        .resideOutsideOfPackage(wiring)
+        .should()
+        .accessTargetWhere(describe("opens an adapter", access -> opens(access, adapters)));
+  }
+
+  private static boolean opens(JavaAccess<?> access, String adapters) {
+    JavaClass owner = access.getTargetOwner();
+    return resideInAnyPackage(adapters).test(owner)
+        && owner.isAssignableTo(AutoCloseable.class)
+        && switch (access.getTarget().resolveMember().orElse(null)) {
+          case JavaConstructor _ -> true;
+          case JavaMethod method -> method.getModifiers().contains(JavaModifier.STATIC);
+          case null, default -> false;
+        };
   }
 
   /** Of our classes, only those of {@code users} know {@code library}. */

@@ -69,6 +69,20 @@ class HouseRulesTest {
   }
 
   @Test
+  void aCommandThatOpensAnAdapterIsFound() {
+    assertBroken(
+        HouseRules.opensAdaptersInWiringOnly(
+            FIXTURE + "app..", "..wiring..", FIXTURE + "adapter.."),
+        "OpensAnAdapter");
+  }
+
+  @Test
+  void aCycleBetweenPackagesIsFoundUnlessAnAssemblerClosesIt() {
+    assertBroken(HouseRules.hasNoCycles(FIXTURE + "cycle"), "UsesRight");
+    HouseRules.hasNoCycles(FIXTURE + "cycle", FIXTURE + "cycle.left.UsesRight").check(FIXTURES);
+  }
+
+  @Test
   void aUserOfALibraryOutsideItsPackagesIsFound() {
     assertBroken(HouseRules.isUsedOnlyBy(FIXTURE + "adapter..", "..wiring.."), "MeetsAnAdapter");
   }

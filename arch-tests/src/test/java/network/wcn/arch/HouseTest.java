@@ -3,6 +3,7 @@ package network.wcn.arch;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -102,10 +103,31 @@ class HouseTest {
 
   @Test
   void applicationsMeetAdaptersInTheirWiringOnly() {
-    HouseRules.meetsAdaptersInWiringOnly("network.wcn.app..", "..wiring..", "network.wcn.adapter..")
-        .check(HOUSE);
-    HouseRules.meetsAdaptersInWiringOnly(
-            "network.wcn.client..", "..wiring..", "network.wcn.adapter..")
+    for (String part : List.of("app.base", "app.db", "app.node", "client")) {
+      HouseRules.meetsAdaptersInWiringOnly(
+              "network.wcn." + part + "..", "..wiring..", "network.wcn.adapter..")
+          .check(HOUSE);
+    }
+  }
+
+  /** Commands and the voter show what only one adapter has, such as gas prices and Raft's roles. */
+  @Test
+  void commandsAndServersOpenAdaptersInTheirWiringOnly() {
+    for (String part : List.of("app", "cli")) {
+      HouseRules.opensAdaptersInWiringOnly(
+              "network.wcn." + part + "..", "..wiring..", "network.wcn.adapter..")
+          .check(HOUSE);
+    }
+  }
+
+  @Test
+  void packagesFormNoCycle() {
+    HouseRules.hasNoCycles(
+            "network.wcn",
+            "network.wcn.cli.Main",
+            "network.wcn.app.db.Main",
+            "network.wcn.app.node.Main",
+            "network.wcn.app.node.service.NodeServer")
         .check(HOUSE);
   }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.VoterAddress;
-import network.wcn.adapter.raft.VoterLink;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.environment.SettingType;
@@ -17,6 +16,7 @@ import network.wcn.cli.SecretFile;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.cli.contract.VoterTable;
+import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.client.ClientNode;
 import network.wcn.client.NodeProbe;
 import network.wcn.domain.identity.OperatorId;
@@ -72,7 +72,7 @@ final class ExportCommand implements Runnable {
   public void run() {
     SecretFile.requireWritable(file, mayReplace);
     if (source != null && source.voter != null) {
-      write(VoterLink.exportOf(voter(source.voter)));
+      write(GroupAccess.exportOf(voter(source.voter)));
     } else if (source != null && source.node != null) {
       write(fromNode(source.node));
     } else {

@@ -13,11 +13,11 @@ import network.wcn.app.base.environment.SettingType;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.VoterTable;
+import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.group.VoterRules;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.cluster.CallReceipt;
-import network.wcn.port.metrics.Metrics;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -59,11 +59,9 @@ final class VotersCommand extends CommandGroup {
     List<PeerId> named =
         contract.checked(
             () -> given.stream().map(SettingType.PEER_ID.parser()).distinct().toList());
-    ContractOptions.GroupAccess access = contract.groupAccess();
+    GroupAccess access = contract.groupAccess();
     OperatorId account = access.signer().orElseThrow(contract::noAccount).account();
-    try (RaftClusterContract group =
-        new RaftClusterContract(
-            access.voters(), contract.address(), access.signer(), Metrics.none())) {
+    try (RaftClusterContract group = access.contract(contract.address())) {
       List<PeerId> old = VoterAddress.peers(group.status().members());
       VoterTable voters = VoterTable.ask(access.voters());
       JsonObject change = new JsonObject().put("old", old).put("new", named).putAll(voters.json());

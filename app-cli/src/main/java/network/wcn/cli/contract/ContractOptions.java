@@ -14,8 +14,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.wcn.adapter.evm.ChainSigner;
-import network.wcn.adapter.evm.EvmClusterContract;
-import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.adapter.evm.ProxyVariables;
 import network.wcn.adapter.raft.VoterAddress;
@@ -28,6 +26,8 @@ import network.wcn.app.base.input.SecretFiles;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
 import network.wcn.cli.NetworkFile;
+import network.wcn.cli.wiring.ChainAccess;
+import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.identity.AccountKey;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
@@ -143,8 +143,7 @@ public class ContractOptions extends Output {
   public ContractOptions() {
     this(
         GivenVariables::lookUp,
-        (chain, contract, signer) ->
-            new EvmClusterContract(chain, contract, signer, Metrics.none()));
+        (chain, contract, signer) -> new ChainAccess(chain, signer).contract(contract));
   }
 
   public ContractOptions(Function<String, @Nullable String> environment, Connector connector) {
@@ -204,15 +203,12 @@ public class ContractOptions extends Output {
     List<URI> urls = providers();
     return ChainProvider.of(urls.getFirst())
         .map(other -> checked(() -> other.deployment(urls, owner)))
-        .orElseGet(() -> new EvmContractDeployment(chain(), owner));
+        .orElseGet(() -> new ChainAccess(chain(), Optional.of(owner)).deployment());
   }
 
   private Optional<AccountSigner> accountSigner() {
     return signer().map(AccountSigner.class::cast);
   }
-
-  /** The Raft group that the options name, and the account that signs there. */
-  public record GroupAccess(List<VoterAddress> voters, Optional<AccountSigner> signer) {}
 
   /** Returns the voters, for the commands that only a Raft group has. */
   public final GroupAccess groupAccess() {
@@ -231,9 +227,6 @@ public class ContractOptions extends Output {
         .map(VoterAddress::of)
         .toList();
   }
-
-  /** The chain that the options name, and the account that signs there. */
-  public record ChainAccess(EvmSettings settings, Optional<ChainSigner> signer) {}
 
   /**
    * Returns the chain for the commands of stake and rewards. An operator signs there with its

@@ -16,8 +16,8 @@ import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
-import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.FeeCheck;
+import network.wcn.cli.wiring.ChainAccess;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -27,7 +27,6 @@ import network.wcn.domain.incentive.Role;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
-import network.wcn.port.metrics.Metrics;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,10 +94,10 @@ final class DeployIncentivesCommand implements Runnable {
         Stream.concat(
             Stream.of(oracle, admin).filter(Objects::nonNull),
             holders().values().stream().flatMap(List::stream)));
-    ContractOptions.ChainAccess access = change.stakingAccess();
+    ChainAccess access = change.stakingAccess();
     OperatorId sender = access.signer().orElseThrow(change::noAccount).account();
     try (EvmConnection chain =
-        new EvmConnection(access.settings(), access.signer(), Metrics.none())) {
+        access.connect()) {
       deploy(chain, sender, parameters);
     }
   }

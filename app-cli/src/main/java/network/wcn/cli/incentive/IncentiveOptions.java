@@ -8,10 +8,10 @@ import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.wiring.ChainAccess;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
-import network.wcn.port.metrics.Metrics;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -51,7 +51,7 @@ final class IncentiveOptions {
     if (rewards != null && distributor != null) {
       throw options.wrongUsage("one only: --rewards-address or --distributor-address");
     }
-    ContractOptions.ChainAccess access = options.stakingAccess();
+    ChainAccess access = options.stakingAccess();
     Optional<OperatorId> signer = access.signer().map(ChainSigner::account);
     if (account != null
         && signer.isPresent()
@@ -60,8 +60,7 @@ final class IncentiveOptions {
         && !change.isDryRun()) {
       throw options.wrongUsage("the key is that of " + signer.get() + ", not of " + account);
     }
-    try (EvmConnection chain =
-        new EvmConnection(access.settings(), access.signer(), Metrics.none())) {
+    try (EvmConnection chain = access.connect()) {
       task.accept(
           new IncentiveSession(
               chain,

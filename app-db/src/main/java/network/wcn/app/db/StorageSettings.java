@@ -3,7 +3,7 @@ package network.wcn.app.db;
 import java.nio.file.Path;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
-import network.wcn.app.db.wiring.EngineChoice;
+import network.wcn.app.db.wiring.engine.EngineChoice;
 
 /** The storage engine, its directory, and how many bytes of the disk have to stay free. */
 public record StorageSettings(EngineChoice engine, Path directory, long freeReserve) {

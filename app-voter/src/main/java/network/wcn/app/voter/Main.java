@@ -3,8 +3,6 @@ package network.wcn.app.voter;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.ServerProcess;
-import network.wcn.app.voter.wiring.VoterServer;
-import network.wcn.app.voter.wiring.VoterSettings;
 
 /** Starts a voter, or runs one of its commands. */
 public final class Main {

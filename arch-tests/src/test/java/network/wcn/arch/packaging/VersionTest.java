@@ -3,7 +3,7 @@ package network.wcn.arch.packaging;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import network.wcn.app.base.lifecycle.BuildVersion;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

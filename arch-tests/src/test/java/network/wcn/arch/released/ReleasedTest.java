@@ -22,7 +22,7 @@ import network.wcn.app.base.environment.Environment;
 import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.OracleSettings;
-import network.wcn.app.voter.wiring.VoterSettings;
+import network.wcn.app.voter.VoterSettings;
 import network.wcn.bench.Main;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;

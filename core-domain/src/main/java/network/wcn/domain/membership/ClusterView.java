@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import network.wcn.domain.auth.NodeRights;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -15,8 +14,6 @@ import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.operation.Refusal;
 
 /**
  * Everything that a node knows of the network at one moment: operators, nodes, clients, keyspace,
@@ -165,18 +162,6 @@ public final class ClusterView {
       return own.isPresent() && slots.contains(own.getAsInt()) ? own : OptionalInt.empty();
     }
     return slots.size() == 1 ? OptionalInt.of(slots.getFirst()) : OptionalInt.empty();
-  }
-
-  /**
-   * Returns why the node {@code peer} gets no stored records of {@code shards} now, if so.
-   *
-   * @deprecated use {@link NodeRights#refusalOfCopy}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Optional<Refusal> refusalOfData(
-      PeerId peer, ShardSet shards, long version, long nowUnixNanos) {
-    return NodeRights.refusalOfCopy(this, peer, shards, version, nowUnixNanos);
   }
 
   /** Returns whether {@code peer} is a client of any operator: whether it may connect. */

@@ -1,7 +1,7 @@
 package network.wcn.app.base.command;
 
 import java.util.Optional;
-import network.wcn.app.base.lifecycle.BuildVersion;
+import network.wcn.app.base.environment.BuildVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;

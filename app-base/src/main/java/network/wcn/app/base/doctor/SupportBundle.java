@@ -15,10 +15,10 @@ import java.util.zip.ZipOutputStream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Variable;
 import network.wcn.app.base.http.HttpPage;
-import network.wcn.app.base.lifecycle.BuildVersion;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

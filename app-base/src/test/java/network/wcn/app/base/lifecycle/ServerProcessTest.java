@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Problem;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
-import network.wcn.app.base.lifecycle.BuildVersion;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.instance.DirectoryOwner;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.http.Readiness;
-import network.wcn.app.base.lifecycle.BuildVersion;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.StartException;
@@ -301,7 +301,7 @@ public final class NodeServer {
             ticker,
             metrics);
     compareReplicas(lifecycle, parts, coordinator);
-    ClusterService cluster = new ClusterService(parts.tracker, access);
+    ClusterService cluster = new ClusterService(parts.tracker, access::isClient);
     lifecycle.onDrain(
         "event-streams",
         _ -> {

@@ -1,4 +1,4 @@
-/** Puts a voter together from its settings, the Raft adapter and the health port. */
+/** Connects the voter to the Raft adapter. */
 @NullMarked
 package network.wcn.app.voter.wiring;
 

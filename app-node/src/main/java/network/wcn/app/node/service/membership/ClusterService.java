@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import network.wcn.app.node.service.auth.ClientAccess;
+import java.util.function.BiPredicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.ClusterMethod;
@@ -49,13 +49,13 @@ public final class ClusterService implements RpcService, AutoCloseable {
           new ApiResult.Err<>(ApiError.internal("changes were missed; fetch the view again")));
 
   private final ClusterTracker tracker;
-  private final ClientAccess access;
+  private final BiPredicate<ClusterView, PeerId> isClient;
   private volatile boolean isClosed;
   private volatile @Nullable EncodedView encoded;
 
-  public ClusterService(ClusterTracker tracker, ClientAccess access) {
+  public ClusterService(ClusterTracker tracker, BiPredicate<ClusterView, PeerId> isClient) {
     this.tracker = tracker;
-    this.access = access;
+    this.isClient = isClient;
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class ClusterService implements RpcService, AutoCloseable {
   @Override
   public Admission admit(PeerId peer, InetAddress address) {
     ClusterView view = tracker.view();
-    PeerClass known = access.isClient(view, peer) ? PeerClass.CLIENT : PeerClass.UNKNOWN;
+    PeerClass known = isClient.test(view, peer) ? PeerClass.CLIENT : PeerClass.UNKNOWN;
     return new Admission.Accepted(view.isNode(peer) ? PeerClass.NODE : known);
   }
 

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.http.Unready;
-import network.wcn.app.base.lifecycle.BuildVersion;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.wire.json.ApiResult;
 

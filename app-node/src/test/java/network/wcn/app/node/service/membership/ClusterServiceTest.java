@@ -52,7 +52,8 @@ class ClusterServiceTest {
           Duration.ofDays(1),
           Ticker.system(),
           Metrics.none());
-  private final ClusterService service = new ClusterService(tracker, TestNetwork.access());
+  private final ClusterService service =
+      new ClusterService(tracker, TestNetwork.access()::isClient);
   private final FakeRpcNetwork rpc = new FakeRpcNetwork();
   private RpcLink link;
 

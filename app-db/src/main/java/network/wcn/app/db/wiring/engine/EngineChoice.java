@@ -1,4 +1,4 @@
-package network.wcn.app.db.wiring;
+package network.wcn.app.db.wiring.engine;
 
 import java.util.LinkedHashMap;
 import java.util.Locale;

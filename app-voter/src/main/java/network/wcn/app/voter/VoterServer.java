@@ -1,4 +1,4 @@
-package network.wcn.app.voter.wiring;
+package network.wcn.app.voter;
 
 import java.io.IOException;
 import java.net.URI;
@@ -9,7 +9,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.wcn.adapter.raft.Voter;
 import network.wcn.adapter.raft.VoterConfig;
-import network.wcn.adapter.raft.VoterDirectory;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.disk.DiskWatchdog;
@@ -21,6 +20,7 @@ import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.voter.wiring.RaftVoter;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
@@ -46,7 +46,7 @@ public final class VoterServer {
    */
   public URI init() {
     try {
-      VoterDirectory.init(config);
+      RaftVoter.init(config);
       return config.self().url();
     } catch (IOException e) {
       throw new CommandException(
@@ -68,7 +68,7 @@ public final class VoterServer {
         .openHttp(metricsPort, HealthRoutes.of(metrics, readiness, disk::isLive), Set.of());
     Voter voter;
     try {
-      voter = Voter.start(config, listener(readiness), metrics);
+      voter = RaftVoter.start(config, listener(readiness), metrics);
     } catch (IOException e) {
       throw new StartException("Failed to start the voter", e);
     }

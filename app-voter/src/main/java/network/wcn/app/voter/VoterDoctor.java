@@ -1,4 +1,4 @@
-package network.wcn.app.voter.wiring;
+package network.wcn.app.voter;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,12 +19,12 @@ import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.OperatorId;
 
 /** Finds problems for {@code wcn voter doctor}: in the settings, and by asking every voter. */
-public final class VoterDoctor {
+final class VoterDoctor {
   private final Checkup checkup = new Checkup();
 
   private VoterDoctor() {}
 
-  public static Checkup examine(Environment in) {
+  static Checkup examine(Environment in) {
     VoterDoctor doctor = new VoterDoctor();
     VoterSettings settings = VoterSettings.read(in);
     if (new MachineChecks(doctor.checkup).settings(in)) {

@@ -1,4 +1,4 @@
-package network.wcn.app.voter.wiring;
+package network.wcn.app.voter;
 
 import java.net.InetAddress;
 import java.net.URI;

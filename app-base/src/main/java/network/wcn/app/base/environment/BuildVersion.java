@@ -1,4 +1,4 @@
-package network.wcn.app.base.lifecycle;
+package network.wcn.app.base.environment;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,22 +1,22 @@
-package network.wcn.app.voter.wiring;
+package network.wcn.app.voter;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import network.wcn.adapter.raft.ViewBackup;
-import network.wcn.adapter.raft.VoterDirectory;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.input.InputException;
+import network.wcn.app.voter.wiring.RaftVoter;
 import network.wcn.port.storage.engine.FileTree;
 
 /** Gets the view out of a voter's directory, for {@code wcn voter export}. */
-public final class DirectoryExport {
+final class DirectoryExport {
   private DirectoryExport() {}
 
   /** Writes the newest view in {@code directory} to {@code file}, and says which it is. */
-  public static void write(Path directory, Path file, boolean mayReplace, Output output) {
+  static void write(Path directory, Path file, boolean mayReplace, Output output) {
     if (Files.isDirectory(file)) {
       throw new CommandException(file + " is a directory; name the file to write");
     }
@@ -40,7 +40,7 @@ public final class DirectoryExport {
 
   private static ViewBackup read(Path directory) {
     try {
-      return VoterDirectory.export(directory)
+      return RaftVoter.export(directory)
           .orElseThrow(() ->
               new CommandException(
                   directory

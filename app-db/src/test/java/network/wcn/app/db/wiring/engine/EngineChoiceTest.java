@@ -1,4 +1,4 @@
-package network.wcn.app.db.wiring;
+package network.wcn.app.db.wiring.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;

@@ -1,4 +1,4 @@
-package network.wcn.app.db.wiring;
+package network.wcn.app.db.wiring.engine;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;

@@ -1,0 +1,30 @@
+package network.wcn.cli.wiring;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.adapter.raft.RaftClusterContract;
+import network.wcn.adapter.raft.RaftDeployment;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterLink;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.port.cluster.AccountSigner;
+import network.wcn.port.metrics.Metrics;
+
+/** A Raft group, and the account that signs there. The caller closes each connection. */
+public record GroupAccess(List<VoterAddress> voters, Optional<AccountSigner> signer) {
+  /** Connects to the network that the group keeps at {@code address}. */
+  public RaftClusterContract contract(OperatorId address) {
+    return new RaftClusterContract(voters, address, signer, Metrics.none());
+  }
+
+  /** Connects in order to give the group a network; that needs a signer. */
+  public RaftDeployment deployment() {
+    return new RaftDeployment(voters, signer.orElseThrow());
+  }
+
+  /** Returns the view of one voter, which needs no majority. */
+  public static ViewBackup exportOf(VoterAddress voter) {
+    return VoterLink.exportOf(voter);
+  }
+}
