@@ -5,6 +5,7 @@ import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractCommandGroup;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.MaintenanceCommand;
+import network.wcn.cli.contract.SigningRole;
 import network.wcn.cli.incentive.IncentivesCommand;
 import network.wcn.domain.identity.OperatorId;
 import picocli.CommandLine;
@@ -41,6 +42,11 @@ public final class AdminCommand extends ContractCommandGroup {
         ExportCommand.class,
         ImportCommand.class,
         IncentivesCommand.class);
+  }
+
+  @Override
+  protected SigningRole signingRole() {
+    return SigningRole.OWNER;
   }
 
   @Command(name = "view", description = "Prints everything that the contract holds.")

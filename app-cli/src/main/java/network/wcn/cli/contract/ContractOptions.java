@@ -38,7 +38,6 @@ import network.wcn.port.cluster.ContractDeployment;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.identity.AddressChecksum;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -159,12 +158,7 @@ public class ContractOptions extends Output {
 
   /** Called so, commands ask and print as the reference does: its scripts have to go on working. */
   final boolean isCalledAsReference() {
-    for (CommandSpec at = command(); at != null; at = at.parent()) {
-      if (at.userObject() instanceof ContractCommandGroup group && group.isDropIn()) {
-        return true;
-      }
-    }
-    return false;
+    return ContractCommandGroup.of(command().commandLine()).filter(ContractCommandGroup::isDropIn).isPresent();
   }
 
   /** Connects to the contract and runs {@code task}. */
@@ -265,11 +259,11 @@ public class ContractOptions extends Output {
 
   /** Returns whether a command of the network's owner was given, not one of an operator. */
   final boolean isOwner() {
-    return isOf("admin");
+    return role() == SigningRole.OWNER;
   }
 
-  private boolean isOf(String group) {
-    return (" " + command().qualifiedName() + " ").contains(" " + group + " ");
+  private SigningRole role() {
+    return ContractCommandGroup.of(command().commandLine()).map(ContractCommandGroup::signingRole).orElse(SigningRole.VIEWER);
   }
 
   final boolean skipsKeyCheck() {
@@ -444,7 +438,7 @@ public class ContractOptions extends Output {
       return Optional.of(remote(signerUrl, "--signer-url"));
     }
     Optional<ChainSigner> signer = keyText().map(this::signerOf);
-    return signer.isPresent() || isStaking || !isOf("wcn operator")
+    return signer.isPresent() || isStaking || role() != SigningRole.OPERATOR
         ? signer
         : variable(SIGNER_VARIABLE).map(service -> remote(service, SIGNER_VARIABLE));
   }

@@ -14,6 +14,7 @@ import network.wcn.cli.contract.LabelOptions;
 import network.wcn.cli.contract.MaintenanceCommand;
 import network.wcn.cli.contract.MigrationWatch;
 import network.wcn.cli.contract.NodePages;
+import network.wcn.cli.contract.SigningRole;
 import network.wcn.cli.incentive.ClaimCommand;
 import network.wcn.cli.incentive.RecipientCommand;
 import network.wcn.cli.incentive.RegistryCommands;
@@ -72,6 +73,11 @@ public final class OperatorCommand extends ContractCommandGroup {
         RegistryCommands.Transfer.class,
         TestServerCommand.class,
         TestClientCommand.class);
+  }
+
+  @Override
+  protected SigningRole signingRole() {
+    return SigningRole.OPERATOR;
   }
 
   @Command(name = "view", description = "Prints the operator, its clients and its nodes.")
