@@ -158,7 +158,9 @@ public class ContractOptions extends Output {
 
   /** Called so, commands ask and print as the reference does: its scripts have to go on working. */
   final boolean isCalledAsReference() {
-    return ContractCommandGroup.of(command().commandLine()).filter(ContractCommandGroup::isDropIn).isPresent();
+    return ContractCommandGroup.of(command().commandLine())
+        .filter(ContractCommandGroup::isDropIn)
+        .isPresent();
   }
 
   /** Connects to the contract and runs {@code task}. */
@@ -263,7 +265,9 @@ public class ContractOptions extends Output {
   }
 
   private SigningRole role() {
-    return ContractCommandGroup.of(command().commandLine()).map(ContractCommandGroup::signingRole).orElse(SigningRole.VIEWER);
+    return ContractCommandGroup.of(command().commandLine())
+        .map(ContractCommandGroup::signingRole)
+        .orElse(SigningRole.VIEWER);
   }
 
   final boolean skipsKeyCheck() {

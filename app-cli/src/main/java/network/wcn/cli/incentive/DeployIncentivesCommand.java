@@ -96,8 +96,7 @@ final class DeployIncentivesCommand implements Runnable {
             holders().values().stream().flatMap(List::stream)));
     ChainAccess access = change.stakingAccess();
     OperatorId sender = access.signer().orElseThrow(change::noAccount).account();
-    try (EvmConnection chain =
-        access.connect()) {
+    try (EvmConnection chain = access.connect()) {
       deploy(chain, sender, parameters);
     }
   }
