@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.PlannedTransaction;
-import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.FeeCheck;
 import network.wcn.cli.wiring.ChainAccess;
+import network.wcn.cli.wiring.IncentiveAccess;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -117,7 +117,7 @@ final class DeployIncentivesCommand implements Runnable {
         existing
             .map(address ->
                 "the token "
-                    + EvmIncentiveContracts.ofDistributor(chain, address)
+                    + IncentiveAccess.ofDistributor(chain, address)
                         .addresses()
                         .get(IncentiveContract.TOKEN)
                     + " and the stake of the distributor "
@@ -242,7 +242,7 @@ final class DeployIncentivesCommand implements Runnable {
       return;
     }
     try {
-      IncentiveContracts contracts = EvmIncentiveContracts.ofRewards(chain, rewards);
+      IncentiveContracts contracts = IncentiveAccess.ofRewards(chain, rewards);
       List<CallReceipt> _ =
           change.during("Giving the roles", () -> calls.stream().map(contracts::submit).toList());
     } catch (ChainException e) {

@@ -9,6 +9,7 @@ import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.wiring.ChainAccess;
+import network.wcn.cli.wiring.IncentiveAccess;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
@@ -79,9 +80,9 @@ final class IncentiveOptions {
             ? Optional.empty()
             : options.find(rewards, "/incentives/rewards_address", REWARDS_VARIABLE);
     if (named.isPresent()) {
-      return EvmIncentiveContracts.ofRewards(chain, address(options, named.get()));
+      return IncentiveAccess.ofRewards(chain, address(options, named.get()));
     }
-    return EvmIncentiveContracts.ofDistributor(
+    return IncentiveAccess.ofDistributor(
         chain,
         distributor(options, distributor, chain)
             .orElseThrow(() ->
