@@ -53,7 +53,7 @@ public final class AdminCommand extends ContractCommandGroup {
   void view(@Mixin ContractOptions contract) {
     contract.run(session -> {
       NetworkView view = new NetworkView(session);
-      contract.answer(view.text(), view.json());
+      contract.output().answer(view.text(), view.json());
     });
   }
 

@@ -97,7 +97,9 @@ final class DeployCommand implements Runnable {
   private void deploy(ContractDeployment chain, ClusterKey key) {
     List<NodeOperator> members = members();
     ContractSettings initial =
-        contract.checked(() -> settings.applyTo(SettingsCodec.encode(NetworkSettings.DEFAULTS)));
+        contract
+            .output()
+            .checked(() -> settings.applyTo(SettingsCodec.encode(NetworkSettings.DEFAULTS)));
     OperatorDataCodec codec = new OperatorDataCodec(key);
     Genesis genesis =
         new Genesis(
@@ -119,8 +121,8 @@ final class DeployCommand implements Runnable {
     JsonObject preview = preview(chain, initial, members, cost).putAll(preview(wanted));
     if (contract.isAgreed(preview.toString(), preview, false)) {
       OperatorId address =
-          contract.send(chain.account(), () -> chain.deploy(genesis, contract::note));
-      contract.tell("Deployed!\nSmart-contract address: " + address);
+          contract.send(chain.account(), () -> chain.deploy(genesis, contract.output()::note));
+      contract.output().tell("Deployed!\nSmart-contract address: " + address);
       if (wanted instanceof Placement) {
         place(address, wanted);
       }
@@ -186,9 +188,11 @@ final class DeployCommand implements Runnable {
           new NodeOperator(id, name, List.of(placeholder(id, 0), placeholder(id, 1)), List.of()));
     }
     if (members.size() < Keyspace.MIN_OPERATORS || members.size() > SlotMask.SLOTS) {
-      throw contract.wrongUsage(
-          "a network begins with 5 to 256 operators (--operator, --onboarding), got "
-              + members.size());
+      throw contract
+          .output()
+          .wrongUsage(
+              "a network begins with 5 to 256 operators (--operator, --onboarding), got "
+                  + members.size());
     }
     Set<OperatorId> seen = new HashSet<>();
     Map<PeerId, OperatorId> listers = new HashMap<>();
@@ -196,17 +200,21 @@ final class DeployCommand implements Runnable {
       for (NodeEndpoint node : member.nodes()) {
         OperatorId first = listers.computeIfAbsent(node.peerId(), _ -> member.id());
         if (!first.equals(member.id())) {
-          throw contract.wrongUsage(
-              "operators %s and %s both list the node %s; a node counts for one operator only"
-                  .formatted(first, member.id(), node.peerId()));
+          throw contract
+              .output()
+              .wrongUsage(
+                  "operators %s and %s both list the node %s; a node counts for one operator only"
+                      .formatted(first, member.id(), node.peerId()));
         }
       }
       if (member.id().isZero()) {
-        throw contract.wrongUsage("the zero address is no operator");
+        throw contract.output().wrongUsage("the zero address is no operator");
       }
       if (!seen.add(member.id())) {
-        throw contract.wrongUsage(
-            "operator " + member.id() + " is named twice; no node could read that network");
+        throw contract
+            .output()
+            .wrongUsage(
+                "operator " + member.id() + " is named twice; no node could read that network");
       }
     }
     return members;

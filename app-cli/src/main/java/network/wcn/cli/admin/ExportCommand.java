@@ -82,7 +82,7 @@ final class ExportCommand implements Runnable {
 
   private VoterAddress voter(String text) {
     URI url = contract.read(text, SettingType.url(List.of(VoterAddress.SCHEME)), "--from-voter");
-    return contract.checked(() -> VoterAddress.of(url));
+    return contract.output().checked(() -> VoterAddress.of(url));
   }
 
   private ContractView viewOf(ContractSession session) {
@@ -101,7 +101,7 @@ final class ExportCommand implements Runnable {
 
   /** A node does not tell the address of its network, so that comes from the options. */
   private ViewBackup fromNode(String text) {
-    ClientNode node = contract.checked(() -> ClientNode.parse(text));
+    ClientNode node = contract.output().checked(() -> ClientNode.parse(text));
     OperatorId network = contract.addressAlone();
     int port = node.address().getPort();
     Ipv4Address host = Ipv4Address.parse(node.address().getAddress().getHostAddress());
@@ -123,11 +123,13 @@ final class ExportCommand implements Runnable {
     } catch (IOException e) {
       throw new CommandException("cannot write " + file + ": " + InputException.describe(e), e);
     }
-    contract.answer(
-        "Wrote version " + backup.view().version() + " of " + backup.network() + " to " + file,
-        new JsonObject()
-            .put("contract_address", backup.network())
-            .put("version", backup.view().version())
-            .put("file", file.toString()));
+    contract
+        .output()
+        .answer(
+            "Wrote version " + backup.view().version() + " of " + backup.network() + " to " + file,
+            new JsonObject()
+                .put("contract_address", backup.network())
+                .put("version", backup.view().version())
+                .put("file", file.toString()));
   }
 }

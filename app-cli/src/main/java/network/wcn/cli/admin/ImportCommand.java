@@ -69,8 +69,10 @@ final class ImportCommand implements Runnable {
   private List<JsonObject> warnOfNewerNodes(ContractView view) {
     Optional<ClusterKey> key = contract.clusterKey();
     if (key.isEmpty()) {
-      contract.note(
-          "Warning: without --encryption-key, the nodes are not asked whether they know a newer view.");
+      contract
+          .output()
+          .note(
+              "Warning: without --encryption-key, the nodes are not asked whether they know a newer view.");
       return List.of();
     }
     List<NodeEndpoint> nodes =
@@ -79,23 +81,28 @@ final class ImportCommand implements Runnable {
             .map(new OnChainData(key.get())::operator)
             .flatMap(operator -> operator.nodes().stream())
             .toList();
-    List<KnownView> known = contract.during("Asking the nodes", () -> KnownView.ask(nodes));
+    List<KnownView> known =
+        contract.output().during("Asking the nodes", () -> KnownView.ask(nodes));
     List<KnownView> newer =
         known.stream()
             .filter(node -> node.version().compareTo(view.version()) > 0)
             .sorted(Comparator.comparing(KnownView::version).reversed())
             .toList();
     if (!newer.isEmpty()) {
-      contract.note(
-          "Warning: the file has version %s, and %d of %d nodes know a newer view, up to version %s. The import undoes those changes. To keep them, import what this writes:\n  wcn admin export FILE --from-node %s"
-              .formatted(
-                  view.version(),
-                  newer.size(),
-                  nodes.size(),
-                  newer.getFirst().version(),
-                  newer.getFirst().node()));
+      contract
+          .output()
+          .note(
+              "Warning: the file has version %s, and %d of %d nodes know a newer view, up to version %s. The import undoes those changes. To keep them, import what this writes:\n  wcn admin export FILE --from-node %s"
+                  .formatted(
+                      view.version(),
+                      newer.size(),
+                      nodes.size(),
+                      newer.getFirst().version(),
+                      newer.getFirst().node()));
     } else if (known.isEmpty() && !nodes.isEmpty()) {
-      contract.note("Warning: no node answers, so it is not known whether there is a newer view.");
+      contract
+          .output()
+          .note("Warning: no node answers, so it is not known whether there is a newer view.");
     }
     return newer.stream()
         .map(node -> new JsonObject().put("node", node.node()).put("version", node.version()))

@@ -51,8 +51,10 @@ final class KeyspaceOptions {
   KeyspaceChange change(ContractOptions contract, ContractSession session, ServerStatus servers) {
     boolean needsPlacement = relabels || measure.isPresent();
     if (adding.isEmpty() && removing.isEmpty() && !layout.isGiven() && !needsPlacement) {
-      throw contract.wrongUsage(
-          "nothing to migrate: give --add, --remove, --strategy, --replicas, --weight, --weights-by or --relabel");
+      throw contract
+          .output()
+          .wrongUsage(
+              "nothing to migrate: give --add, --remove, --strategy, --replicas, --weight, --weights-by or --relabel");
     }
     Layout before = session.layout(session.view().newestKeyspace());
     List<Integer> slots = slotsAfter(session, before.slots());

@@ -82,19 +82,21 @@ final class LayoutOptions {
     if (strategy.orElse(impliesPlacement ? Strategy.PLACEMENT : Strategy.of(current))
         == Strategy.UNIFORM) {
       if (impliesPlacement) {
-        throw contract.wrongUsage(
-            "--strategy uniform has five replicas, and neither weights nor labels");
+        throw contract
+            .output()
+            .wrongUsage("--strategy uniform has five replicas, and neither weights nor labels");
       }
       requireOperators(members, Keyspace.MIN_OPERATORS);
       return new UniformLayout(members.stream().map(Member::slot).toList());
     }
     if (count != 3 && count != 5) {
-      throw contract.wrongUsage("--replicas is 3 or 5, got " + count);
+      throw contract.output().wrongUsage("--replicas is 3 or 5, got " + count);
     }
     requireOperators(members, count);
     requireRegions(members);
-    return contract.checked(
-        () -> new Placement(count, weighted(view, members)).withUnifiedOrganizations());
+    return contract
+        .output()
+        .checked(() -> new Placement(count, weighted(view, members)).withUnifiedOrganizations());
   }
 
   private static void requireOperators(List<Member> members, int min) {

@@ -37,7 +37,7 @@ final class MigrationCommand extends CommandGroup {
     contract.run(session -> {
       ServerStatus known = ServerStatus.of(nodes);
       KeyspaceChange change = keyspace.change(contract, session, known);
-      contract.answer(new MigrationPreview(session, change, known, assumed).json());
+      contract.output().answer(new MigrationPreview(session, change, known, assumed).json());
     });
   }
 
@@ -69,7 +69,9 @@ final class MigrationCommand extends CommandGroup {
           boolean isAwaited,
       @Option(names = "--database-bytes", hidden = true) @Nullable Long databaseBytes) {
     if (databaseBytes != null) {
-      contract.note("Warning: --database-bytes is deprecated here; give it to migration plan");
+      contract
+          .output()
+          .note("Warning: --database-bytes is deprecated here; give it to migration plan");
     }
     contract.run(session -> {
       ServerStatus known = ServerStatus.of(nodes);
@@ -94,7 +96,7 @@ final class MigrationCommand extends CommandGroup {
               new Change(preview.toString(), preview, calls.getLast()));
       if (isStarted && isAwaited) {
         new MigrationWatch(contract, session.changed(), nodes).follow();
-      } else if (isStarted && !contract.isJson()) {
+      } else if (isStarted && !contract.output().isJson()) {
         new MigrationWatch(contract, session.changed(), nodes).show();
       }
     });

@@ -50,9 +50,11 @@ final class OperatorsCommand extends CommandGroup {
     @Mixin private LabelOptions labels = new LabelOptions();
 
     NodeOperator read(ContractOptions contract) {
-      return contract.checked(() ->
-          new NodeOperator(id, name, nodes, List.of(), labels.applyTo(Labels.NONE, contract))
-              .requireWritable());
+      return contract
+          .output()
+          .checked(() ->
+              new NodeOperator(id, name, nodes, List.of(), labels.applyTo(Labels.NONE, contract))
+                  .requireWritable());
     }
   }
 
@@ -127,13 +129,15 @@ final class OperatorsCommand extends CommandGroup {
       int slot = session.slot(operator);
       NodeOperator old = ContractSession.readable(session.at(slot).orElseThrow());
       NodeOperator changed =
-          contract.checked(() ->
-              new NodeOperator(
-                  old.id(),
-                  name == null ? old.name() : name,
-                  nodes == null ? old.nodes() : nodes,
-                  old.clients(),
-                  labels.applyTo(old.labels(), contract)));
+          contract
+              .output()
+              .checked(() ->
+                  new NodeOperator(
+                      old.id(),
+                      name == null ? old.name() : name,
+                      nodes == null ? old.nodes() : nodes,
+                      old.clients(),
+                      labels.applyTo(old.labels(), contract)));
       return replacement(session, slot, changed);
     });
   }

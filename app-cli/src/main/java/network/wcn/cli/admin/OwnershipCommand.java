@@ -32,7 +32,9 @@ final class OwnershipCommand extends CommandGroup {
   static void transferTo(OperatorId newOwner, ChangeOptions contract) {
     contract.change(session ->
         change(session.view().owner(), newOwner, new ContractCall.TransferOwnership(newOwner)));
-    contract.tell("The new owner takes over by wcn admin ownership accept, with its own key.");
+    contract
+        .output()
+        .tell("The new owner takes over by wcn admin ownership accept, with its own key.");
   }
 
   @Command(name = "accept", description = "Takes the contract over, as the account that was named.")

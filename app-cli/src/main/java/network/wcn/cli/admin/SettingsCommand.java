@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 final class SettingsCommand extends CommandGroup {
   @Command(name = "show", description = "Prints the settings.")
   void show(@Mixin ContractOptions contract) {
-    contract.run(session -> contract.answer(ContractText.json(session.view().settings())));
+    contract.run(session -> contract.output().answer(ContractText.json(session.view().settings())));
   }
 
   @Command(
@@ -31,9 +31,9 @@ final class SettingsCommand extends CommandGroup {
   void set(@Mixin ChangeOptions contract, @Mixin SettingsOptions settings) {
     contract.change(session -> {
       ContractSettings old = session.view().settings();
-      ContractSettings changed = contract.checked(() -> settings.applyTo(old));
+      ContractSettings changed = contract.output().checked(() -> settings.applyTo(old));
       if (changed.equals(old)) {
-        throw contract.wrongUsage("nothing to change: the settings are so already");
+        throw contract.output().wrongUsage("nothing to change: the settings are so already");
       }
       return Change.of(
           "",

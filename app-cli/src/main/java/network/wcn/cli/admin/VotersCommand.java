@@ -38,10 +38,12 @@ final class VotersCommand extends CommandGroup {
         new JsonObject()
             .put("voters", voters.members().stream().map(VoterAddress::toString).toList())
             .putAll(voters.json());
-    contract.answer(
-        String.join("\n", voters.lines()),
-        voters.hasMajority() ? json : json.put("error", VoterTable.NO_MAJORITY));
-    voters.advice().forEach(contract::note);
+    contract
+        .output()
+        .answer(
+            String.join("\n", voters.lines()),
+            voters.hasMajority() ? json : json.put("error", VoterTable.NO_MAJORITY));
+    voters.advice().forEach(contract.output()::note);
     return voters.hasMajority() ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 
@@ -57,8 +59,9 @@ final class VotersCommand extends CommandGroup {
       @Parameters(paramLabel = "PEER_ID", arity = "1..*", description = "Of each voter.")
           List<String> given) {
     List<PeerId> named =
-        contract.checked(
-            () -> given.stream().map(SettingType.PEER_ID.parser()).distinct().toList());
+        contract
+            .output()
+            .checked(() -> given.stream().map(SettingType.PEER_ID.parser()).distinct().toList());
     GroupAccess access = contract.groupAccess();
     OperatorId account = access.signer().orElseThrow(contract::noAccount).account();
     try (RaftClusterContract group = access.contract(contract.address())) {
@@ -71,7 +74,7 @@ final class VotersCommand extends CommandGroup {
               .or(() ->
                   VoterRules.lossOfMajority(old, named, VoterHealth.healthy(voters.voters())));
       if (objection.isPresent()) {
-        contract.tell(preview);
+        contract.output().tell(preview);
         throw new CommandException("nothing was sent: " + objection.get());
       }
       if (contract.isAgreed(preview, change, false)) {

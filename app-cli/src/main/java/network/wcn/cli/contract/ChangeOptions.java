@@ -109,7 +109,7 @@ public final class ChangeOptions extends ContractOptions {
     for (ContractCall call : calls) {
       requireSameSettings(session, call);
       CallReceipt receipt = send(session.account(), () -> session.contract().submit(call));
-      note("Sent transaction " + receipt.transaction() + ".");
+      output().note("Sent transaction " + receipt.transaction() + ".");
     }
   }
 
@@ -143,7 +143,7 @@ public final class ChangeOptions extends ContractOptions {
     OperatorId account = session.account();
     if (calls.getLast() instanceof ContractCall.AcceptOwnership) {
       if (chainOfDryRun(session).isEmpty()) {
-        note("Only the contract knows the next owner, so this was not tried.");
+        output().note("Only the contract knows the next owner, so this was not tried.");
       }
       return;
     }
@@ -175,7 +175,7 @@ public final class ChangeOptions extends ContractOptions {
     OperatorId account = session.account();
     CallReceipt receipt = send(account, () -> session.contract().submit(change.call()));
     if (change.call() instanceof ContractCall.AcceptOwnership) {
-      tell("OK. " + account + " is the new owner");
+      output().tell("OK. " + account + " is the new owner");
     }
     if (receipt.gasUsed() == 0) {
       finish(
@@ -198,9 +198,9 @@ public final class ChangeOptions extends ContractOptions {
   public boolean isAgreed(String text, JsonObject json, boolean isAskedByReference) {
     boolean isQuiet = isCalledAsReference() && !isAskedByReference;
     if (isQuiet) {
-      note(text);
+      output().note(text);
     } else {
-      tell(text);
+      output().tell(text);
     }
     if (isDryRun) {
       finish(json, "dry_run", "Dry run: nothing was sent.");
@@ -218,9 +218,9 @@ public final class ChangeOptions extends ContractOptions {
 
   /** Returns what {@code work} returns, which sends transactions and waits for their receipts. */
   public <T> T send(OperatorId account, Supplier<T> work) {
-    note("Sending as " + account + ", waiting for the receipt...");
+    output().note("Sending as " + account + ", waiting for the receipt...");
     try {
-      return during("Still waiting", work);
+      return output().during("Still waiting", work);
     } catch (CallNotSentException notSent) {
       throw notSent;
     } catch (ChainException fault) {
@@ -233,16 +233,18 @@ public final class ChangeOptions extends ContractOptions {
 
   /** Answers programs with {@code json} and {@code result}, and people with {@code summary}. */
   public void finish(JsonObject json, String result, String summary) {
-    if (isJson()) {
-      answer(json.put("result", result));
+    if (output().isJson()) {
+      output().answer(json.put("result", result));
     } else {
-      note(summary);
+      output().note(summary);
     }
   }
 
   private boolean isConfirmed() {
     PrintWriter prompt =
-        isJson() ? command().commandLine().getErr() : command().commandLine().getOut();
+        output().isJson()
+            ? output().command().commandLine().getErr()
+            : output().command().commandLine().getOut();
     prompt.print("Proceed? (y/yes): ");
     prompt.flush();
     String answer;

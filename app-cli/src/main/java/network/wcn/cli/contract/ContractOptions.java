@@ -36,8 +36,8 @@ import network.wcn.port.cluster.ChainProvider;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.cluster.ContractDeployment;
 import network.wcn.port.metrics.Metrics;
-import network.wcn.wire.identity.AddressChecksum;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -45,7 +45,7 @@ import picocli.CommandLine.ParameterException;
  * Command-line options that name the cluster's smart contract and the account that signs. What the
  * options leave out comes from the network's file, or else from the environment.
  */
-public class ContractOptions extends Output {
+public class ContractOptions {
   private static final String URL_VARIABLE = "OPTIMISM_RPC_PROVIDER_URL";
   private static final String FALLBACKS_VARIABLE = "RPC_PROVIDER_URL_FALLBACKS";
   private static final String KMS_VARIABLE = "WCN_CLUSTER_SMART_CONTRACT_OWNER_KMS_KEY_ARN";
@@ -73,6 +73,8 @@ public class ContractOptions extends Output {
   private final Connector connector;
   private Optional<NetworkFile> file = Optional.empty();
   private boolean isStaking;
+
+  @Mixin private ContractOutput output = new ContractOutput();
 
   @Option(
       names = "--config",
@@ -150,17 +152,13 @@ public class ContractOptions extends Output {
     this.connector = connector;
   }
 
-  /** People copy addresses from here. Scripts compare them as text, so they keep lower case. */
-  @Override
-  protected final String forPeople(String text) {
-    return isCalledAsReference() ? text : AddressChecksum.addTo(text);
+  /** Returns where the command prints; it has the option {@code --json}. */
+  public final Output output() {
+    return output;
   }
 
-  /** Called so, commands ask and print as the reference does: its scripts have to go on working. */
   final boolean isCalledAsReference() {
-    return ContractCommandGroup.of(command().commandLine())
-        .filter(ContractCommandGroup::isDropIn)
-        .isPresent();
+    return output.isCalledAsReference();
   }
 
   /** Connects to the contract and runs {@code task}. */
@@ -179,7 +177,7 @@ public class ContractOptions extends Output {
 
   /** Connects to a chain that has no contract yet, and runs {@code task}. */
   public final void deploy(BiConsumer<ContractDeployment, ClusterKey> task) {
-    warnUnused("--contract-address", "where a new contract is made");
+    output.warnUnused("--contract-address", "where a new contract is made");
     file = file();
     ClusterKey key = clusterKey().orElseThrow(this::noClusterKey);
     ChainSigner signer = signer().orElseThrow(this::noAccount);
@@ -191,14 +189,15 @@ public class ContractOptions extends Output {
   private ClusterContract connect(OperatorId address) {
     List<URI> urls = providers();
     return ChainProvider.of(urls.getFirst())
-        .map(other -> checked(() -> other.connect(urls, address, accountSigner(), Metrics.none())))
+        .map(other ->
+            output.checked(() -> other.connect(urls, address, accountSigner(), Metrics.none())))
         .orElseGet(() -> connector.connect(chain(), address, signer()));
   }
 
   private ContractDeployment deployment(ChainSigner owner) {
     List<URI> urls = providers();
     return ChainProvider.of(urls.getFirst())
-        .map(other -> checked(() -> other.deployment(urls, owner)))
+        .map(other -> output.checked(() -> other.deployment(urls, owner)))
         .orElseGet(() -> new ChainAccess(chain(), Optional.of(owner)).deployment());
   }
 
@@ -211,7 +210,7 @@ public class ContractOptions extends Output {
     file = file();
     List<URI> urls = providers();
     return new GroupAccess(
-        checked(() -> urls.stream().map(VoterAddress::of).toList()), accountSigner());
+        output.checked(() -> urls.stream().map(VoterAddress::of).toList()), accountSigner());
   }
 
   /**
@@ -265,7 +264,7 @@ public class ContractOptions extends Output {
   }
 
   private SigningRole role() {
-    return ContractCommandGroup.of(command().commandLine())
+    return ContractCommandGroup.of(output.command().commandLine())
         .map(ContractCommandGroup::signingRole)
         .orElse(SigningRole.VIEWER);
   }
@@ -279,14 +278,14 @@ public class ContractOptions extends Output {
   }
 
   public final ParameterException noAccount() {
-    return wrongUsage(
+    return output.wrongUsage(
         "no account: give --private-key-file, --private-key, --signer-url, --kms-key-arn, "
             + (isOwner() ? OWNER_VARIABLE : operatorVariable())
             + ", or --as with --config");
   }
 
   private ParameterException missing(String what, String option, String variable) {
-    return wrongUsage("no " + what + ": give " + option + ", " + variable + " or --config");
+    return output.wrongUsage("no " + what + ": give " + option + ", " + variable + " or --config");
   }
 
   private Optional<NetworkFile> file() {
@@ -339,7 +338,7 @@ public class ContractOptions extends Output {
       try {
         file.ifPresent(network -> network.find(inFile, type));
       } catch (InputException e) {
-        throw wrongUsage(String.valueOf(e.getMessage()));
+        throw output.wrongUsage(String.valueOf(e.getMessage()));
       }
     }
     return find(option, inFile, variable);
@@ -384,7 +383,7 @@ public class ContractOptions extends Output {
     Optional<Integer> maxGasPrice =
         variable(EvmSettings.MAX_GAS_PRICE)
             .map(text -> read(text, SettingType.GAS_PRICE_GWEI, EvmSettings.MAX_GAS_PRICE));
-    return checked(() ->
+    return output.checked(() ->
         EvmSettings.of(
                 providers, id.map(OptionalLong::of).orElseGet(OptionalLong::empty), maxGasPrice)
             .withProxies(new ProxyVariables(environment)));
@@ -409,17 +408,17 @@ public class ContractOptions extends Output {
     try {
       return type.parser().apply(text);
     } catch (WrongValueException e) {
-      throw wrongUsage(name + ": " + e.getMessage());
+      throw output.wrongUsage(name + ": " + e.getMessage());
     } catch (IllegalArgumentException _) {
       String given = type.secret() ? "" : ", got \"" + text + "\"";
-      throw wrongUsage(name + " is " + type.expected() + given);
+      throw output.wrongUsage(name + " is " + type.expected() + given);
     }
   }
 
   /** Returns the key of the nodes' addresses, if it is given. */
   public final Optional<ClusterKey> clusterKey() {
     return find(encryptionKey, "/encryption_key", ENCRYPTION_VARIABLE, SettingType.CLUSTER_KEY)
-        .map(text -> checked(() -> ClusterKey.parse(text)));
+        .map(text -> output.checked(() -> ClusterKey.parse(text)));
   }
 
   private Optional<ChainSigner> signer() {
@@ -428,7 +427,7 @@ public class ContractOptions extends Output {
             .filter(Objects::nonNull)
             .count();
     if (given > 1) {
-      throw wrongUsage(
+      throw output.wrongUsage(
           "one account only: --private-key, --private-key-file, --signer-url, --kms-key-arn or --as");
     }
     Optional<KmsKeyArn> kmsKey =
@@ -455,7 +454,7 @@ public class ContractOptions extends Output {
     }
     Optional<String> arn = variable(KMS_VARIABLE);
     if (arn.isPresent() && variable(OWNER_VARIABLE).isPresent()) {
-      throw wrongUsage("one account only: unset " + OWNER_VARIABLE + " or " + KMS_VARIABLE);
+      throw output.wrongUsage("one account only: unset " + OWNER_VARIABLE + " or " + KMS_VARIABLE);
     }
     return arn.map(text -> read(text, KmsKeyArn.TYPE, KMS_VARIABLE));
   }
@@ -469,7 +468,7 @@ public class ContractOptions extends Output {
       return ChainSigner.of(key);
     } catch (IllegalArgumentException _) {
       // The reason may repeat the key.
-      throw wrongUsage("a private key is 64 hex digits, with or without 0x");
+      throw output.wrongUsage("a private key is 64 hex digits, with or without 0x");
     }
   }
 
@@ -485,8 +484,8 @@ public class ContractOptions extends Output {
               : "/operators/" + (operatorNumber - 1) + "/private_key";
       return Optional.of(
           file.flatMap(network -> network.find(inFile))
-              .orElseThrow(
-                  () -> wrongUsage("--as is the number of an operator in --config, from 1")));
+              .orElseThrow(() ->
+                  output.wrongUsage("--as is the number of an operator in --config, from 1")));
     }
     if (isOwner()) {
       return find(privateKey, "/chain/owner_private_key", OWNER_VARIABLE, SettingType.ACCOUNT_KEY);

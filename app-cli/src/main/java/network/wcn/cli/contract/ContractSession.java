@@ -172,11 +172,15 @@ public final class ContractSession {
     OperatorDataCodec codec = new OperatorDataCodec(clusterKey());
     if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
       // A check value would confirm the key from now on, also a wrong one.
-      return options.checked(() -> new OperatorEntry(operator.id(), codec.encode(operator)));
+      return options
+          .output()
+          .checked(() -> new OperatorEntry(operator.id(), codec.encode(operator)));
     }
     int maxSizeBytes = view().settings().maxOperatorDataBytes();
-    return options.checked(
-        () -> new OperatorEntry(operator.id(), codec.encodeWithKeyCheck(operator, maxSizeBytes)));
+    return options
+        .output()
+        .checked(() ->
+            new OperatorEntry(operator.id(), codec.encodeWithKeyCheck(operator, maxSizeBytes)));
   }
 
   /** Returns the call that replaces all data of an operator by those of {@code changed}. */
@@ -199,7 +203,7 @@ public final class ContractSession {
   /** Returns the layout of a keyspace that is in use, or says how to repair the settings. */
   public Layout layout(KeyspaceSpec keyspace) {
     if (keyspace.replicationStrategy() == KeyspaceSpec.UNIFORM) {
-      return options.checked(() -> new UniformLayout(keyspace.operators().slots()));
+      return options.output().checked(() -> new UniformLayout(keyspace.operators().slots()));
     }
     try {
       return settings().layoutOf(keyspace);
@@ -236,9 +240,11 @@ public final class ContractSession {
                   ? ClusterKeyCheck.Verdict.RIGHT
                   : ClusterKeyCheck.judge(view(), data, Set.of(), Set.of()));
       if (keyVerdict.get() == ClusterKeyCheck.Verdict.UNKNOWN) {
-        options.note(
-            "Warning: nothing in the contract confirms the cluster key (--encryption-key); if it is"
-                + " wrong, so are all addresses");
+        options
+            .output()
+            .note(
+                "Warning: nothing in the contract confirms the cluster key (--encryption-key); if it is"
+                    + " wrong, so are all addresses");
       }
     }
     return keyVerdict.get();

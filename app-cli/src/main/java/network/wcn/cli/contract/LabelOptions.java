@@ -26,10 +26,12 @@ public final class LabelOptions {
 
   /** Returns {@code old} with what is given. */
   public Labels applyTo(Labels old, ContractOptions contract) {
-    return contract.checked(() ->
-        new Labels(
-            region.map(LabelOptions::lowerCase).orElse(old.region()),
-            organization.orElse(old.organization())));
+    return contract
+        .output()
+        .checked(() ->
+            new Labels(
+                region.map(LabelOptions::lowerCase).orElse(old.region()),
+                organization.orElse(old.organization())));
   }
 
   private static String lowerCase(String region) {
@@ -54,7 +56,7 @@ public final class LabelOptions {
     try {
       return Optional.of(contract.variable(name).map(parser).orElse(Labels.NONE));
     } catch (IllegalArgumentException e) {
-      contract.note("Warning: " + name + " is left out: " + e.getMessage());
+      contract.output().note("Warning: " + name + " is left out: " + e.getMessage());
       return Optional.empty();
     }
   }

@@ -74,14 +74,16 @@ public final class MaintenanceCommand extends CommandGroup {
               .map(_ -> nodes.find("/status", contract).at("/maintenance/seconds"))
               .filter(JsonNode::isNumber)
               .map(seconds -> Duration.ofSeconds(seconds.asLong()));
-      contract.answer(
-          "Maintenance: "
-              + holder.map(id -> "In progress\n" + label(session, id)).orElse("None")
-              + age.map(time -> "\nFor " + Amounts.time(time)).orElse(""),
-          new JsonObject()
-              .put("in_progress", holder.isPresent())
-              .put("by", holder)
-              .put("seconds", age.map(Duration::toSeconds)));
+      contract
+          .output()
+          .answer(
+              "Maintenance: "
+                  + holder.map(id -> "In progress\n" + label(session, id)).orElse("None")
+                  + age.map(time -> "\nFor " + Amounts.time(time)).orElse(""),
+              new JsonObject()
+                  .put("in_progress", holder.isPresent())
+                  .put("by", holder)
+                  .put("seconds", age.map(Duration::toSeconds)));
     });
   }
 

@@ -11,15 +11,15 @@ import network.wcn.port.cluster.ChainException;
 public final class MigrationWatch {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  private final ContractOptions output;
+  private final ContractOptions contract;
   private final ContractSession session;
   private final NodePages nodes;
 
   /**
    * Prepares to show the migration that {@code session} sees, with the progress of {@code nodes}.
    */
-  public MigrationWatch(ContractOptions output, ContractSession session, NodePages nodes) {
-    this.output = output;
+  public MigrationWatch(ContractOptions contract, ContractSession session, NodePages nodes) {
+    this.contract = contract;
     this.session = session;
     this.nodes = nodes;
   }
@@ -32,18 +32,18 @@ public final class MigrationWatch {
     return MigrationReport.of(
         latest,
         state(latest) == MigrationReport.State.RUNNING
-            ? nodes.find("/status/migration", output)
+            ? nodes.find("/status/migration", contract)
             : MissingNode.getInstance());
   }
 
   public void show() {
     MigrationReport report = report(session);
-    output.answer(String.join("\n", report.lines()), report.json());
+    contract.output().answer(String.join("\n", report.lines()), report.json());
   }
 
   /** Prints it until the migration has ended; fails if it was aborted. */
   public void follow() {
-    LiveText text = new LiveText(output);
+    LiveText text = new LiveText(contract.output());
     ContractSession latest = session;
     long nextPrint = System.nanoTime();
     while (true) {
@@ -51,12 +51,12 @@ public final class MigrationWatch {
       boolean isOver = state != MigrationReport.State.RUNNING;
       if (isOver || System.nanoTime() - nextPrint >= 0) {
         MigrationReport report = report(latest);
-        if (output.isJson()) {
-          output.answer(report.json());
+        if (contract.output().isJson()) {
+          contract.output().answer(report.json());
         } else {
           text.show(report.lines());
         }
-        nextPrint = System.nanoTime() + output.progress().interval().toNanos();
+        nextPrint = System.nanoTime() + contract.output().progress().interval().toNanos();
       }
       if (state == MigrationReport.State.ABORTED) {
         throw new CommandException("the migration was aborted; the owner may start it again");
@@ -75,7 +75,7 @@ public final class MigrationWatch {
       ContractSession next = session.refreshed();
       return next.view().version().compareTo(latest.view().version()) < 0 ? latest : next;
     } catch (ChainException e) {
-      output.note("The contract does not answer, trying again: " + e.getMessage());
+      contract.output().note("The contract does not answer, trying again: " + e.getMessage());
       return latest;
     }
   }

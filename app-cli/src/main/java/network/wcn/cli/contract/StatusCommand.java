@@ -31,10 +31,10 @@ public final class StatusCommand implements Runnable {
   public void run() {
     contract.run(session -> {
       Optional<OperatorId> account = session.contract().signer();
-      LiveText text = new LiveText(contract);
+      LiveText text = new LiveText(contract.output());
       show(account, text);
       while (isWatched) {
-        CommandShell.pause(contract.progress().interval());
+        CommandShell.pause(contract.output().progress().interval());
         show(account, text);
       }
     });
@@ -52,8 +52,8 @@ public final class StatusCommand implements Runnable {
         throw new CommandException(String.join("\n", lines));
       }
       text.show(lines);
-    } else if (contract.isJson()) {
-      contract.answer("", OperatorStatus.of(page, account).json(voters));
+    } else if (contract.output().isJson()) {
+      contract.output().answer("", OperatorStatus.of(page, account).json(voters));
     } else {
       text.show(OperatorStatus.of(page, account).lines(voters));
     }

@@ -48,7 +48,8 @@ public final class ClaimCommand implements Runnable {
           if (epoch == null) {
             claimAll(session);
           } else {
-            claimOne(session, change.checked(() -> new Epoch(Objects.requireNonNull(epoch))));
+            claimOne(
+                session, change.output().checked(() -> new Epoch(Objects.requireNonNull(epoch))));
           }
         });
   }
@@ -69,7 +70,7 @@ public final class ClaimCommand implements Runnable {
               + " is the node's account; rewards are claimed by its staking account "
               + summary.account());
     }
-    summary.problems().forEach(change::note);
+    summary.problems().forEach(change.output()::note);
     Transactions transactions = new Transactions(session, change);
     List<String> lines = new ArrayList<>();
     boolean claimsStaking =
@@ -130,7 +131,7 @@ public final class ClaimCommand implements Runnable {
       if (!claimsStaking) {
         throw IncentiveSession.explain(refusal.get());
       }
-      change.note("Performance rewards have to wait: " + refusal.get().message() + ".");
+      change.output().note("Performance rewards have to wait: " + refusal.get().message() + ".");
       return List.of();
     }
     BigInteger funds = session.staking().balance(session.address(IncentiveContract.REWARDS));
@@ -139,9 +140,11 @@ public final class ClaimCommand implements Runnable {
       count--;
     }
     if (count < due.size()) {
-      change.note(
-          RewardText.tokens(Claim.total(due.subList(count, due.size())))
-              + " for performance have to wait until the network's owner funds the contract.");
+      change
+          .output()
+          .note(
+              RewardText.tokens(Claim.total(due.subList(count, due.size())))
+                  + " for performance have to wait until the network's owner funds the contract.");
     }
     return due.subList(0, count);
   }

@@ -85,12 +85,12 @@ final class DeployIncentivesCommand implements Runnable {
 
   @Override
   public void run() {
-    RewardParameters parameters = parameterOptions.initial(change);
+    RewardParameters parameters = parameterOptions.initial(change.output());
     if (hasTestToken && distributor != null) {
-      throw change.wrongUsage("one only: --test-token or --distributor-address");
+      throw change.output().wrongUsage("one only: --test-token or --distributor-address");
     }
     IncentiveSession.requireUsable(
-        change,
+        change.output(),
         Stream.concat(
             Stream.of(oracle, admin).filter(Objects::nonNull),
             holders().values().stream().flatMap(List::stream)));
@@ -109,10 +109,12 @@ final class DeployIncentivesCommand implements Runnable {
             : Optional.of(
                 IncentiveOptions.distributor(change, distributor, chain)
                     .orElseThrow(() ->
-                        change.wrongUsage(
-                            "no stake is known on chain "
-                                + chain.chainId()
-                                + ": give --distributor-address or --test-token")));
+                        change
+                            .output()
+                            .wrongUsage(
+                                "no stake is known on chain "
+                                    + chain.chainId()
+                                    + ": give --distributor-address or --test-token")));
     String stake =
         existing
             .map(address ->
@@ -155,7 +157,7 @@ final class DeployIncentivesCommand implements Runnable {
                     existing.orElseGet(() -> deployment.deployTestStaking(holder)),
                     oracle,
                     parameters));
-    change.tell("REWARDS_CONTRACT_ADDRESS=" + rewards);
+    change.output().tell("REWARDS_CONTRACT_ADDRESS=" + rewards);
     giveRoles(chain, rewards, roleCalls);
     change.finish(
         json,
@@ -170,9 +172,11 @@ final class DeployIncentivesCommand implements Runnable {
 
   private IncentiveDeployment.Listener progress(JsonObject json) {
     return (contract, address, gasUsed) -> {
-      change.note(
-          String.format(
-              Locale.ROOT, "%s is at %s, for %,d gas.", contract.label(), address, gasUsed));
+      change
+          .output()
+          .note(
+              String.format(
+                  Locale.ROOT, "%s is at %s, for %,d gas.", contract.label(), address, gasUsed));
       json.put(contract.label() + "_address", address);
     };
   }
@@ -244,7 +248,9 @@ final class DeployIncentivesCommand implements Runnable {
     try {
       IncentiveContracts contracts = IncentiveAccess.ofRewards(chain, rewards);
       List<CallReceipt> _ =
-          change.during("Giving the roles", () -> calls.stream().map(contracts::submit).toList());
+          change
+              .output()
+              .during("Giving the roles", () -> calls.stream().map(contracts::submit).toList());
     } catch (ChainException e) {
       throw new CommandException(
           "the contracts are deployed at %s, but roles are missing (%s). Do not deploy again: give them with wcn admin incentives role and transfer-admin"

@@ -40,7 +40,7 @@ final class FundsCommands {
 
     @Override
     public void run() {
-      Epoch epoch = options.checked(() -> new Epoch(number));
+      Epoch epoch = options.output().checked(() -> new Epoch(number));
       Map<OperatorId, String> names = new HashMap<>();
       options.run(cluster ->
           IntStream.range(0, cluster.view().operatorSlots().size())
@@ -49,9 +49,12 @@ final class FundsCommands {
               .filter(NodeOperator.class::isInstance)
               .map(NodeOperator.class::cast)
               .forEach(operator -> names.put(operator.id(), operator.name())));
-      incentives.run(options, session -> new PaymentTable(session, epoch, names).print(options));
-      options.note(
-          "Before you pay, run wcn admin incentives record-payment: until then the contract pays these too.");
+      incentives.run(
+          options, session -> new PaymentTable(session, epoch, names).print(options.output()));
+      options
+          .output()
+          .note(
+              "Before you pay, run wcn admin incentives record-payment: until then the contract pays these too.");
     }
   }
 
@@ -84,9 +87,9 @@ final class FundsCommands {
     @Override
     public void run() {
       if (isForAll != operators.isEmpty()) {
-        throw change.wrongUsage("give either --operator or --all");
+        throw change.output().wrongUsage("give either --operator or --all");
       }
-      Epoch epoch = change.checked(() -> new Epoch(number));
+      Epoch epoch = change.output().checked(() -> new Epoch(number));
       incentives.run(change, session -> record(session, epoch));
     }
 
@@ -151,7 +154,7 @@ final class FundsCommands {
     @Override
     public void run() {
       if (amount.signum() == 0) {
-        throw change.wrongUsage("--tokens is more than 0");
+        throw change.output().wrongUsage("--tokens is more than 0");
       }
       incentives.run(change, this::withdraw);
     }

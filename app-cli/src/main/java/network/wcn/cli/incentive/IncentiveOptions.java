@@ -50,7 +50,7 @@ final class IncentiveOptions {
   /** Connects to the contracts and runs {@code task}. */
   void run(ContractOptions options, Consumer<IncentiveSession> task) {
     if (rewards != null && distributor != null) {
-      throw options.wrongUsage("one only: --rewards-address or --distributor-address");
+      throw options.output().wrongUsage("one only: --rewards-address or --distributor-address");
     }
     ChainAccess access = options.stakingAccess();
     Optional<OperatorId> signer = access.signer().map(ChainSigner::account);
@@ -59,7 +59,9 @@ final class IncentiveOptions {
         && !signer.get().equals(account)
         && options instanceof ChangeOptions change
         && !change.isDryRun()) {
-      throw options.wrongUsage("the key is that of " + signer.get() + ", not of " + account);
+      throw options
+          .output()
+          .wrongUsage("the key is that of " + signer.get() + ", not of " + account);
     }
     try (EvmConnection chain = access.connect()) {
       task.accept(
@@ -86,10 +88,12 @@ final class IncentiveOptions {
         chain,
         distributor(options, distributor, chain)
             .orElseThrow(() ->
-                options.wrongUsage(
-                    "no contracts of stake are known on chain "
-                        + chain.chainId()
-                        + ": give --rewards-address or --distributor-address; a devnet has them with --incentives")));
+                options
+                    .output()
+                    .wrongUsage(
+                        "no contracts of stake are known on chain "
+                            + chain.chainId()
+                            + ": give --rewards-address or --distributor-address; a devnet has them with --incentives")));
   }
 
   /** Returns the distributor that is named, or the published one if the chain is OP Mainnet. */
@@ -104,6 +108,6 @@ final class IncentiveOptions {
   }
 
   private static OperatorId address(ContractOptions options, String text) {
-    return options.checked(() -> TypedAddress.parse(text));
+    return options.output().checked(() -> TypedAddress.parse(text));
   }
 }

@@ -72,8 +72,10 @@ final class IncentiveSession {
     return contracts
         .performance()
         .orElseThrow(() ->
-            options.wrongUsage(
-                "this needs a network with performance rewards: give --rewards-address or REWARDS_CONTRACT_ADDRESS"));
+            options
+                .output()
+                .wrongUsage(
+                    "this needs a network with performance rewards: give --rewards-address or REWARDS_CONTRACT_ADDRESS"));
   }
 
   OperatorId address(IncentiveContract contract) {
@@ -83,8 +85,9 @@ final class IncentiveSession {
   /** Returns the account that the command is about. */
   OperatorId account() {
     return account.orElseThrow(() ->
-        options.wrongUsage(
-            options.noAccount().getMessage() + "; to look only, --account is enough"));
+        options
+            .output()
+            .wrongUsage(options.noAccount().getMessage() + "; to look only, --account is enough"));
   }
 
   /**
@@ -96,7 +99,7 @@ final class IncentiveSession {
             options
                 .variable("STAKING_ACCOUNT_ADDRESS")
                 .or(() -> options.variable("OPERATOR_ADDRESS"))
-                .map(text -> options.checked(() -> TypedAddress.parse(text))))
+                .map(text -> options.output().checked(() -> TypedAddress.parse(text))))
         .or(options::nodeAccount)
         .orElseGet(this::account);
   }
@@ -129,9 +132,11 @@ final class IncentiveSession {
 
   /** Refuses a recipient of tokens that could never move them again. */
   void requireRecipient(OperatorId recipient) {
-    requireUsable(options, Stream.of(recipient));
+    requireUsable(options.output(), Stream.of(recipient));
     if (contracts.addresses().containsValue(recipient)) {
-      throw options.wrongUsage(recipient + " is a contract of stake and rewards, and no wallet");
+      throw options
+          .output()
+          .wrongUsage(recipient + " is a contract of stake and rewards, and no wallet");
     }
   }
 

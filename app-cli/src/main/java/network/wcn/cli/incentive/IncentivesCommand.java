@@ -57,7 +57,7 @@ public final class IncentivesCommand extends CommandGroup {
 
   @Command(name = "status", description = "Prints contracts, parameters, funds and operators.")
   void status(@Mixin ContractOptions options, @Mixin IncentiveOptions incentives) {
-    incentives.run(options, session -> new IncentivesStatus(session).print(options));
+    incentives.run(options, session -> new IncentivesStatus(session).print(options.output()));
   }
 
   @Command(
@@ -72,7 +72,7 @@ public final class IncentivesCommand extends CommandGroup {
         session -> {
           Epoch next = Epoch.at(session.contracts().now()).plus(1);
           RewardParameters before = session.performance().parameters(next);
-          RewardParameters after = changes.applyTo(before, change);
+          RewardParameters after = changes.applyTo(before, change.output());
           JsonObject json =
               new JsonObject()
                   .put("from_epoch", next.number())
@@ -110,7 +110,7 @@ public final class IncentivesCommand extends CommandGroup {
       @Option(names = "--staking", description = "For stakers, who share it for this week.")
           boolean isForStakers) {
     if (amount.signum() == 0) {
-      throw change.wrongUsage("--tokens is more than 0");
+      throw change.output().wrongUsage("--tokens is more than 0");
     }
     incentives.run(
         change,
@@ -189,7 +189,8 @@ public final class IncentivesCommand extends CommandGroup {
         Stream.of(IncentiveContract.values())
             .filter(each -> each != IncentiveContract.TOKEN && each.label().equals(name))
             .findFirst()
-            .orElseThrow(() -> change.wrongUsage("\"" + name + "\" is none of " + CONTRACT));
+            .orElseThrow(
+                () -> change.output().wrongUsage("\"" + name + "\" is none of " + CONTRACT));
     send(
         change,
         incentives,
@@ -211,7 +212,7 @@ public final class IncentivesCommand extends CommandGroup {
     send(
         change,
         incentives,
-        new IncentiveCall.CloseEpochWithoutReport(change.checked(() -> new Epoch(number))),
+        new IncentiveCall.CloseEpochWithoutReport(change.output().checked(() -> new Epoch(number))),
         "Closes epoch " + number + " for good. Nobody is paid for it.");
   }
 
@@ -221,7 +222,7 @@ public final class IncentivesCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Option(names = "--epoch", required = true, description = "One that status lists in review.")
           int number) {
-    Epoch epoch = change.checked(() -> new Epoch(number));
+    Epoch epoch = change.output().checked(() -> new Epoch(number));
     incentives.run(
         change,
         session -> {

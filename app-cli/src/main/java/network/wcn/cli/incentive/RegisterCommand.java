@@ -53,11 +53,15 @@ final class RegisterCommand implements Runnable {
         new NetworkKey(
             Objects.requireNonNull(peer)
                 .publicKey()
-                .orElseThrow(
-                    () -> change.wrongUsage("--network-key is the peer ID of an Ed25519 key")));
+                .orElseThrow(() ->
+                    change.output().wrongUsage("--network-key is the peer ID of an Ed25519 key")));
     var call =
         new IncentiveCall.Register(
-            operator, owner, key, proof.signature(change), proof.deadline(change));
+            operator,
+            owner,
+            key,
+            proof.signature(change.output()),
+            proof.deadline(change.output()));
     if (!isForced) {
       requireInCluster(change, operator);
     }
@@ -72,9 +76,11 @@ final class RegisterCommand implements Runnable {
   /** The oracle finds no nodes for an address that the cluster does not list. */
   private static void requireInCluster(ContractOptions options, OperatorId operator) {
     if (!options.hasAddress()) {
-      options.note(
-          "Warning: without --contract-address it is not checked that the cluster lists "
-              + operator);
+      options
+          .output()
+          .note(
+              "Warning: without --contract-address it is not checked that the cluster lists "
+                  + operator);
       return;
     }
     options.run(cluster -> {

@@ -94,9 +94,9 @@ public final class RegistryCommands {
                 new RegistryMessage.Registration(
                     new NetworkKey(key.publicKey()),
                     owner,
-                    validity.deadline(options, session.contracts().now()));
+                    validity.deadline(options.output(), session.contracts().now()));
             passOn(
-                options,
+                options.output(),
                 "the network's owner",
                 "wcn admin incentives register --operator "
                     + operator
@@ -139,7 +139,7 @@ public final class RegistryCommands {
                 new RegistryMessage.Rotation(
                     operator,
                     new NetworkKey(newKey.publicKey()),
-                    validity.deadline(change, session.contracts().now()));
+                    validity.deadline(change.output(), session.contracts().now()));
             Bytes digest = session.performance().digest(message);
             new Transactions(session, change)
                 .add(
@@ -186,11 +186,11 @@ public final class RegistryCommands {
                 new RegistryMessage.OwnerChange(
                     session.operator(operator),
                     signer.account(),
-                    validity.deadline(options, session.contracts().now()));
+                    validity.deadline(options.output(), session.contracts().now()));
             Bytes digest = session.performance().digest(message);
             try {
               passOn(
-                  options,
+                  options.output(),
                   "the current owner",
                   "wcn operator transfer --operator "
                       + operator
@@ -245,7 +245,8 @@ public final class RegistryCommands {
           session -> {
             RegisteredOperator operator = session.operator(clusterAddress);
             var message =
-                new RegistryMessage.OwnerChange(operator, newOwner, consent.deadline(change));
+                new RegistryMessage.OwnerChange(
+                    operator, newOwner, consent.deadline(change.output()));
             Bytes byKey = currentKey(keyFile, operator).sign(session.performance().digest(message));
             Epoch running = Epoch.at(session.contracts().now());
             new Transactions(session, change)
@@ -254,7 +255,7 @@ public final class RegistryCommands {
                         operator.id(),
                         newOwner,
                         byKey,
-                        consent.signature(change),
+                        consent.signature(change.output()),
                         message.deadline()))
                 .send(
                     "Transfers operator "

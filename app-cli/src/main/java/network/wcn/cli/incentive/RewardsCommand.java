@@ -37,9 +37,11 @@ public final class RewardsCommand implements Runnable {
                       url -> new OracleClient(options.read(url, OracleClient.URL, "--oracle-url")));
           RewardSummary summary =
               RewardSummary.read(session.contracts(), session.accountToShow(), oracle);
-          options.answer(RewardText.summary(summary), summary.json());
+          options.output().answer(RewardText.summary(summary), summary.json());
           if (oracle.isEmpty() && summary.week().isPresent()) {
-            options.note("For this week's score give --oracle-url or " + ORACLE_VARIABLE + ".");
+            options
+                .output()
+                .note("For this week's score give --oracle-url or " + ORACLE_VARIABLE + ".");
           }
         });
   }

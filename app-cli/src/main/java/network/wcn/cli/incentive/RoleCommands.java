@@ -60,11 +60,14 @@ final class RoleCommands {
           Stream.of(Role.values())
               .filter(each -> each.label().equals(name.replace('-', '_')))
               .findFirst()
-              .orElseThrow(() -> change.wrongUsage("\"" + name + "\" is none of " + ROLES));
+              .orElseThrow(
+                  () -> change.output().wrongUsage("\"" + name + "\" is none of " + ROLES));
       if (role == Role.ADMIN) {
-        throw change.wrongUsage("the admin changes by wcn admin incentives transfer-admin");
+        throw change
+            .output()
+            .wrongUsage("the admin changes by wcn admin incentives transfer-admin");
       }
-      IncentiveSession.requireUsable(change, Stream.of(account));
+      IncentiveSession.requireUsable(change.output(), Stream.of(account));
       incentives.run(change, session -> set(session, role));
     }
 
@@ -102,7 +105,7 @@ final class RoleCommands {
 
     @Override
     public void run() {
-      incentives.run(options, session -> options.answer(roles(session.governance())));
+      incentives.run(options, session -> options.output().answer(roles(session.governance())));
     }
 
     private JsonObject roles(Governance governance) {
@@ -135,7 +138,7 @@ final class RoleCommands {
 
     @Override
     public void run() {
-      IncentiveSession.requireUsable(change, Stream.of(successor));
+      IncentiveSession.requireUsable(change.output(), Stream.of(successor));
       incentives.run(change, this::offer);
     }
 

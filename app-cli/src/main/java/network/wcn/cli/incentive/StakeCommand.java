@@ -48,7 +48,7 @@ public final class StakeCommand extends CommandGroup {
           BigInteger amount,
       @Option(names = "--weeks", required = true, description = WEEKS) int weeks,
       @Option(names = "--permanent", description = PERMANENT) boolean isPermanent) {
-    change.requireRange("--weeks", weeks, 1, MAX_WEEKS);
+    change.output().requireRange("--weeks", weeks, 1, MAX_WEEKS);
     send(
         change,
         incentives,
@@ -67,9 +67,9 @@ public final class StakeCommand extends CommandGroup {
       @Option(names = "--weeks", description = WEEKS) @Nullable Integer weeks,
       @Option(names = "--permanent", description = PERMANENT) boolean isPermanent) {
     if (weeks != null) {
-      change.requireRange("--weeks", weeks, 1, MAX_WEEKS);
+      change.output().requireRange("--weeks", weeks, 1, MAX_WEEKS);
     } else if (amount == null) {
-      throw change.wrongUsage("give --tokens, --weeks or both");
+      throw change.output().wrongUsage("give --tokens, --weeks or both");
     }
     BigInteger added = Objects.requireNonNullElse(amount, BigInteger.ZERO);
     send(
@@ -81,8 +81,9 @@ public final class StakeCommand extends CommandGroup {
                 added, Objects.requireNonNullElse(weeks, lock.permanentWeeks()));
           }
           if (isPermanent && amount != null) {
-            throw change.wrongUsage(
-                "make the lock permanent with --weeks alone, then add --tokens");
+            throw change
+                .output()
+                .wrongUsage("make the lock permanent with --weeks alone, then add --tokens");
           }
           if (weeks == null) {
             return new IncentiveCall.IncreaseLockAmount(added);

@@ -120,8 +120,15 @@ final class Transactions {
     for (int i = 0; i < calls.size(); i++) {
       IncentiveCall call = calls.get(i);
       CallReceipt receipt = options.send(account, () -> contracts.submit(call));
-      options.note(
-          "Transaction " + (i + 1) + " of " + calls.size() + " is done: " + receipt.transaction());
+      options
+          .output()
+          .note(
+              "Transaction "
+                  + (i + 1)
+                  + " of "
+                  + calls.size()
+                  + " is done: "
+                  + receipt.transaction());
       encoded.get(i).put("transaction", receipt.transaction());
       gasUsed += receipt.gasUsed();
     }
@@ -138,8 +145,8 @@ final class Transactions {
 
   /** Asks; with {@code --json} too the user sees before what will move. */
   static boolean isAgreed(ChangeOptions options, String text, JsonObject json) {
-    if (options.isJson()) {
-      options.note(text);
+    if (options.output().isJson()) {
+      options.output().note(text);
     }
     return options.isAgreed(text, json, true);
   }

@@ -97,13 +97,15 @@ final class UpgradeCommand implements Runnable {
     IncentiveContracts.EncodedCall encoded = session.contracts().encode(call);
     JsonObject json = Transactions.json(encoded).put("code_address", call.code());
     if (isCodeOnly) {
-      change.tell(
-          "%s: to %s, data 0x%s"
-              .formatted(call.contract().label(), encoded.to(), encoded.data().toHex()));
+      change
+          .output()
+          .tell(
+              "%s: to %s, data 0x%s"
+                  .formatted(call.contract().label(), encoded.to(), encoded.data().toHex()));
       return json;
     }
     CallReceipt receipt = change.send(session.account(), () -> session.contracts().submit(call));
-    change.note(call.contract().label() + " runs the code at " + call.code() + ".");
+    change.output().note(call.contract().label() + " runs the code at " + call.code() + ".");
     return json.put("transaction", receipt.transaction());
   }
 }

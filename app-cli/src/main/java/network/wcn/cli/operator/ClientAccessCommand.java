@@ -40,7 +40,7 @@ final class ClientAccessCommand extends CommandGroup {
 
     AuthorizedClient read(ContractOptions contract) {
       int[] indexes = namespaces.stream().mapToInt(Integer::intValue).toArray();
-      return contract.checked(() -> AuthorizedClient.of(peerId.orElseThrow(), indexes));
+      return contract.output().checked(() -> AuthorizedClient.of(peerId.orElseThrow(), indexes));
     }
   }
 
@@ -49,8 +49,11 @@ final class ClientAccessCommand extends CommandGroup {
     contract.run(session -> {
       List<JsonObject> clients =
           session.readableSelf().clients().stream().map(ContractText::json).toList();
-      contract.answer(
-          ContractText.blocks(clients).stripTrailing(), new JsonObject().put("clients", clients));
+      contract
+          .output()
+          .answer(
+              ContractText.blocks(clients).stripTrailing(),
+              new JsonObject().put("clients", clients));
     });
   }
 

@@ -86,8 +86,9 @@ final class NodeCommand extends CommandGroup {
     contract.run(session -> {
       List<JsonObject> nodes =
           session.readableSelf().nodes().stream().map(ContractText::json).toList();
-      contract.answer(
-          ContractText.blocks(nodes).stripTrailing(), new JsonObject().put("nodes", nodes));
+      contract
+          .output()
+          .answer(ContractText.blocks(nodes).stripTrailing(), new JsonObject().put("nodes", nodes));
     });
   }
 
@@ -105,7 +106,7 @@ final class NodeCommand extends CommandGroup {
       throw wrongUsage("a node needs --ip-address, --primary-port and --secondary-port");
     }
     NodeEndpoint blank = new NodeEndpoint(peerId, options.address, Optional.empty(), 0, 0);
-    NodeEndpoint node = contract.checked(() -> options.applyTo(blank));
+    NodeEndpoint node = contract.output().checked(() -> options.applyTo(blank));
     contract.change(session -> {
       List<NodeEndpoint> nodes = new ArrayList<>(session.readableSelf().nodes());
       if (nodes.stream().anyMatch(known -> known.peerId().equals(peerId))) {
@@ -127,7 +128,9 @@ final class NodeCommand extends CommandGroup {
       List<NodeEndpoint> nodes = new ArrayList<>(session.readableSelf().nodes());
       NodeEndpoint before = number.of(nodes);
       NodeEndpoint after =
-          contract.checked(() -> options.applyTo(peerId == null ? before : named(before, peerId)));
+          contract
+              .output()
+              .checked(() -> options.applyTo(peerId == null ? before : named(before, peerId)));
       nodes.set(number.index, after);
       return Change.of(
           "Updating Node " + number.index + ":\n",

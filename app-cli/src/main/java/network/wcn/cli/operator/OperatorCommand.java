@@ -84,8 +84,9 @@ public final class OperatorCommand extends ContractCommandGroup {
   void view(@Mixin ContractOptions contract) {
     contract.run(session -> {
       ClusterOperator self = session.self();
-      contract.answer(
-          ContractText.text(self, session.view()), ContractText.json(self, session.view()));
+      contract
+          .output()
+          .answer(ContractText.text(self, session.view()), ContractText.json(self, session.view()));
     });
   }
 
@@ -161,21 +162,23 @@ public final class OperatorCommand extends ContractCommandGroup {
       throw wrongUsage("--node needs --name");
     }
     if (nodes == null) {
-      contract.warnUnused("--name", "without --node");
-      contract.warnUnused("--region", "without --node");
-      contract.warnUnused("--organization", "without --node");
+      contract.output().warnUnused("--name", "without --node");
+      contract.output().warnUnused("--region", "without --node");
+      contract.output().warnUnused("--organization", "without --node");
     }
     contract.run(session -> {
       NodeOperator operator =
           name != null && nodes != null
-              ? contract.checked(() ->
-                  new NodeOperator(
-                          session.account(),
-                          name,
-                          nodes,
-                          List.of(),
-                          labels.applyTo(LabelOptions.ofNode(contract, Labels.NONE), contract))
-                      .requireWritable())
+              ? contract
+                  .output()
+                  .checked(() ->
+                      new NodeOperator(
+                              session.account(),
+                              name,
+                              nodes,
+                              List.of(),
+                              labels.applyTo(LabelOptions.ofNode(contract, Labels.NONE), contract))
+                          .requireWritable())
               : session.readableSelf();
       JsonObject info =
           new JsonObject()
@@ -191,10 +194,13 @@ public final class OperatorCommand extends ContractCommandGroup {
           operator.nodes().stream()
               .map(node -> " --node " + quoted(ContractText.line(node)))
               .collect(Collectors.joining());
-      contract.answer(
-          "%s\nThe owner adds it by:\nwcn admin operator add --id %s --name %s%s%s"
-              .formatted(info, operator.id(), quoted(operator.name()), labelOptions, nodeOptions),
-          info);
+      contract
+          .output()
+          .answer(
+              "%s\nThe owner adds it by:\nwcn admin operator add --id %s --name %s%s%s"
+                  .formatted(
+                      info, operator.id(), quoted(operator.name()), labelOptions, nodeOptions),
+              info);
     });
   }
 
