@@ -237,6 +237,7 @@ class DevnetIT {
         "a\t1\nb\t2\n",
         network.owner("client", "hscan", "box", encrypted, next, "--secret-file=" + file).out());
     assertEquals(
-        "b\t2\n", network.owner("client", "hscan", "box", encrypted, next, "--skip-unreadable").out());
+        "b\t2\n",
+        network.owner("client", "hscan", "box", encrypted, next, "--skip-unreadable").out());
   }
 }

@@ -1,8 +1,8 @@
 package network.wcn.devnet;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -132,7 +132,8 @@ class MovedViewIT {
       assertEquals("127.0.0.1", voter.get("host").asText());
       assertEquals("leader", voter.get("state").asText());
       String backup = directory.resolve("view").toString();
-      JsonNode exported = wcn(devnet, "admin", "export", backup, "--json", "--from-voter", url).json();
+      JsonNode exported =
+          wcn(devnet, "admin", "export", backup, "--json", "--from-voter", url).json();
       assertEquals(address, exported.get("contract_address").asText());
     } finally {
       devnet.kill(List.of(ServerName.voter(1)));
@@ -165,7 +166,8 @@ class MovedViewIT {
       network.operator(1, "operator", "rename", "--name", "newer", "--yes");
       network.awaitEveryNode();
       assertEquals(
-          "leader", network.operator(1, "status", "--json").json().at("/voters/members/0/state").asText());
+          "leader",
+          network.operator(1, "status", "--json").json().at("/voters/members/0/state").asText());
       ContractView newer = viewOf(devnet);
       devnet.kill(ServerName.voter(1));
       FileTree.remove(Program.JAVA.dataOf(network.file().find(ServerName.voter(1)).server()));

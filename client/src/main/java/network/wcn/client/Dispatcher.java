@@ -1,6 +1,5 @@
 package network.wcn.client;
 
-import network.wcn.wire.identity.SecretKey;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -35,6 +34,7 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.StorageCodec;
 
 /**

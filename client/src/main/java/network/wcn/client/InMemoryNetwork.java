@@ -1,21 +1,21 @@
 package network.wcn.client;
 
-import java.util.ArrayDeque;
-import java.util.function.Consumer;
-import java.util.Deque;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import network.wcn.domain.identity.OperatorId;
-import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageResponse;
@@ -56,7 +56,11 @@ public final class InMemoryNetwork {
   private final InMemoryStore store = new InMemoryStore();
 
   /** Only a name: nothing is sent there. */
-  private final ClientNode node = new ClientNode(Optional.of(OperatorId.ZERO), SecretKey.random().peerId(), Addresses.parse("127.0.0.1", 1));
+  private final ClientNode node =
+      new ClientNode(
+          Optional.of(OperatorId.ZERO),
+          SecretKey.random().peerId(),
+          Addresses.parse("127.0.0.1", 1));
 
   private final AtomicLong unixMicros = new AtomicLong(WallClock.system().unixMicros());
   private volatile boolean isAvailable = true;

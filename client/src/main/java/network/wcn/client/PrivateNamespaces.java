@@ -1,32 +1,32 @@
 package network.wcn.client;
 
-import network.wcn.wire.json.ApiResult;
-import java.util.ArrayList;
-import network.wcn.domain.client.AttemptFailure;
-import network.wcn.wire.json.AuthJson;
-import java.util.concurrent.BlockingQueue;
-import java.util.function.Consumer;
-import network.wcn.port.time.Deadline;
-import java.time.Duration;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
-import network.wcn.port.rpc.LinkException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.List;
-import network.wcn.wire.MalformedMessageException;
 import java.util.Map;
-import network.wcn.domain.identity.Namespace;
 import java.util.Optional;
-import network.wcn.domain.identity.PeerId;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.auth.TokenRequest;
+import network.wcn.domain.client.AttemptFailure;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
-import network.wcn.wire.identity.SecretKey;
-import java.util.Set;
-import network.wcn.domain.api.StorageMethod;
+import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
-import java.util.concurrent.TimeUnit;
-import network.wcn.domain.auth.TokenRequest;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.json.ApiResult;
+import network.wcn.wire.json.AuthJson;
 
 /**
  * Gives a client access to its private namespaces: gets access tokens, and shows them to nodes.

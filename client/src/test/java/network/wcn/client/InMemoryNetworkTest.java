@@ -1,9 +1,5 @@
 package network.wcn.client;
 
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import network.wcn.client.OperationException.Kind;
 import network.wcn.domain.Bytes;
@@ -21,6 +19,8 @@ import network.wcn.wire.encryption.UnreadableValueException;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class InMemoryNetworkTest extends RecordsSuite {
   private static final Duration HOUR = Duration.ofHours(1);
@@ -119,12 +119,15 @@ class InMemoryNetworkTest extends RecordsSuite {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NO_NODE", "OVERLOADED", "CLOSED", "THROTTLED"})
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"NO_NODE", "OVERLOADED", "CLOSED", "THROTTLED"})
   void aStagedFailureHitsOneRequestAndChangesNothing(Kind kind) {
     Records ours = client.privateNamespace(SecretKey.random());
     network.failNext(kind);
 
-    OperationException failed = assertThrows(OperationException.class, () -> ours.set("key", "value", HOUR));
+    OperationException failed =
+        assertThrows(OperationException.class, () -> ours.set("key", "value", HOUR));
 
     assertEquals(kind, failed.kind());
     assertEquals(Optional.empty(), ours.get("key"));
@@ -135,7 +138,8 @@ class InMemoryNetworkTest extends RecordsSuite {
     network.failNextWriteAfterApplying(Kind.TIMEOUT);
     assertEquals(Optional.empty(), records.get("key"));
 
-    OperationException failed = assertThrows(OperationException.class, () -> records.set("key", "value", HOUR));
+    OperationException failed =
+        assertThrows(OperationException.class, () -> records.set("key", "value", HOUR));
 
     assertEquals(Kind.TIMEOUT, failed.kind());
     assertEquals(Optional.of("value"), records.getString("key"));

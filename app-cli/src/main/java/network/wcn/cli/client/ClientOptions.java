@@ -102,7 +102,9 @@ final class ClientOptions extends Output {
     SecretKey key = secretKey(file);
     Function<WcnClient, Records> records = namespace.opener(file, this);
     Consumer<WcnClientBuilder> settings =
-        encryption.settings(namespace.isEncrypted(), this).andThen(builder -> builder.secretKey(key));
+        encryption
+            .settings(namespace.isEncrypted(), this)
+            .andThen(builder -> builder.secretKey(key));
     try (WcnClient client =
         isDirect ? connectDirectly(nodes, settings, clusterKey(file)) : connect(nodes, settings)) {
       Records opened = records.apply(client);
@@ -152,7 +154,8 @@ final class ClientOptions extends Output {
     return client(nodes, settings).connectTimeout(timeout).connect();
   }
 
-  private WcnClient connectDirectly(List<ClientNode> nodes, Consumer<WcnClientBuilder> settings, ClusterKey clusterKey) {
+  private WcnClient connectDirectly(
+      List<ClientNode> nodes, Consumer<WcnClientBuilder> settings, ClusterKey clusterKey) {
     return client(nodes, settings)
         .clusterKey(clusterKey)
         .directCalls(true)

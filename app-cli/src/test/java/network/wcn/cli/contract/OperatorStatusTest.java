@@ -77,7 +77,8 @@ class OperatorStatusTest {
             .replace("\"calm\",", "\"calm\", \"region\": \"eu\",");
 
     List<String> lines =
-        OperatorStatus.of(new ObjectMapper().readTree(page), Optional.empty()).lines(Optional.empty());
+        OperatorStatus.of(new ObjectMapper().readTree(page), Optional.empty())
+            .lines(Optional.empty());
 
     assertTrue(lines.getFirst().endsWith(" in eu, holds 65,536 shards"), lines::toString);
     assertTrue(
@@ -87,7 +88,8 @@ class OperatorStatusTest {
                 "eu                       4         4  65,536 shards have no quorum")),
         lines::toString);
     assertTrue(
-        status(Optional.empty()).lines(Optional.empty()).stream().noneMatch(line -> line.contains("region")));
+        status(Optional.empty()).lines(Optional.empty()).stream()
+            .noneMatch(line -> line.contains("region")));
   }
 
   @Test

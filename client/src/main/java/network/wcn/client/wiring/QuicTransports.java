@@ -1,7 +1,7 @@
 package network.wcn.client.wiring;
 
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Optional;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;

@@ -81,7 +81,7 @@ class ReplicaServiceTest {
               new StallWatch(Duration.ofMinutes(1), Ticker.system()),
               Ticker.system()),
           new Forwarder(views, new FakeReplicas(), TestNetwork.CLOCK, Metrics.none()),
- InboundCall::fail,
+          InboundCall::fail,
           TestNetwork.CLOCK,
           Ticker.system());
 
