@@ -20,7 +20,7 @@ import network.wcn.port.rpc.LinkException;
 final class PlacementSupport {
   /** What the owner is told before a network leaves strategy 0. */
   static final String WARNING =
-      "nodes and clients of the reference, and of wcn-java up to 57fff672, know no placement and stop working with it";
+      "nodes and clients of the reference, and of wcn-java up to 0.2.0, know no placement and stop working with it";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
