@@ -183,9 +183,16 @@ public final class ContractSession {
             new OperatorEntry(operator.id(), codec.encodeWithKeyCheck(operator, maxSizeBytes)));
   }
 
-  /** Returns the call that replaces all data of an operator by those of {@code changed}. */
+  /**
+   * Returns the call that replaces all data of an operator by those of {@code changed}. A missing
+   * check value alone is no reason for a transaction: then the call repeats the stored data.
+   */
   public ContractCall update(NodeOperator changed) {
-    return new ContractCall.UpdateNodeOperatorData(changed.id(), entry(changed).data());
+    OperatorEntry next = entry(changed);
+    OperatorEntry plain =
+        new OperatorEntry(changed.id(), new OperatorDataCodec(clusterKey()).encode(changed));
+    boolean isStored = view().operatorSlots().contains(Optional.of(plain));
+    return new ContractCall.UpdateNodeOperatorData(changed.id(), (isStored ? plain : next).data());
   }
 
   public NetworkSettings settings() {
