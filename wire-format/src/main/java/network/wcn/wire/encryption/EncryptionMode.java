@@ -3,10 +3,10 @@ package network.wcn.wire.encryption;
 /**
  * In which format a client encrypts values, and which formats it reads.
  *
- * <p>Format 1 is that of the reference and of this library up to revision bb616871. It hides a
- * value, but an operator can move it to another key, or replace it by an empty one. Format 2 binds
- * each value to its namespace, key and field. Every mode reads format 2. The modes stand in the
- * order in which programs that share a namespace move through them.
+ * <p>Format 1 is that of the reference and of this library up to release 0.3.0. It hides a value,
+ * but an operator can move it to another key, or replace it by an empty one. Format 2 binds each
+ * value to its namespace, key and field. Every mode reads format 2. The modes stand in the order in
+ * which programs that share a namespace move through them.
  *
  * @see "client/README.md#upgrading-encrypted-values"
  */
