@@ -2,7 +2,9 @@ package network.wcn.app.node.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,7 +32,17 @@ class LockdownCommandTest {
   }
 
   @Test
-  void failsWhereTheFileCannotBeWritten() {
-    assertEquals(1, run(directory.resolve("missing").resolve("lockdown"), "lockdown"));
+  void failsWhereTheFileCannotBeWritten() throws IOException {
+    Path noDirectory = Files.createFile(directory.resolve("file"));
+
+    assertEquals(1, run(noDirectory.resolve("lockdown"), "lockdown"));
+  }
+
+  @Test
+  void aMissingDirectoryDoesNotPreventALockdown() {
+    Path file = directory.resolve("missing").resolve("lockdown");
+
+    assertEquals(0, run(file, "lockdown"));
+    assertTrue(Files.exists(file));
   }
 }
