@@ -17,6 +17,7 @@ import network.wcn.cli.Main;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.ChildProcess;
+import network.wcn.wire.identity.AddressChecksum;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +91,8 @@ class KmsSigningIT {
 
     String deployed = run(ExitStatus.DONE, CREDENTIALS, deployWith(KmsStandIn.KEY));
 
-    assertTrue(deployed.contains("Smart-contract address: " + contract), deployed);
+    assertTrue(
+        deployed.contains("Smart-contract address: " + AddressChecksum.addTo(contract)), deployed);
     assertSignedRequest("FROMVARIABLES");
 
     Files.writeString(
