@@ -31,6 +31,7 @@ import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.CommandRun;
+import network.wcn.wire.identity.AddressChecksum;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.SettingsCodec;
 
@@ -317,7 +318,9 @@ final class ChainDay {
     String heir = network.file().operators().getFirst().id();
     CommandRun _ = network.owner("admin", "ownership", "transfer", "--new-owner", heir, "--yes");
     CommandRun accepted = network.operator(1, "admin", "ownership", "accept", "--yes");
-    assertTrue(accepted.out().endsWith("\nOK. " + heir + " is the new owner\n"), accepted.out());
+    assertTrue(
+        accepted.out().endsWith("\nOK. " + AddressChecksum.addTo(heir) + " is the new owner\n"),
+        accepted.out());
     assertEquals(heir, network.view().get("owner").asText());
   }
 
