@@ -110,11 +110,11 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.basedir}/../packaging</root>
-                <root>${project.basedir}/../examples/mailbox/src/main/java</root>
+                <!-- Below its module-info.java, which needs the bundled client. -->
+                <root>${project.basedir}/../examples/mailbox/src/main/java/com</root>
                 <root>${project.basedir}/../examples/mailbox/src/test/java</root>
               </compileSourceRoots>
               <testExcludes>
-                <exclude>module-info.java</exclude>
                 <exclude>target/**</exclude>
               </testExcludes>
               <outputDirectory>${project.build.directory}/other-classes</outputDirectory>
