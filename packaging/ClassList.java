@@ -56,7 +56,7 @@ void main(String[] arguments) throws IOException {
 /** Returns the jars of a class path, and those that their manifests name. */
 static List<Path> jars(String classPath) throws IOException {
   List<Path> jars = new ArrayList<>();
-  for (String name : classPath.split(":")) {
+  for (String name : classPath.split(":", -1)) {
     jars.add(Path.of(name));
     try (JarFile jar = new JarFile(name)) {
       Optional.ofNullable(jar.getManifest())

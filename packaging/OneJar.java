@@ -1,3 +1,5 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -84,7 +86,8 @@ static void merge(Path jar, Map<String, byte[]> files, Path natives, ClassLoader
         files.merge(
             name,
             content,
-            (first, second) -> (new String(first) + "\n" + new String(second)).getBytes());
+            (first, second) ->
+                (new String(first, UTF_8) + "\n" + new String(second, UTF_8)).getBytes(UTF_8));
       } else {
         files.putIfAbsent(name, name.endsWith(".class") ? renewed(content, all) : content);
       }
