@@ -17,6 +17,7 @@
     <module>adapter-tck</module>
     <module>wire-format</module>
     <module>adapters-quic</module>
+    <module>adapters-memory</module>
     <module>adapters-rocksdb</module>
     <module>adapters-lmdb</module>
     <module>adapters-evm</module>
@@ -27,7 +28,11 @@
     <module>app-db</module>
     <module>app-node</module>
     <module>app-voter</module>
+    <module>app-oracle</module>
     <module>app-cli</module>
+    <module>app-server</module>
+    <module>client-apps</module>
+    <module>devnet</module>
     <module>simulator</module>
     <module>arch-tests</module>
     <module>bench</module>
@@ -203,6 +208,31 @@
       <dependency>
         <groupId>network.wcn</groupId>
         <artifactId>wcn-app-voter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-adapters-memory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-app-oracle</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-app-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-client-apps</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-devnet</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

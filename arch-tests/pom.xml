@@ -81,6 +81,26 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-adapters-memory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-oracle</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-client-apps</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-devnet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-app-base</artifactId>
     </dependency>
     <!-- Optional for the client, but one of its public types shows it. -->
