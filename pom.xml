@@ -14,6 +14,7 @@
   <modules>
     <module>core-domain</module>
     <module>ports</module>
+    <module>anvil</module>
     <module>adapter-tck</module>
     <module>wire-format</module>
     <module>adapters-quic</module>
@@ -133,6 +134,11 @@
       <dependency>
         <groupId>network.wcn</groupId>
         <artifactId>wcn-ports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-anvil</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

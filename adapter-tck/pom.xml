@@ -23,6 +23,10 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-wire-format</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-anvil</artifactId>
+    </dependency>
     <!-- Optional: only CommandRun and RecordedValues need these two, and their users have them. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

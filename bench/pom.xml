@@ -12,7 +12,7 @@
 
   <artifactId>wcn-bench</artifactId>
   <name>bench</name>
-  <description>The developer's tools: a network on this machine, load, benchmarks.</description>
+  <description>The developer's tools: load, benchmarks, and tests of whole networks.</description>
 
   <dependencies>
     <dependency>

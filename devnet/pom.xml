@@ -17,6 +17,10 @@
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-anvil</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-app-cli</artifactId>
     </dependency>
     <dependency>

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import network.wcn.bench.InstalledMain;
+import network.wcn.cli.Main;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Help.Ansi;
  */
 void main(String[] arguments) throws IOException {
   Path folders = Path.of(arguments[0]);
-  CommandLine wcn = InstalledMain.commandLine();
+  CommandLine wcn = Main.commandLine();
   write(
       folders.resolve("wcn/share/bash-completion/completions/wcn"), AutoComplete.bash("wcn", wcn));
   writePage(folders, "wcn", wcn, arguments[1]);

@@ -3,12 +3,15 @@ package network.wcn.cli;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.cli.admin.AdminCommand;
 import network.wcn.cli.client.ClientCommand;
 import network.wcn.cli.contract.OptionTypes;
@@ -24,7 +27,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
 
-/** Starts the {@code wcn} command for operators, owners and clients. */
+/** Starts {@code wcn}: the commands of this module, and every {@link TopLevelCommand}. */
 @Command(
     name = "wcn",
     description = "Keys, a client, and the commands of operators and of a network's owner.",
@@ -42,17 +45,14 @@ public final class Main extends CommandGroup {
 
   /** Returns what is needed for a call, or the whole command line. */
   public static CommandLine commandLine(String... called) {
-    return commandLine(CommandLine.defaultFactory(), Map.of(), called);
+    return commandLine(CommandLine.defaultFactory(), called);
   }
 
   /**
    * Returns the command line for a call, with only the group that is called if there is one:
    * reading the options of all takes a third of a second.
-   *
-   * @param more groups beside those here, by name
    */
-  public static CommandLine commandLine(
-      IFactory factory, Map<String, Supplier<Object>> more, String... called) {
+  public static CommandLine commandLine(IFactory factory, String... called) {
     String name = called.length == 0 ? "" : called[0];
     String command = called.length < 2 ? "" : called[1];
     Map<String, Supplier<Object>> groups = new LinkedHashMap<>();
@@ -61,14 +61,26 @@ public final class Main extends CommandGroup {
     groups.put("client", () -> CommandShell.group(new ClientCommand(), factory, command));
     groups.put("operator", () -> OperatorCommand.group(factory, command));
     groups.put("admin", () -> AdminCommand.group(factory, command));
-    groups.putAll(more);
-    if (groups.containsKey(name) || name.equals("--version") || name.equals("-V")) {
+    boolean asksForVersion = name.equals("--version") || name.equals("-V");
+    if (!groups.containsKey(name) && !asksForVersion) {
+      groups.putAll(ofOtherModules());
+    }
+    if (groups.containsKey(name) || asksForVersion) {
       groups.keySet().retainAll(Set.of(name));
     }
     CommandLine all = CommandShell.of(new Main(), factory);
     groups.values().forEach(group -> all.addSubcommand(group.get()));
     // Again, since it holds only for the commands that are there when it is set.
     return OptionTypes.register(all.setCaseInsensitiveEnumValuesAllowed(true));
+  }
+
+  /** Returns the commands that the class path adds, in the order of their names. */
+  private static Map<String, Supplier<Object>> ofOtherModules() {
+    Map<String, Supplier<Object>> commands = new TreeMap<>();
+    ServiceLoader.load(TopLevelCommand.class).stream()
+        .forEach(
+            found -> commands.put(found.type().getAnnotation(Command.class).name(), found::get));
+    return commands;
   }
 
   @Override

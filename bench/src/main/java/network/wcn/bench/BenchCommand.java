@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.bench.deprecated.BackupBenchCommand;
 import network.wcn.bench.deprecated.StorageBenchCommand;
 import network.wcn.bench.load.Callers;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Option;
       BackupBenchCommand.class
     },
     footer = {"", "Exit status: 0 done, 1 failed or a wrong answer, 2 wrong usage."})
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
   @Mixin private LoadOptions load = new LoadOptions();
 
   @Option(

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.simulator.SeededBugs;
 import network.wcn.simulator.Simulation;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Spec;
       "",
       "Exit status: 0 every promise was kept, 1 a seed failed or a bug stayed unnoticed, 2 wrong usage."
     })
-public final class SimulateCommand implements Callable<Integer> {
+public final class SimulateCommand implements Callable<Integer>, TopLevelCommand {
   private static final long MAX_NEW_SEEDS = 1_000_000_000_000L;
   private static final int PROGRESS_EVERY = 100;
 

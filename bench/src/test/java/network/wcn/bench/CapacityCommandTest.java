@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.cli.Main;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.Test;
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,7 @@ class MovedViewIT {
     Devnet devnet = new Devnet(directory);
     String backup = directory.resolve("view").toString();
     ContractView onChain;
-    try (DevelopmentChain chain = DevelopmentChain.start(ProjectDirectory.root())) {
+    try (Anvil chain = Anvil.start(ProjectDirectory.root())) {
       DevnetFile file =
           new DevnetPlan(directory, 5, 2, chain.port(), 3_600, 0, List.of(Region.EU, Region.US))
               .draw()

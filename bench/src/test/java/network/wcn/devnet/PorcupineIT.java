@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;

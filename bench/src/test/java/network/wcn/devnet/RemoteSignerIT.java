@@ -16,9 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.bench.Main;
-import network.wcn.tck.chain.DevelopmentChain;
+import network.wcn.cli.Main;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +43,7 @@ class RemoteSignerIT {
 
   @BeforeEach
   void deploy() {
-    DevelopmentChain chain = opened(DevelopmentChain.start(ProjectDirectory.root()));
+    Anvil chain = opened(Anvil.start(ProjectDirectory.root()));
     network = new DevnetPlan(directory, 5, 2, chain.port(), 3_600).draw();
     new NetworkDirectory(directory).create(network);
     ChainMain.deploy(chain, network);

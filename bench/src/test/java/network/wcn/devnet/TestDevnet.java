@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.metrics.PrometheusText;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import network.wcn.cli.NetworkFile;
 import network.wcn.client.ClientNode;
 import network.wcn.client.Records;

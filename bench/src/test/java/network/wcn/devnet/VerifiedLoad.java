@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 
 /**
  * Runs {@code wcn bench --verify} again and again while a test changes a network. No operation may

@@ -1,89 +1,24 @@
 package network.wcn.tck.chain;
 
-import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.List;
-import java.util.Locale;
-import network.wcn.tck.process.ChildProcess;
+import network.wcn.anvil.NpmPackages;
 
-/**
- * Installs from npm what tests and devnets need to run the smart contract: anvil, which is a
- * blockchain on this machine, and the Solidity compiler with its libraries.
- *
- * <p>They go below {@code .build}, once for each content of {@code package-lock.json}; after that
- * no network is needed.
- */
+/** Gives tests anvil and the Solidity compiler with its libraries; see {@link NpmPackages}. */
 public final class ContractPackages {
-  /** Environment variable that names an anvil to use instead of the one from npm. */
-  private static final String ANVIL_VARIABLE = "WCN_ANVIL";
-
   private ContractPackages() {}
 
   /** Returns the directory {@code node_modules}, after installing the packages if necessary. */
   public static Path install(Path projectRoot) {
-    return install(projectRoot, projectRoot.resolve("adapters-evm/contracts"));
+    return NpmPackages.install(projectRoot);
   }
 
   /** Does the same for the {@code package-lock.json} in the directory {@code sources}. */
-  public static synchronized Path install(Path projectRoot, Path sources) {
-    try {
-      String content = Files.readString(sources.resolve("package-lock.json"));
-      Path directory =
-          projectRoot.resolve(".build/contracts-" + Integer.toHexString(content.hashCode()));
-      Files.createDirectories(directory);
-      Path installed = directory.resolve("installed");
-      // Other processes may install at the same time.
-      try (FileChannel channel =
-              FileChannel.open(
-                  directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-          var _ = channel.lock()) {
-        if (!Files.exists(installed)) {
-          runNpm(sources, directory);
-          Files.createFile(installed);
-        }
-      }
-      return directory.resolve("node_modules");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while npm ran", e);
-    } catch (IOException e) {
-      throw new IllegalStateException(
-          "the packages of %s cannot be installed. That needs Node.js 20 or newer and a network connection, unless %s names an anvil: %s"
-              .formatted(sources, ANVIL_VARIABLE, e.getMessage()),
-          e);
-    }
-  }
-
-  private static void runNpm(Path sources, Path directory)
-      throws IOException, InterruptedException {
-    for (String file : List.of("package.json", "package-lock.json")) {
-      Files.copy(
-          sources.resolve(file), directory.resolve(file), StandardCopyOption.REPLACE_EXISTING);
-    }
-    ChildProcess.run(
-        new ProcessBuilder("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund")
-            .directory(directory.toFile()));
+  public static Path install(Path projectRoot, Path sources) {
+    return NpmPackages.install(projectRoot, sources);
   }
 
   /** Returns the program file of anvil, after installing it if necessary. */
   public static Path anvil(Path projectRoot) {
-    String chosen = System.getenv(ANVIL_VARIABLE);
-    if (chosen != null) {
-      return Path.of(chosen);
-    }
-    String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
-    String architecture = System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
-    String platform = (system.startsWith("mac") ? "darwin" : system) + "-" + architecture;
-    Path program = install(projectRoot).resolve("@foundry-rs/anvil-" + platform + "/bin/anvil");
-    if (!Files.isExecutable(program)) {
-      throw new IllegalStateException(
-          "npm has no anvil for this machine (expected %s). Install Foundry and name its anvil with %s"
-              .formatted(program, ANVIL_VARIABLE));
-    }
-    return program;
+    return NpmPackages.anvil(projectRoot);
   }
 }

@@ -1,204 +1,63 @@
 package network.wcn.tck.chain;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
+import network.wcn.anvil.Anvil;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.tck.process.ChildProcess;
 
-/**
- * Runs a private EVM blockchain on this machine, for devnets and tests. It is an anvil process.
- *
- * <p>It serves HTTP and WebSocket on one port, mines a block for each transaction, and gives money
- * to the accounts of the mnemonic "test test ... junk", whose keys are public.
- */
+/** A private EVM blockchain for a test. Each method is that of {@link Anvil}. */
 public final class DevelopmentChain implements AutoCloseable {
-  public static final long CHAIN_ID = 31_337;
+  public static final long CHAIN_ID = Anvil.CHAIN_ID;
 
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
-  private static final Pattern LISTENING = Pattern.compile("Listening on \\S*:(\\d+)");
-  private static final Pattern RESULT = Pattern.compile("\"result\":\"?([^\"}]*)");
-  private static final String NEW_BLOCK = "Block Number: ";
+  private final Anvil anvil;
 
-  /** 1,000 ether in wei. */
-  private static final String FUNDS = "0x3635c9adc5dea00000";
-
-  private final ChildProcess process;
-  private final int port;
-  private final Optional<Path> state;
-
-  private DevelopmentChain(ChildProcess process, int port, Optional<Path> state) {
-    this.process = process;
-    this.port = port;
-    this.state = state;
+  private DevelopmentChain(Anvil anvil) {
+    this.anvil = anvil;
   }
 
-  /** Starts a chain on a free port, with more {@code options} of anvil. Its data is not kept. */
   public static DevelopmentChain start(Path projectRoot, String... options) {
-    return start(projectRoot, 0, Optional.empty(), options);
+    return new DevelopmentChain(Anvil.start(projectRoot, options));
   }
 
-  /** Starts a chain that continues from the file {@code state}, also after it was killed. */
   public static DevelopmentChain start(Path projectRoot, int port, Path state) {
-    return start(projectRoot, port, Optional.of(state));
+    return new DevelopmentChain(Anvil.start(projectRoot, port, state));
   }
 
-  private static DevelopmentChain start(
-      Path projectRoot, int port, Optional<Path> state, String... options) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                ContractPackages.anvil(projectRoot).toString(),
-                "--port",
-                Integer.toString(port),
-                "--chain-id",
-                Long.toString(CHAIN_ID),
-                "--hardfork",
-                "prague",
-                "--accounts",
-                "20"));
-    command.addAll(List.of(options));
-    state
-        .filter(Files::exists)
-        .ifPresent(file -> command.addAll(List.of("--load-state", file.toString())));
-    try {
-      ChildProcess process = ChildProcess.start(new ProcessBuilder(command));
-      int listening = Integer.parseInt(process.awaitLine(LISTENING).group(1));
-      DevelopmentChain chain = new DevelopmentChain(process, listening, state);
-      process.onShutdown(chain::close);
-      Thread.ofVirtual().name("anvil-output").start(chain::follow);
-      return chain;
-    } catch (IOException e) {
-      throw new IllegalStateException("anvil cannot be started by " + command, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while anvil started", e);
-    }
-  }
-
-  /** Saves each block, several at once if they come fast. */
-  private void follow() {
-    try {
-      boolean isUnsaved = false;
-      for (var line = process.nextLine(); line.isPresent(); line = process.nextLine()) {
-        isUnsaved |= line.get().contains(NEW_BLOCK);
-        if (isUnsaved && !process.hasNextLine()) {
-          save();
-          isUnsaved = false;
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    } catch (IllegalStateException | UncheckedIOException e) {
-      process.close(); // It must not go on unsaved.
-      throw e;
-    }
-  }
-
-  /** Replaces the chain's file, which is always whole. */
-  private synchronized void save() {
-    if (state.isEmpty()) {
-      return;
-    }
-    byte[] compressed = HexFormat.of().parseHex(call("anvil_dumpState", "").substring(2));
-    Path next = state.get().resolveSibling(state.get().getFileName() + ".next");
-    try (GZIPInputStream content = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
-      Files.copy(content, next, StandardCopyOption.REPLACE_EXISTING);
-      Files.move(next, state.get(), StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private String call(String method, String parameters) {
-    return call(port, method, parameters);
-  }
-
-  /** Makes a JSON-RPC call and returns its result, a text or a literal. */
   public static String call(int port, String method, String parameters) {
-    String body =
-        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}"
-            .formatted(method, parameters);
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    try {
-      String answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
-      Matcher result = RESULT.matcher(answer);
-      if (result.find()) {
-        return result.group(1);
-      }
-      throw new IllegalStateException("anvil answers " + method + " with " + answer);
-    } catch (IOException e) {
-      throw new IllegalStateException("anvil does not answer " + method, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while anvil was asked for " + method, e);
-    }
+    return Anvil.call(port, method, parameters);
+  }
+
+  public static void fund(int port, List<OperatorId> accounts) {
+    Anvil.fund(port, accounts);
+  }
+
+  public static void moveTo(int port, long timeSeconds) {
+    Anvil.moveTo(port, timeSeconds);
+  }
+
+  public static boolean hasContract(int port, OperatorId address) {
+    return Anvil.hasContract(port, address);
   }
 
   public int port() {
-    return port;
+    return anvil.port();
   }
 
   public URI httpUrl() {
-    return URI.create("http://127.0.0.1:" + port);
+    return anvil.httpUrl();
   }
 
   public URI webSocketUrl() {
-    return URI.create("ws://127.0.0.1:" + port);
+    return anvil.webSocketUrl();
   }
 
-  /** Returns the process, for tests that stop and continue it. */
   public ProcessHandle process() {
-    return process.handle();
+    return anvil.process();
   }
 
-  /** Gives each account 1,000 ether on the chain at {@code port} of this machine. */
-  public static void fund(int port, List<OperatorId> accounts) {
-    for (OperatorId account : accounts) {
-      call(port, "anvil_setBalance", "\"%s\",\"%s\"".formatted(account, FUNDS));
-    }
-  }
-
-  /** Moves the clock of the chain at {@code port} ahead to a Unix time, and mines a block. */
-  public static void moveTo(int port, long timeSeconds) {
-    call(port, "evm_mine", Long.toString(timeSeconds));
-  }
-
-  /** Returns whether the chain at {@code port} of this machine has a contract at this address. */
-  public static boolean hasContract(int port, OperatorId address) {
-    try {
-      return !call(port, "eth_getCode", "\"%s\",\"latest\"".formatted(address)).equals("0x");
-    } catch (IllegalStateException _) {
-      // There is no chain yet.
-      return false;
-    }
-  }
-
-  /** Saves the state and ends the process. A second call does nothing. */
   @Override
   public void close() {
-    try (process) {
-      if (process.handle().isAlive()) {
-        save();
-      }
-    }
+    anvil.close();
   }
 }

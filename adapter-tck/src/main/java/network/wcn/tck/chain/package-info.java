@@ -1,5 +1,5 @@
 /**
- * Runs a private EVM blockchain on this machine, for devnets and tests. Start at {@link
+ * Runs a private EVM blockchain on this machine, for tests. Start at {@link
  * network.wcn.tck.chain.DevelopmentChain}.
  */
 @NullMarked

@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs another program for tests and devnets: reads its output line by line, and kills it at the
- * latest when this process ends.
+ * Runs another program for tests: reads its output line by line, and kills it at the latest when
+ * this process ends.
  *
  * <p>Standard output and standard error are one stream of lines, for one thread at a time.
  */

@@ -8,6 +8,7 @@ import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
+import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.ProcessText;
 import picocli.CommandLine.Command;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Settings are the server's variables (SECRET_KEY, RAFT_DIR, RAFT_VOTERS, ...).",
       "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
     })
-public final class VoterCommand extends CommandGroup {
+public final class VoterCommand extends CommandGroup implements TopLevelCommand {
   private final Map<String, String> variables;
 
   public VoterCommand() {

@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import network.wcn.bench.InstalledMain;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -15,13 +14,10 @@ import picocli.CommandLine;
 /** Checks the help, the man pages and the completion that packages hold. */
 class ManualTest {
   @Test
-  void theHelpOfPackagesAndOfACheckoutListsTheServers() {
-    for (CommandLine wcn :
-        List.of(InstalledMain.commandLine("--help"), Main.commandLine("--help"))) {
-      String help = wcn.getUsageMessage(CommandLine.Help.Ansi.OFF);
-      for (String server : List.of("db", "node", "voter")) {
-        assertTrue(help.contains("\n  " + server + " "), help);
-      }
+  void theHelpListsTheServers() {
+    String help = Main.commandLine("--help").getUsageMessage(CommandLine.Help.Ansi.OFF);
+    for (String server : List.of("db", "node", "voter")) {
+      assertTrue(help.contains("\n  " + server + " "), help);
     }
   }
 

@@ -15,7 +15,7 @@ class VersionTest {
     "wcn-db, network.wcn.app.db.Main, backup list -V",
     "wcn-node, network.wcn.app.node.Main, --version",
     "wcn, network.wcn.cli.Main, client get --version",
-    "wcn, network.wcn.bench.Main, devnet status --version"
+    "wcn, network.wcn.cli.Main, devnet status --version"
   })
   void everyProgramTellsItsVersion(String program, Class<?> main, String words) throws Exception {
     try (ChildProcess process = ChildProcess.start(main, words.split(" ", -1))) {

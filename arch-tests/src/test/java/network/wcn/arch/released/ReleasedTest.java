@@ -23,7 +23,7 @@ import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.OracleSettings;
 import network.wcn.app.voter.VoterSettings;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -113,7 +113,7 @@ class ReleasedTest {
   void commandsAndScriptsStillNameEveryVariable() throws IOException {
     Set<String> named =
         found(VARIABLE, "wcn", "packaging/launcher", "app-cli/src/main", "app-base/src/main");
-    named.addAll(found(VARIABLE, "adapter-tck/src/main", "bench/src/main"));
+    named.addAll(found(VARIABLE, "anvil/src/main", "devnet/src/main", "bench/src/main"));
 
     assertKept(released("command-variables"), named);
   }
@@ -130,6 +130,7 @@ class ReleasedTest {
           modules
               .map(module -> module.getFileName() + "/src/main/java")
               .filter(sources -> sources.matches("(app-(?!cli)|adapters-|ports/|client/).*"))
+              .filter(sources -> Files.exists(ROOT.resolve(sources)))
               .toArray(String[]::new));
     }
   }

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import network.wcn.app.base.command.TopLevelCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -12,7 +13,7 @@ import picocli.CommandLine.Option;
     name = "crash-test",
     hidden = true,
     description = "Deprecated: runs KilledDatabaseIT, DiskFullIT or CorruptionIT by ./wcn test.")
-public final class CrashTestCommand extends TestAlias {
+public final class CrashTestCommand extends TestAlias implements TopLevelCommand {
   enum Fault {
     KILL("KilledDatabaseIT"),
     DISK_FULL("DiskFullIT"),

@@ -14,6 +14,7 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
+import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.doctor.SupportBundle;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.ProcessText;
@@ -55,7 +56,7 @@ import picocli.CommandLine.Mixin;
       "",
       "Exit status: 0 done, 1 failed, 2 wrong usage, 75 busy, 78 wrong settings."
     })
-public final class DatabaseCommand extends CommandGroup {
+public final class DatabaseCommand extends CommandGroup implements TopLevelCommand {
   public static int execute(String... arguments) {
     return CommandShell.of(new DatabaseCommand()).setCommandName("wcn db").execute(arguments);
   }

@@ -7,6 +7,7 @@ import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
+import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.doctor.SupportBundle;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Mixin;
       "",
       "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
     })
-public final class NodeCommand extends CommandGroup {
+public final class NodeCommand extends CommandGroup implements TopLevelCommand {
   private static final int CORES = 4;
   private static final int MEMORY_GIGABYTES = 8;
 

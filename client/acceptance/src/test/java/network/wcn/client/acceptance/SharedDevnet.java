@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import network.wcn.bench.Main;
+import network.wcn.cli.Main;
 import network.wcn.cli.NetworkFile;
 import network.wcn.devnet.DevnetFile;
 import network.wcn.domain.identity.Namespace;

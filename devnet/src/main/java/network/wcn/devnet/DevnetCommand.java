@@ -12,10 +12,13 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.node.shell.NodeCommand;
+import network.wcn.cli.contract.OptionTypes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -38,7 +41,7 @@ import picocli.CommandLine.ScopeType;
     },
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT)
-public final class DevnetCommand implements Runnable {
+public final class DevnetCommand implements Runnable, TopLevelCommand {
   private static final String SERVER = "Like 3/db, 3/node-1 or voter-2.";
   private static final String SERVERS =
       "Like 3/db, 3/node-1 or voter-2; a region, like us; or chain, which on Raft is all voters.";
@@ -109,8 +112,15 @@ public final class DevnetCommand implements Runnable {
     }
   }
 
+  static final class ServerConverter implements ITypeConverter<ServerName> {
+    @Override
+    public ServerName convert(String text) throws Exception {
+      return OptionTypes.reader(ServerName::parse).convert(text);
+    }
+  }
+
   static final class ServerPlace extends Place {
-    @Parameters(paramLabel = "SERVER", description = SERVER)
+    @Parameters(paramLabel = "SERVER", description = SERVER, converter = ServerConverter.class)
     private ServerName server = ServerName.CHAIN;
 
     ServerName server() {

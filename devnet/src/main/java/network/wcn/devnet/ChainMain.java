@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.adapter.evm.EvmSettings;
+import network.wcn.anvil.Anvil;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.tck.chain.DevelopmentChain;
 
 /**
  * Runs a devnet's blockchain: starts anvil, an Ethereum node for tests, and deploys the smart
@@ -22,13 +22,13 @@ public final class ChainMain {
 
   public static void main(String[] arguments) {
     DevnetFile file = DevnetFile.read(Path.of(arguments[0]));
-    DevelopmentChain chain =
-        DevelopmentChain.start(
+    Anvil chain =
+        Anvil.start(
             ProjectDirectory.root(),
             file.chain().port(),
             Path.of(file.chain().dir()).resolve("state.json"));
     OperatorId contract = OperatorId.parse(file.chain().contractAddress());
-    if (!DevelopmentChain.hasContract(chain.port(), contract)) {
+    if (!Anvil.hasContract(chain.port(), contract)) {
       deploy(chain, file);
     }
     System.err.println("anvil serves " + contract + " at " + chain.webSocketUrl());
@@ -38,17 +38,15 @@ public final class ChainMain {
   }
 
   /** Gives money to every account of a network and deploys its contract with every operator. */
-  static void deploy(DevelopmentChain chain, DevnetFile file) {
+  static void deploy(Anvil chain, DevnetFile file) {
     ChainSigner owner = ChainSigner.of(file.chain().ownerPrivateKey());
     List<OperatorId> accounts = new ArrayList<>(List.of(owner.account()));
     file.operators().forEach(operator -> accounts.add(OperatorId.parse(operator.id())));
-    DevelopmentChain.fund(chain.port(), accounts);
+    Anvil.fund(chain.port(), accounts);
     OperatorId _ =
         EvmContractDeployment.deploy(
             EvmSettings.of(
-                List.of(chain.httpUrl()),
-                OptionalLong.of(DevelopmentChain.CHAIN_ID),
-                Optional.empty()),
+                List.of(chain.httpUrl()), OptionalLong.of(Anvil.CHAIN_ID), Optional.empty()),
             owner,
             DevnetGenesis.of(file));
   }

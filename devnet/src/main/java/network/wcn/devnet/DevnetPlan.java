@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmContractDeployment;
+import network.wcn.anvil.Anvil;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
-import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.wire.identity.SecretKey;
 
 /**
@@ -93,7 +93,7 @@ record DevnetPlan(
     if (voterCount == 0) {
       String url = "ws://" + LOOPBACK + ":" + basePort;
       return new DevnetFile.Chain(
-          url, null, DevelopmentChain.CHAIN_ID, address, ownerKey, basePort, home, List.of());
+          url, null, Anvil.CHAIN_ID, address, ownerKey, basePort, home, List.of());
     }
     List<DevnetFile.Server> voters =
         IntStream.range(0, voterCount)

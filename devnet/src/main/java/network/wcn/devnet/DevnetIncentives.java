@@ -14,6 +14,7 @@ import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.domain.Bytes;
@@ -31,7 +32,6 @@ import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
-import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.wire.identity.SecretKey;
 
 /**
@@ -76,7 +76,7 @@ final class DevnetIncentives {
     DevnetFile file = network.read();
     DevnetFile.Incentives incentives = file.findIncentives().orElseThrow();
     OperatorId oracle = account(incentives.oraclePrivateKey());
-    DevelopmentChain.fund(
+    Anvil.fund(
         file.chain().port(),
         Stream.concat(
                 Stream.of(oracle),
@@ -101,7 +101,7 @@ final class DevnetIncentives {
               file.operators().get(i));
         }
       }
-      DevelopmentChain.moveTo(file.chain().port(), Epoch.at(owner.now()).end());
+      Anvil.moveTo(file.chain().port(), Epoch.at(owner.now()).end());
       fundStakers(owner);
       network.update(current -> current.withIncentives(incentives.deployedAt(rewards)));
     }
@@ -150,7 +150,7 @@ final class DevnetIncentives {
     try (EvmConnection chain = connect(file, file.chain().ownerPrivateKey())) {
       IncentiveContracts owner = EvmIncentiveContracts.ofRewards(chain, rewards);
       Epoch epoch = Epoch.at(owner.now());
-      DevelopmentChain.moveTo(file.chain().port(), epoch.end());
+      Anvil.moveTo(file.chain().port(), epoch.end());
       fundStakers(owner);
       progress.accept("Epoch " + epoch + " has ended; waiting for the oracle's report...");
       Deadline deadline = Deadline.after(Ticker.system(), REPORT_TIMEOUT);
@@ -161,8 +161,7 @@ final class DevnetIncentives {
         }
         CommandShell.pause(POLL_INTERVAL);
       }
-      DevelopmentChain.moveTo(
-          file.chain().port(), owner.performance().orElseThrow().claimableAt(epoch));
+      Anvil.moveTo(file.chain().port(), owner.performance().orElseThrow().claimableAt(epoch));
       return epoch;
     }
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.Output;
@@ -18,7 +19,6 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.tck.chain.DevelopmentChain;
 import picocli.CommandLine;
 
 /**
@@ -82,7 +82,7 @@ public final class NetworkChanges {
   private void begin(DevnetFile.Operator fresh, int number) {
     DevnetFile file = devnet.network().update(old -> old.withOperator(number, fresh));
     if (ChainKind.of(file) == ChainKind.ANVIL) {
-      DevelopmentChain.fund(file.chain().port(), List.of(OperatorId.parse(fresh.id())));
+      Anvil.fund(file.chain().port(), List.of(OperatorId.parse(fresh.id())));
     }
     // First, since others refuse nodes that are not listed, which then are never ready.
     try (ClusterContract contract = contract()) {

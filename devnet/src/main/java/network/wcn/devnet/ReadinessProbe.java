@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
-import network.wcn.tck.chain.DevelopmentChain;
 
 /** Asks the servers of a devnet whether they are ready, and waits until they are. */
 final class ReadinessProbe {
@@ -45,9 +45,7 @@ final class ReadinessProbe {
   private String state(ServerName name) {
     if (name.isChain()) {
       OperatorId contract = OperatorId.parse(file.chain().contractAddress());
-      return DevelopmentChain.hasContract(file.chain().port(), contract)
-          ? READY
-          : "it has no contract";
+      return Anvil.hasContract(file.chain().port(), contract) ? READY : "it has no contract";
     }
     // The reference has no health check. It serves its metrics once it has started.
     String path = reference.programOf(name) == Program.REFERENCE ? "/metrics" : "/health/ready";

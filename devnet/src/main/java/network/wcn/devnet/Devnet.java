@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.wcn.anvil.NpmPackages;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.devnet.DevnetFile.NamedServer;
-import network.wcn.tck.chain.ContractPackages;
 
 /**
  * Starts and stops a whole test network on this machine (a devnet), and kills single servers of it.
@@ -141,7 +141,7 @@ public final class Devnet {
 
   private static void installAnvil() {
     try {
-      var _ = ContractPackages.anvil(ProjectDirectory.root());
+      var _ = NpmPackages.anvil(ProjectDirectory.root());
     } catch (IllegalStateException e) {
       throw new CommandException("the chain cannot be started: " + e.getMessage(), e);
     }

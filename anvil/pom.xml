@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>network.wcn</groupId>
+    <artifactId>wcn-parent</artifactId>
+    <version>0.4.0</version>
+  </parent>
+
+  <artifactId>wcn-anvil</artifactId>
+  <name>anvil</name>
+  <description>Installs and runs anvil, an EVM chain on this machine.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-core-domain</artifactId>
+    </dependency>
+  </dependencies>
+</project>
