@@ -1,6 +1,5 @@
 package network.wcn.cli.contract;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.keyspace.Labels;
@@ -30,12 +29,8 @@ public final class LabelOptions {
         .output()
         .checked(() ->
             new Labels(
-                region.map(LabelOptions::lowerCase).orElse(old.region()),
+                region.map(Labels::parseRegion).orElse(old.region()),
                 organization.orElse(old.organization())));
-  }
-
-  private static String lowerCase(String region) {
-    return region.toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -44,7 +39,9 @@ public final class LabelOptions {
    */
   public static Labels ofNode(ContractOptions contract, Labels old) {
     return new Labels(
-        variable(contract, "REGION", text -> new Labels(lowerCase(text), "")).orElse(old).region(),
+        variable(contract, "REGION", text -> new Labels(Labels.parseRegion(text), ""))
+            .orElse(old)
+            .region(),
         variable(contract, "ORGANIZATION", text -> new Labels("", text))
             .orElse(old)
             .organization());

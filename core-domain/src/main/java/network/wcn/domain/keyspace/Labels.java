@@ -39,6 +39,15 @@ public record Labels(String region, String organization) {
   }
 
   /**
+   * Returns the label of a region that a user has typed in any letter case.
+   *
+   * @throws IllegalArgumentException if it is too long or has a character that it may not have
+   */
+  public static String parseRegion(String text) {
+    return new Labels(text.toLowerCase(Locale.ROOT), "").region();
+  }
+
+  /**
    * Returns whether both name one organization, or both none. Case, white space and Unicode forms
    * make no difference.
    */

@@ -54,10 +54,7 @@ public record SettingType<T>(
 
   /** The label of an operator's region, in any letter case. */
   public static final SettingType<String> REGION =
-      open(
-          "up to 16 letters, digits and hyphens, like eu",
-          "",
-          text -> new Labels(text.toLowerCase(Locale.ROOT), "").region());
+      open("up to 16 letters, digits and hyphens, like eu", "", Labels::parseRegion);
 
   /** A UDP or TCP port; 0 lets the system choose. */
   public static final SettingType<Integer> PORT = integer(0, 65_535);
