@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.wcn.adapter.quic.BytesPiece;
+import network.wcn.adapter.quic.OpenAcceptor;
 import network.wcn.adapter.quic.QuicConnection;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.QuicStack;
@@ -89,17 +90,7 @@ class RecordedAnswerTest extends RpcFixture {
   }
 
   /** Accepts everybody, and says on each stream what was recorded. */
-  private final class Acceptor implements QuicStack.Acceptor, QuicConnection.Listener {
-    @Override
-    public boolean ignores(InetAddress address) {
-      return false;
-    }
-
-    @Override
-    public boolean admits(InetAddress address) {
-      return true;
-    }
-
+  private final class Acceptor implements OpenAcceptor, QuicConnection.Listener {
     @Override
     public QuicConnection.Listener accept(QuicConnection connection, InetAddress address) {
       return this;

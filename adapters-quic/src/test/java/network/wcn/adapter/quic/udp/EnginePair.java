@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import network.wcn.adapter.quic.OpenAcceptor;
 import network.wcn.adapter.quic.QuicConnection;
 import network.wcn.adapter.quic.QuicStack;
 import network.wcn.adapter.quic.kwik.KwikStack;
@@ -123,17 +124,7 @@ final class EnginePair implements AutoCloseable {
     clientStack.close();
   }
 
-  private record Acceptor(CompletableFuture<UdpConnection> opened) implements QuicStack.Acceptor {
-    @Override
-    public boolean ignores(InetAddress address) {
-      return false;
-    }
-
-    @Override
-    public boolean admits(InetAddress address) {
-      return true;
-    }
-
+  private record Acceptor(CompletableFuture<UdpConnection> opened) implements OpenAcceptor {
     @Override
     public QuicConnection.Listener accept(QuicConnection connection, InetAddress address) {
       return new QuicConnection.Listener() {
