@@ -198,7 +198,7 @@ public final class ContractFixture implements IFactory {
 
   /** Runs a command of exactly these arguments. */
   public int run(String typed, String... arguments) {
-    last = CommandRun.of(_ -> Main.commandLine(this), typed, arguments);
+    last = CommandRun.of(called -> Main.commandLine(this, called), typed, arguments);
     return last.status();
   }
 

@@ -102,7 +102,7 @@ final class ExportCommand implements Runnable {
   /** A node does not tell the address of its network, so that comes from the options. */
   private ViewBackup fromNode(String text) {
     ClientNode node = contract.output().checked(() -> ClientNode.parse(text));
-    OperatorId network = contract.addressAlone();
+    OperatorId network = contract.address();
     int port = node.address().getPort();
     Ipv4Address host = Ipv4Address.parse(node.address().getAddress().getHostAddress());
     try (NodeProbe probe = NodeProbe.open()) {

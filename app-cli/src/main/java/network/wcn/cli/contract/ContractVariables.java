@@ -1,0 +1,70 @@
+package network.wcn.cli.contract;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import network.wcn.app.base.input.SecretFiles;
+import network.wcn.app.base.input.UserPath;
+import org.jspecify.annotations.Nullable;
+
+/** The environment variables of the commands for the smart contract. */
+final class ContractVariables {
+  static final String URL = "OPTIMISM_RPC_PROVIDER_URL";
+  static final String FALLBACKS = "RPC_PROVIDER_URL_FALLBACKS";
+  static final String CHAIN = "RPC_CHAIN_ID";
+  static final String ADDRESS = "WCN_CLUSTER_SMART_CONTRACT_ADDRESS";
+  static final String ENCRYPTION = "WCN_CLUSTER_SMART_CONTRACT_ENCRYPTION_KEY";
+  static final String OPERATOR = "WCN_NODE_OPERATOR_PRIVATE_KEY";
+  static final String OWNER = "WCN_CLUSTER_SMART_CONTRACT_OWNER_PRIVATE_KEY";
+  static final String KMS = "WCN_CLUSTER_SMART_CONTRACT_OWNER_KMS_KEY_ARN";
+  static final String STAKING = "WCN_STAKING_PRIVATE_KEY";
+  static final String SIGNER = "SMART_CONTRACT_SIGNER_URL";
+
+  private static final Pattern AROUND_A_SECRET =
+      Pattern.compile("(^|\\s)#|^['\"]|^[\\w ]+(=|:\\s)");
+
+  /** How a node calls the same settings: on its machine they serve commands, too. */
+  private static final Map<String, String> NODE_VARIABLES =
+      Map.of(
+          URL, "RPC_PROVIDER_URL",
+          ADDRESS, "SMART_CONTRACT_ADDRESS",
+          ENCRYPTION, "SMART_CONTRACT_ENCRYPTION_KEY",
+          OPERATOR, "SMART_CONTRACT_SIGNER_PRIVATE_KEY");
+
+  private final Function<String, @Nullable String> environment;
+
+  ContractVariables(Function<String, @Nullable String> environment) {
+    this.environment = environment;
+  }
+
+  /** Returns the environment as it is, for libraries that read their own variables. */
+  Function<String, @Nullable String> environment() {
+    return environment;
+  }
+
+  /** Returns a variable, under its own name or the one that nodes have for it. */
+  Optional<String> find(String name) {
+    return Stream.of(name, NODE_VARIABLES.getOrDefault(name, name))
+        .map(this::given)
+        .filter(value -> value != null && !value.isBlank())
+        .findFirst();
+  }
+
+  /** Reads a variable as nodes do: with _FILE behind its name, it names a file with the value. */
+  private @Nullable String given(String name) {
+    String named = environment.apply(name + "_FILE");
+    return named == null
+        ? environment.apply(name)
+        : SecretFiles.read(UserPath.parse(named), name, ContractVariables::bare);
+  }
+
+  /** Refuses a key or URL with something around it, which the file's reader then takes off. */
+  private static String bare(String text) {
+    if (AROUND_A_SECRET.matcher(text).find()) {
+      throw new IllegalArgumentException("a comment, quote or name");
+    }
+    return text;
+  }
+}

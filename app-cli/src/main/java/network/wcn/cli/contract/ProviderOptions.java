@@ -1,0 +1,79 @@
+package network.wcn.cli.contract;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.adapter.evm.EvmSettings;
+import network.wcn.adapter.evm.ProxyVariables;
+import network.wcn.app.base.environment.SettingType;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Command-line options that say where the chain or the voters are. */
+final class ProviderOptions {
+  @Option(
+      names = "--rpc-provider-url",
+      paramLabel = "URL",
+      description = "ws, wss, http, https or raft; else " + ContractVariables.URL + ".")
+  private @Nullable String url;
+
+  @Option(
+      names = "--chain-id",
+      description =
+          "Refuse providers of other chains, 10 is OP Mainnet; else " + ContractVariables.CHAIN)
+  private @Nullable String chainId;
+
+  boolean hasUrl() {
+    return url != null;
+  }
+
+  /** Returns the provider, and after it the fallbacks. */
+  List<URI> urls(ContractSources sources) {
+    String provider =
+        sources
+            .find(url, "/chain/rpc_provider_url", ContractVariables.URL, SettingType.PROVIDER_URL)
+            .orElseThrow(
+                () -> sources.missing("provider", "--rpc-provider-url", ContractVariables.URL));
+    List<URI> providers = new ArrayList<>();
+    providers.add(sources.read(provider, SettingType.PROVIDER_URL, "--rpc-provider-url"));
+    providers.addAll(fallbacks(sources));
+    return providers;
+  }
+
+  EvmSettings chain(ContractSources sources) {
+    List<URI> providers = urls(sources);
+    Optional<Long> id =
+        sources
+            .find(chainId, "/chain/chain_id", ContractVariables.CHAIN, SettingType.CHAIN_ID)
+            .map(text -> sources.read(text, SettingType.CHAIN_ID, ContractVariables.CHAIN));
+    Optional<Integer> maxGasPrice =
+        sources
+            .variables()
+            .find(EvmSettings.MAX_GAS_PRICE)
+            .map(text -> sources.read(text, SettingType.GAS_PRICE_GWEI, EvmSettings.MAX_GAS_PRICE));
+    return sources
+        .output()
+        .checked(() ->
+            EvmSettings.of(
+                    providers, id.map(OptionalLong::of).orElseGet(OptionalLong::empty), maxGasPrice)
+                .withProxies(new ProxyVariables(sources.variables().environment())));
+  }
+
+  /**
+   * The fallbacks of a file or the environment belong to its provider, not to one that is named.
+   */
+  private List<URI> fallbacks(ContractSources sources) {
+    Optional<String> given =
+        sources.file().isPresent()
+            ? sources.inFile("/chain/rpc_provider_url_fallbacks")
+            : sources.variables().find(ContractVariables.FALLBACKS);
+    return given
+        .filter(_ -> url == null)
+        .map(text ->
+            sources.read(
+                text, SettingType.listOf(SettingType.PROVIDER_URL), ContractVariables.FALLBACKS))
+        .orElse(List.of());
+  }
+}
