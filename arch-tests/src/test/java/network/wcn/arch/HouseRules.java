@@ -193,22 +193,29 @@ final class HouseRules {
 
   /**
    * Classes of {@code packages} may use the types of {@code adapters}, but only their wiring calls
-   * a constructor or static method of one that has to be closed.
+   * a constructor or static method of one that is no value. Values are enums, and records that need
+   * not be closed.
+   *
+   * @param values the simple names of further classes that open nothing, such as those that are
+   *     given a connection
    */
-  static ArchRule opensAdaptersInWiringOnly(String packages, String wiring, String adapters) {
+  static ArchRule opensAdaptersInWiringOnly(
+      String packages, String wiring, String adapters, String... values) {
     return noClasses()
         .that()
         .resideInAPackage(packages)
         .and()
         .resideOutsideOfPackage(wiring)
         .should()
-        .accessTargetWhere(describe("opens an adapter", access -> opens(access, adapters)));
+        .accessTargetWhere(
+            describe("opens an adapter", access -> opens(access, adapters, Set.of(values))));
   }
 
-  private static boolean opens(JavaAccess<?> access, String adapters) {
+  private static boolean opens(JavaAccess<?> access, String adapters, Set<String> values) {
     JavaClass owner = access.getTargetOwner();
+    boolean isValue = owner.isRecord() || owner.isEnum() || values.contains(owner.getSimpleName());
     return resideInAnyPackage(adapters).test(owner)
-        && owner.isAssignableTo(AutoCloseable.class)
+        && (!isValue || owner.isAssignableTo(AutoCloseable.class))
         && switch (access.getTarget().resolveMember().orElse(null)) {
           case JavaConstructor _ -> true;
           case JavaMethod method -> method.getModifiers().contains(JavaModifier.STATIC);

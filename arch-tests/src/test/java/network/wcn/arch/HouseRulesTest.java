@@ -70,10 +70,12 @@ class HouseRulesTest {
 
   @Test
   void aCommandThatOpensAnAdapterIsFound() {
-    assertBroken(
+    var rule =
         HouseRules.opensAdaptersInWiringOnly(
-            FIXTURE + "app..", "..wiring..", FIXTURE + "adapter.."),
-        "OpensAnAdapter");
+            FIXTURE + "app..", "..wiring..", FIXTURE + "adapter..");
+
+    assertBroken(rule, "OpensAnAdapter");
+    assertBroken(rule, "AsksAnAdapter");
   }
 
   @Test

@@ -115,7 +115,13 @@ class HouseTest {
   void commandsAndServersOpenAdaptersInTheirWiringOnly() {
     for (String part : List.of("app", "cli")) {
       HouseRules.opensAdaptersInWiringOnly(
-              "network.wcn." + part + "..", "..wiring..", "network.wcn.adapter..")
+              "network.wcn." + part + "..",
+              "..wiring..",
+              "network.wcn.adapter..",
+              "ChainSigner",
+              "ProxyVariables",
+              "Governance",
+              "IncentiveDeployment")
           .check(HOUSE);
     }
   }

@@ -72,7 +72,7 @@ final class Membership {
     }
     Optional<String> danger =
         VoterRules.lossOfMajority(
-            VoterAddress.peers(members), allowed, VoterHealth.healthy(VoterHealth.of(rest)));
+            VoterAddress.peers(members), allowed, VoterHealth.healthy(VoterProbe.ask(rest)));
     if (danger.isPresent()) {
       throw new IOException(danger.get());
     }

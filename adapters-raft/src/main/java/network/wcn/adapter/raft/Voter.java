@@ -216,7 +216,7 @@ public final class Voter implements AutoCloseable {
     Optional<Replica> current = replica();
     if (current.isEmpty()) {
       exported = Optional.empty();
-      List<VoterHealth> others = VoterHealth.of(config.others());
+      List<VoterHealth> others = VoterProbe.ask(config.others());
       if (closed.getCount() > 0) {
         participation.tryToStart(others);
       }
@@ -232,7 +232,7 @@ public final class Voter implements AutoCloseable {
         running.reconnect();
         nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);
       }
-      participation.seekMajority(running, VoterHealth.of(config.others()));
+      participation.seekMajority(running, VoterProbe.ask(config.others()));
       return;
     }
     nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);

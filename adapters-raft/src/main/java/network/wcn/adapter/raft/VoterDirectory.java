@@ -80,7 +80,7 @@ public final class VoterDirectory implements AutoCloseable {
       if (opened.isUsed()) {
         throw new IOException(config.directory() + " belongs to a group already");
       }
-      for (VoterHealth other : VoterHealth.of(config.others())) {
+      for (VoterHealth other : VoterProbe.ask(config.others())) {
         if (other.status().flatMap(VoterStatus::network).isPresent()) {
           throw new IOException(
               other.isHealthy()

@@ -1,16 +1,8 @@
 package network.wcn.adapter.raft;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.port.cluster.ChainException;
 
 /**
  * What came of asking one voter how it is.
@@ -19,48 +11,6 @@ import network.wcn.port.cluster.ChainException;
  * @param failure why it did not; else empty
  */
 public record VoterHealth(VoterAddress address, Optional<VoterStatus> status, String failure) {
-  /** Enough for a connection, and for a voter to find that it has no majority. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(8);
-
-  /** Asks all {@code voters} at once, and returns the results in their order. */
-  public static List<VoterHealth> of(List<VoterAddress> voters) {
-    return of(voters, TIMEOUT);
-  }
-
-  static List<VoterHealth> of(List<VoterAddress> voters, Duration timeout) {
-    List<Callable<VoterStatus>> questions =
-        voters.stream()
-            .<Callable<VoterStatus>>map(voter -> () -> VoterLink.statusOf(voter))
-            .toList();
-    // It is not closed, which would wait: the look-up of a name cannot be interrupted.
-    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    try {
-      List<Future<VoterStatus>> answers =
-          threads.invokeAll(questions, timeout.toMillis(), TimeUnit.MILLISECONDS);
-      List<VoterHealth> results = new ArrayList<>();
-      for (int i = 0; i < voters.size(); i++) {
-        results.add(of(voters.get(i), answers.get(i)));
-      }
-      return List.copyOf(results);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ChainException("interrupted while the voters were asked", e);
-    } finally {
-      threads.shutdown();
-    }
-  }
-
-  private static VoterHealth of(VoterAddress voter, Future<VoterStatus> answer) {
-    return switch (answer.state()) {
-      case SUCCESS -> new VoterHealth(voter, Optional.of(answer.resultNow()), "");
-      case FAILED ->
-          new VoterHealth(
-              voter, Optional.empty(), String.valueOf(answer.exceptionNow().getMessage()));
-      case CANCELLED, RUNNING ->
-          new VoterHealth(voter, Optional.empty(), voter.hostAndPort() + ": timed out");
-    };
-  }
-
   /** Returns those of {@code voters} that are healthy. */
   public static List<PeerId> healthy(List<VoterHealth> voters) {
     return voters.stream().filter(VoterHealth::isHealthy).map(one -> one.address.peer()).toList();

@@ -121,7 +121,7 @@ final class VoterService {
     return VoterRules.lossOfMajority(
         VoterAddress.peers(members),
         named,
-        VoterHealth.healthy(VoterHealth.of(staying, HEALTH_TIMEOUT)));
+        VoterHealth.healthy(VoterProbe.ask(staying, HEALTH_TIMEOUT)));
   }
 
   Reply rejected(Outcome.Cause cause, String detail) {

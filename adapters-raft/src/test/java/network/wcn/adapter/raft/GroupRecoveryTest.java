@@ -177,6 +177,6 @@ class GroupRecoveryTest {
     });
 
     assertEquals(
-        "disk_stalled", VoterHealth.of(List.of(voters.address(leader))).getFirst().state());
+        "disk_stalled", VoterProbe.ask(List.of(voters.address(leader))).getFirst().state());
   }
 }

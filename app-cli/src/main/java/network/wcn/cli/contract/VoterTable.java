@@ -10,6 +10,7 @@ import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -31,7 +32,7 @@ public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) 
 
   /** Asks the voters that are {@code named}, and the other members that they know. */
   public static VoterTable ask(List<VoterAddress> named) {
-    List<VoterHealth> asked = new ArrayList<>(VoterHealth.of(named));
+    List<VoterHealth> asked = new ArrayList<>(GroupAccess.health(named));
     Optional<VoterStatus> group = VoterHealth.majorityOf(asked);
     List<VoterAddress> members =
         group
@@ -43,7 +44,7 @@ public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) 
             .map(VoterStatus::members)
             .orElse(named);
     asked.addAll(
-        VoterHealth.of(members.stream().filter(member -> !named.contains(member)).toList()));
+        GroupAccess.health(members.stream().filter(member -> !named.contains(member)).toList()));
     return new VoterTable(
         members.stream().map(member -> best(asked, member)).toList(),
         VoterHealth.majorityOf(asked));

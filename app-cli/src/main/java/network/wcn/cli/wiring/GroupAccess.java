@@ -6,7 +6,9 @@ import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.adapter.raft.RaftDeployment;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterLink;
+import network.wcn.adapter.raft.VoterProbe;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.port.metrics.Metrics;
@@ -26,5 +28,10 @@ public record GroupAccess(List<VoterAddress> voters, Optional<AccountSigner> sig
   /** Returns the view of one voter, which needs no majority. */
   public static ViewBackup exportOf(VoterAddress voter) {
     return VoterLink.exportOf(voter);
+  }
+
+  /** Asks all {@code voters} at once how they are. */
+  public static List<VoterHealth> health(List<VoterAddress> voters) {
+    return VoterProbe.ask(voters);
   }
 }

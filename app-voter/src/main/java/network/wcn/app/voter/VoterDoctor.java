@@ -15,6 +15,7 @@ import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.Checkup.Verdict;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.voter.wiring.RaftVoter;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.OperatorId;
 
@@ -34,7 +35,7 @@ final class VoterDoctor {
   }
 
   private void group(VoterConfig config) {
-    List<VoterHealth> voters = VoterHealth.of(config.voters());
+    List<VoterHealth> voters = RaftVoter.health(config.voters());
     Optional<VoterStatus> current = VoterHealth.majorityOf(voters);
     voters.forEach(voter -> voter(voter, voter.address().equals(config.self())));
     checkup.require(

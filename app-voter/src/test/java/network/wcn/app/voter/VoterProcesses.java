@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.VoterAddress;
-import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterLink;
+import network.wcn.adapter.raft.VoterProbe;
 import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.http.HttpPage;
@@ -131,7 +131,7 @@ final class VoterProcesses implements AutoCloseable {
 
   /** Waits until a voter that was just started runs Raft. */
   void awaitRunning(int number) {
-    while (VoterHealth.of(List.of(address(number)))
+    while (VoterProbe.ask(List.of(address(number)))
         .getFirst()
         .status()
         .filter(status -> status.standing().phase() == VoterStatus.Phase.RUNNING)

@@ -2,11 +2,15 @@ package network.wcn.app.voter.wiring;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.Voter;
+import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.adapter.raft.VoterConfig;
 import network.wcn.adapter.raft.VoterDirectory;
+import network.wcn.adapter.raft.VoterHealth;
+import network.wcn.adapter.raft.VoterProbe;
 import network.wcn.port.metrics.Metrics;
 
 /** Opens a voter's directory and ports with the Raft adapter. */
@@ -27,5 +31,10 @@ public final class RaftVoter {
   /** Returns the newest view in a voter's directory, if it has one. */
   public static Optional<ViewBackup> export(Path directory) throws IOException {
     return VoterDirectory.export(directory);
+  }
+
+  /** Asks all {@code voters} at once how they are. */
+  public static List<VoterHealth> health(List<VoterAddress> voters) {
+    return VoterProbe.ask(voters);
   }
 }

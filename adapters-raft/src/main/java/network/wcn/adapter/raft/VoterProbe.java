@@ -1,0 +1,59 @@
+package network.wcn.adapter.raft;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import network.wcn.port.cluster.ChainException;
+
+/** Asks voters over the network how they are. */
+public final class VoterProbe {
+  /** Enough for a connection, and for a voter to find that it has no majority. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+  private VoterProbe() {}
+
+  /** Asks all {@code voters} at once, and returns the results in their order. */
+  public static List<VoterHealth> ask(List<VoterAddress> voters) {
+    return ask(voters, TIMEOUT);
+  }
+
+  static List<VoterHealth> ask(List<VoterAddress> voters, Duration timeout) {
+    List<Callable<VoterStatus>> questions =
+        voters.stream()
+            .<Callable<VoterStatus>>map(voter -> () -> VoterLink.statusOf(voter))
+            .toList();
+    // It is not closed, which would wait: the look-up of a name cannot be interrupted.
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    try {
+      List<Future<VoterStatus>> answers =
+          threads.invokeAll(questions, timeout.toMillis(), TimeUnit.MILLISECONDS);
+      List<VoterHealth> results = new ArrayList<>();
+      for (int i = 0; i < voters.size(); i++) {
+        results.add(health(voters.get(i), answers.get(i)));
+      }
+      return List.copyOf(results);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ChainException("interrupted while the voters were asked", e);
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private static VoterHealth health(VoterAddress voter, Future<VoterStatus> answer) {
+    return switch (answer.state()) {
+      case SUCCESS -> new VoterHealth(voter, Optional.of(answer.resultNow()), "");
+      case FAILED ->
+          new VoterHealth(
+              voter, Optional.empty(), String.valueOf(answer.exceptionNow().getMessage()));
+      case CANCELLED, RUNNING ->
+          new VoterHealth(voter, Optional.empty(), voter.hostAndPort() + ": timed out");
+    };
+  }
+}
