@@ -14,6 +14,10 @@
   <name>app-node</name>
   <description>The node server.</description>
 
+  <properties>
+    <wcn.test.jar.phase>package</wcn.test.jar.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
@@ -73,6 +77,23 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For tests of other modules, which run on LocalNetwork. -->
+            <phase>${wcn.test.jar.phase}</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven looks for this jar also when it compiles no tests. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
       <plugin>
@@ -91,4 +112,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Without tests their jar is empty, and is made early: then goals before "package" find it, too. -->
+    <profile>
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <wcn.test.jar.phase>compile</wcn.test.jar.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

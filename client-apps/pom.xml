@@ -58,6 +58,13 @@
       <artifactId>wcn-app-node</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

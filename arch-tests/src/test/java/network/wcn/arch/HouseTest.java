@@ -83,10 +83,40 @@ class HouseTest {
   }
 
   @Test
-  void nettyStaysInTheTransportAndTheHttpServer() {
+  void nettyStaysInTheTransportAndTheTcpServers() {
     HouseRules.isUsedOnlyBy(
-            "io.netty..", "network.wcn.adapter.quic.netty..", "network.wcn.app.base.http..")
+            "io.netty..",
+            "network.wcn.adapter.quic.netty..",
+            "network.wcn.app.base.http..",
+            "network.wcn.clientapp..",
+            "network.wcn.gateway..",
+            "network.wcn.relay..")
         .check(HOUSE);
+  }
+
+  /** The client library and app-base show values of the domain, keys, metrics and clocks. */
+  @Test
+  void relayAndGatewayKnowTheClientLibraryAndWhatServersShare() {
+    for (String part : List.of("clientapp")) {
+      HouseRules.knowsOnly(
+              "network.wcn." + part + "..",
+              "network.wcn." + part + "..",
+              "network.wcn.clientapp..",
+              "network.wcn.client",
+              "network.wcn.app.base..",
+              "network.wcn.domain",
+              "network.wcn.domain.identity",
+              "network.wcn.domain.record",
+              "network.wcn.domain.operation",
+              "network.wcn.wire.identity",
+              "network.wcn.port.metrics",
+              "network.wcn.port.time",
+              "io.netty..",
+              "org.slf4j..",
+              "com.fasterxml.jackson..",
+              "picocli..")
+          .check(HOUSE);
+    }
   }
 
   @Test

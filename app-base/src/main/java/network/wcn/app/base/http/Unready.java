@@ -28,7 +28,8 @@ public enum Unready {
       "stop one of the two databases, and let all nodes use the other: see docs/runbooks.md,"
           + " Wrong directories and copies"),
   DB_UNCONFIRMED("wait a moment: the node has to make sure that its database is the right one"),
-  CONNECTING("wait a moment: it has just started, and does not reach the other operators yet");
+  CONNECTING("wait a moment: it has just started, and does not reach the other operators yet"),
+  NETWORK_UNREACHABLE("run the doctor of this server: the network does not answer its reads");
 
   private final String advice;
 

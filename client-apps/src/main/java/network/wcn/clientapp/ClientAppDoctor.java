@@ -1,0 +1,118 @@
+package network.wcn.clientapp;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.base.doctor.Checkup;
+import network.wcn.app.base.doctor.Checkup.Verdict;
+import network.wcn.app.base.doctor.MachineChecks;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.client.OperationException;
+import network.wcn.client.Records;
+import network.wcn.client.WcnClient;
+
+/**
+ * Finds problems for {@code doctor}: in the settings, the port, the certificate and the network.
+ */
+public final class ClientAppDoctor {
+  private static final Duration MIN_CERTIFICATE_LIFE = Duration.ofDays(14);
+
+  private final Checkup checkup = new Checkup();
+
+  private ClientAppDoctor() {}
+
+  /** Checks a server, whose own findings may be added; {@code in} has read all its settings. */
+  public static Checkup examine(Environment in, ClientAppSettings settings) {
+    return examine(in, settings, Map.of());
+  }
+
+  /** As {@link #examine(Environment, ClientAppSettings)}, with more namespaces by their labels. */
+  public static Checkup examine(
+      Environment in, ClientAppSettings settings, Map<String, NamespaceChoice> further) {
+    ClientAppDoctor doctor = new ClientAppDoctor();
+    if (new MachineChecks(doctor.checkup).settings(in)) {
+      Map<String, NamespaceChoice> namespaces = new LinkedHashMap<>();
+      namespaces.put("namespace", settings.network().namespace());
+      namespaces.putAll(further);
+      doctor.port(settings);
+      doctor.tls(settings.listener());
+      doctor.network(settings.network(), namespaces);
+    }
+    return doctor.checkup;
+  }
+
+  private void port(ClientAppSettings settings) {
+    int port = settings.listener().address().getPort();
+    List<String> taken = MachineChecks.takenPorts(port);
+    if (taken.isEmpty()) {
+      checkup.add("port", Verdict.OK, port + " is free", "");
+      return;
+    }
+    boolean isRunning =
+        settings
+            .metricsPort()
+            .flatMap(metrics -> HttpPage.ofLocalPort(metrics, "/ping", HttpPage.TIMEOUT))
+            .isPresent();
+    checkup.recommend(
+        "port",
+        isRunning,
+        isRunning ? "the server runs" : port + " is taken",
+        "unless this server has it, stop the program that does, or choose another");
+  }
+
+  private void tls(ListenerSettings listener) {
+    if (listener.tls().isEmpty()) {
+      checkup.recommend(
+          "TLS",
+          listener.isLoopback(),
+          listener.isLoopback() ? "off, and only this machine can connect" : "off",
+          "set its two files, unless a proxy in front speaks TLS");
+      return;
+    }
+    Instant end = listener.tls().get().certificates().getFirst().getNotAfter().toInstant();
+    Duration left = Duration.between(Instant.now(), end);
+    Verdict ifValid = left.compareTo(MIN_CERTIFICATE_LIFE) < 0 ? Verdict.WARN : Verdict.OK;
+    checkup.add(
+        "TLS",
+        left.isNegative() ? Verdict.FAIL : ifValid,
+        "the certificate is valid until " + end,
+        "renew it");
+  }
+
+  private void network(NetworkAccess access, Map<String, NamespaceChoice> namespaces) {
+    try (WcnClient client = access.connect()) {
+      checkup.add("network", Verdict.OK, "accepts the client " + access.key().peerId(), "");
+      checkup.recommend(
+          "nodes",
+          access.clusterKey().isPresent() || access.nodes().size() > 1,
+          access.clusterKey().isPresent() ? "all are used" : access.nodes().size() + " named",
+          "name several, or set the cluster key, so that one may fail");
+      namespaces.forEach((label, choice) -> namespace(label, choice.open(client)));
+      Duration correction = client.clockCorrection();
+      checkup.recommend(
+          "clock",
+          correction.isZero(),
+          correction.isZero() ? "agrees with the nodes" : correction.toMillis() + " ms from theirs",
+          "set it: timedatectl set-ntp true");
+    } catch (OperationException e) {
+      checkup.require(
+          "network", false, String.valueOf(e.getMessage()), "see client/README.md, Errors");
+    }
+  }
+
+  private void namespace(String label, Records records) {
+    Optional<OperationException> failure = NetworkProbe.failure(records);
+    boolean isRefused =
+        failure.filter(e -> e.kind() == OperationException.Kind.UNAUTHORIZED).isPresent();
+    checkup.require(
+        label,
+        failure.isEmpty(),
+        records.async().namespace()
+            + failure.map(e -> ": " + e.getMessage()).orElse(" can be read"),
+        isRefused ? "ask its operator to grant it" : "see the nodes' status page");
+  }
+}

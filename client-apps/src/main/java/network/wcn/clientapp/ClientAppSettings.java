@@ -1,0 +1,34 @@
+package network.wcn.clientapp;
+
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.lifecycle.Lockdown;
+import network.wcn.app.base.log.LogLevels;
+
+/**
+ * The settings that the relay and the gateway have in common.
+ *
+ * @param metricsPort without it there is no HTTP port
+ */
+public record ClientAppSettings(
+    NetworkAccess network,
+    ListenerSettings listener,
+    Optional<Integer> metricsPort,
+    Duration shutdownGrace) {
+  /** Reads the settings; problems are noted in {@code in}. */
+  public static ClientAppSettings read(Environment in, ListenerSettings.Defaults defaults) {
+    LogLevels.check(in);
+    Lockdown _ = Lockdown.read(in);
+    return new ClientAppSettings(
+        NetworkAccess.read(in),
+        ListenerSettings.read(in, defaults),
+        in.optional("METRICS_SERVER_PORT", SettingType.PORT, "TCP port for metrics and health"),
+        in.optional(
+            "SHUTDOWN_GRACE_SECS",
+            SettingType.SECONDS,
+            "15",
+            "time that running requests have to end"));
+  }
+}

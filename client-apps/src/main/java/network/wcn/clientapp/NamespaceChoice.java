@@ -1,0 +1,66 @@
+package network.wcn.clientapp;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.TypedAddress;
+import network.wcn.client.Records;
+import network.wcn.client.WcnClient;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.wire.identity.SecretKey;
+
+/** The namespace in which a server keeps records, and how it is opened. */
+public sealed interface NamespaceChoice {
+  /** The type of a setting that names a namespace of an operator. */
+  SettingType<Namespace> NAMESPACE =
+      SettingType.open(
+          "<operator address>/<0 to 255>",
+          new Namespace(OperatorId.ZERO, 0),
+          TypedAddress::parseNamespace);
+
+  /** Returns the records of this namespace. */
+  Records open(WcnClient client);
+
+  /** A namespace that an operator has opened to the client. */
+  record OfOperator(Namespace namespace) implements NamespaceChoice {
+    @Override
+    public Records open(WcnClient client) {
+      return client.namespace(namespace);
+    }
+  }
+
+  /** The private namespace of a key; operators can read its values unless they are encrypted. */
+  record Private(SecretKey key, boolean isEncrypted) implements NamespaceChoice {
+    @Override
+    public Records open(WcnClient client) {
+      return isEncrypted ? client.privateNamespace(key) : client.namespace(key);
+    }
+  }
+
+  /** Reads the namespace, if a variable names one; problems are noted in {@code in}. */
+  static Optional<NamespaceChoice> read(Environment in) {
+    List<NamespaceChoice> chosen =
+        Stream.<Optional<? extends NamespaceChoice>>of(
+                in.optional("WCN_NAMESPACE", NAMESPACE, "a namespace that an operator has granted")
+                    .map(OfOperator::new),
+                in.optional(
+                        "WCN_PRIVATE_NAMESPACE_KEY",
+                        SettingType.SECRET_KEY,
+                        "instead: the private namespace of this key, with encrypted values")
+                    .map(key -> new Private(key, /* isEncrypted= */ true)),
+                in.optional(
+                        "WCN_NAMESPACE_KEY",
+                        SettingType.SECRET_KEY,
+                        "instead: the private namespace of this key, with values that operators can read")
+                    .map(key -> new Private(key, /* isEncrypted= */ false)))
+            .<NamespaceChoice>flatMap(Optional::stream)
+            .toList();
+    if (chosen.size() > 1) {
+      in.problem("WCN_NAMESPACE", "and the keys of namespaces exclude each other", "one of them");
+    }
+    return chosen.stream().findFirst();
+  }
+}

@@ -1,0 +1,162 @@
+package network.wcn.clientapp;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.EventExecutor;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+
+/** Accepts TCP connections up to a limit, with TLS if that is set, and gives them to a protocol. */
+public final class TcpListener implements AutoCloseable {
+  private static final int BACKLOG = 1024;
+
+  private final Protocol protocol;
+  private final Optional<TlsContext> tls;
+  private final ConnectionCounts counts;
+  private final Metrics.Counter refused;
+  private final EventLoopGroup loops;
+  private final ChannelGroup connections;
+  private final Channel socket;
+  private volatile boolean isDraining;
+
+  /** What a server speaks on its connections. */
+  public interface Protocol {
+    /**
+     * Adds the handlers of a new connection, on its event loop. They see bytes without TLS, get
+     * failed handshakes as exceptions, and {@link Event#DRAIN} as a user event.
+     */
+    void serve(SocketChannel connection);
+
+    /**
+     * Returns what a connection beyond a limit gets before it is closed; with TLS, nothing does.
+     */
+    String refusal();
+  }
+
+  /** User events of a connection's pipeline. */
+  public enum Event {
+    /** The server is ending: finish what has begun, and close the connection. May come twice. */
+    DRAIN
+  }
+
+  /**
+   * Begins to listen.
+   *
+   * @param name of its threads
+   * @throws StartException if the address cannot be bound
+   */
+  TcpListener(String name, ListenerSettings settings, Protocol protocol, Metrics metrics) {
+    this.protocol = protocol;
+    this.tls = settings.tls().map(TlsContext::new);
+    this.counts = new ConnectionCounts(settings.maxConnections(), settings.maxPerAddress());
+    this.refused = metrics.counter("wcn_app_connections_refused_total");
+    this.loops =
+        new MultiThreadIoEventLoopGroup(
+            settings.eventLoops(),
+            Thread.ofPlatform().name(name + "-", 0).daemon().factory(),
+            NioIoHandler.newFactory());
+    this.connections = new DefaultChannelGroup(loops.next());
+    metrics.gauge("wcn_app_connections", counts::total);
+    InetSocketAddress address = settings.address();
+    ChannelFuture bound = bootstrap().bind(address).awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      close();
+      throw new StartException(
+          "The %s cannot listen on %s, port %d"
+              .formatted(name, address.getHostString(), address.getPort()),
+          bound.cause());
+    }
+    this.socket = bound.channel();
+  }
+
+  private ServerBootstrap bootstrap() {
+    return new ServerBootstrap()
+        .group(loops)
+        .channel(NioServerSocketChannel.class)
+        .option(ChannelOption.SO_BACKLOG, BACKLOG)
+        .childOption(ChannelOption.SO_KEEPALIVE, true)
+        .childHandler(
+            new ChannelInitializer<SocketChannel>() {
+              @Override
+              protected void initChannel(SocketChannel connection) {
+                accept(connection);
+              }
+            });
+  }
+
+  private void accept(SocketChannel connection) {
+    InetAddress sender = connection.remoteAddress().getAddress();
+    if (!counts.enter(sender)) {
+      refused.increment();
+      String refusal = tls.isPresent() ? "" : protocol.refusal();
+      var _ =
+          connection
+              .writeAndFlush(Unpooled.copiedBuffer(refusal, StandardCharsets.UTF_8))
+              .addListener(ChannelFutureListener.CLOSE);
+      return;
+    }
+    var _ = connection.closeFuture().addListener(_ -> counts.leave(sender));
+    connections.add(connection);
+    tls.ifPresent(context -> connection.pipeline().addLast(context.newHandler(connection.alloc())));
+    protocol.serve(connection);
+    if (isDraining) {
+      var _ = connection.close();
+    }
+  }
+
+  /** Returns the port, also if the system has chosen it. */
+  public int port() {
+    return ((InetSocketAddress) socket.localAddress()).getPort();
+  }
+
+  /** Takes a renewed certificate, if there is one. Reads files. */
+  void refreshTls() {
+    tls.ifPresent(TlsContext::refresh);
+  }
+
+  /** Returns whether each event loop runs a task within {@code limit}. */
+  boolean isResponsive(Duration limit) {
+    for (EventExecutor loop : loops) {
+      if (!loop.isShuttingDown() && !loop.submit(() -> {}).awaitUninterruptibly(limit.toMillis())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Accepts no more, asks all connections to end, and returns whether they did in time. */
+  boolean drain(Deadline deadline) {
+    isDraining = true;
+    var _ = socket.close().awaitUninterruptibly();
+    connections.forEach(connection -> connection.pipeline().fireUserEventTriggered(Event.DRAIN));
+    return connections
+        .newCloseFuture()
+        .awaitUninterruptibly(deadline.remainingNanos(Ticker.system()), TimeUnit.NANOSECONDS);
+  }
+
+  /** Closes the port and all connections; a second call does nothing. */
+  @Override
+  public void close() {
+    loops.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+  }
+}

@@ -1,0 +1,49 @@
+package network.wcn.clientapp;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import java.util.List;
+import network.wcn.app.base.input.InputException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The certificate that new connections get. It follows its files, so a renewal needs no restart.
+ */
+final class TlsContext {
+  private static final Logger log = LoggerFactory.getLogger(TlsContext.class);
+
+  private final TlsFiles files;
+  private List<Long> modifiedMillis;
+  private volatile SslContext context;
+
+  TlsContext(TlsFiles files) {
+    this.files = files;
+    this.modifiedMillis = modifiedMillis(files);
+    this.context = files.load();
+  }
+
+  private static List<Long> modifiedMillis(TlsFiles files) {
+    return List.of(files.chain().toFile().lastModified(), files.key().toFile().lastModified());
+  }
+
+  SslHandler newHandler(ByteBufAllocator allocator) {
+    return context.newHandler(allocator);
+  }
+
+  /** Reads the files again if they have changed. Files that cannot be used change nothing. */
+  synchronized void refresh() {
+    List<Long> modified = modifiedMillis(files);
+    if (modified.equals(modifiedMillis)) {
+      return;
+    }
+    modifiedMillis = modified;
+    try {
+      context = files.load();
+      log.info("New connections get the new TLS certificate");
+    } catch (InputException e) {
+      log.atWarn().addKeyValue("cause", e.getMessage()).log("The former TLS certificate stays");
+    }
+  }
+}

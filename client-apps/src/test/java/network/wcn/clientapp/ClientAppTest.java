@@ -1,0 +1,192 @@
+package network.wcn.clientapp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static network.wcn.app.node.service.LocalNetwork.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.SocketChannel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import javax.net.SocketFactory;
+import network.wcn.app.base.doctor.Checkup;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.Problem;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.node.service.LocalNetwork;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.client.InMemoryNetwork;
+import network.wcn.port.time.Ticker;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class ClientAppTest {
+  private static final ListenerSettings.Defaults DEFAULTS =
+      new ListenerSettings.Defaults("ECHO", 0, 2);
+
+  private final InMemoryNetwork network = new InMemoryNetwork();
+  private final Map<String, String> variables = AppNetwork.offlineVariables();
+  private final Readiness readiness = new Readiness();
+  private final Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
+
+  private static final class Echo extends ChannelInboundHandlerAdapter
+      implements TcpListener.Protocol {
+    @Override
+    public void serve(SocketChannel connection) {
+      connection.pipeline().addLast(new Echo());
+    }
+
+    @Override
+    public String refusal() {
+      return "full";
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      var _ = context.writeAndFlush(bytes);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      if (event instanceof TcpListener.Event) {
+        var _ = context.close();
+      }
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    lifecycle.shutDown();
+  }
+
+  private ClientAppSettings settings() {
+    Environment in = new Environment(variables);
+    return in.finish(ClientAppSettings.read(in, DEFAULTS));
+  }
+
+  private TcpListener start() {
+    TcpListener listener =
+        new ClientApp(settings(), network::connect, lifecycle, readiness)
+            .listen("echo", new Echo());
+    lifecycle.serving();
+    return listener;
+  }
+
+  private List<String> problems() {
+    Environment in = new Environment(variables);
+    var _ = ClientAppSettings.read(in, DEFAULTS);
+    return in.problems().stream().map(Problem::toString).toList();
+  }
+
+  private List<String> doctor() {
+    Environment in = new Environment(variables);
+    return ClientAppDoctor.examine(in, ClientAppSettings.read(in, DEFAULTS)).findings().stream()
+        .filter(finding -> finding.verdict() != Checkup.Verdict.OK)
+        .map(finding -> finding.verdict() + " " + finding.requirement())
+        .toList();
+  }
+
+  private void useTls(Path chain, Path key) {
+    variables.put("ECHO_TLS_CERT_FILE", chain.toString());
+    variables.put("ECHO_TLS_KEY_FILE", key.toString());
+  }
+
+  private static Socket served(SocketFactory sockets, TcpListener listener) throws IOException {
+    Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), listener.port());
+    socket.getOutputStream().write('a');
+    assertEquals('a', socket.getInputStream().read());
+    return socket;
+  }
+
+  @Test
+  void aConnectionBeyondTheLimitIsToldSo() throws IOException {
+    TcpListener listener = start();
+    try (Socket _ = served(SocketFactory.getDefault(), listener);
+        Socket _ = served(SocketFactory.getDefault(), listener);
+        Socket third = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
+      assertEquals("full", new String(third.getInputStream().readAllBytes(), UTF_8));
+    }
+  }
+
+  @Test
+  void oneAddressCannotTakeAllConnections() {
+    ConnectionCounts counts = new ConnectionCounts(3, 1);
+    InetAddress one = InetAddress.ofLiteral("192.0.2.1");
+    assertEquals(List.of(true, false), List.of(counts.enter(one), counts.enter(one)));
+    assertTrue(counts.enter(InetAddress.ofLiteral("192.0.2.2")));
+    counts.leave(one);
+    assertTrue(counts.enter(one));
+  }
+
+  @Test
+  void aRenewedCertificateIsServedWithoutARestart(@TempDir Path directory)
+      throws IOException, GeneralSecurityException {
+    TestCertificate first = TestCertificate.create(directory, 30);
+    TestCertificate second = TestCertificate.create(directory, 30);
+    useTls(first.files().chain(), second.files().key());
+    assertTrue(problems().getFirst().matches("ECHO_TLS_KEY_FILE: .* is not the key of .*"));
+    useTls(first.files().chain(), first.files().key());
+    TcpListener listener = start();
+
+    Files.copy(second.files().chain(), first.files().chain(), REPLACE_EXISTING);
+    listener.refreshTls();
+    served(first.sockets(), listener).close();
+
+    Files.copy(second.files().key(), first.files().key(), REPLACE_EXISTING);
+    listener.refreshTls();
+    served(second.sockets(), listener).close();
+  }
+
+  @Test
+  void theServerIsUnreadyWhileTheNetworkFails() {
+    network.setAvailable(false);
+    var _ = start();
+    assertEquals(List.of(Unready.NETWORK_UNREACHABLE), readiness.reasons());
+    network.setAvailable(true);
+    await(() -> readiness.reasons().isEmpty());
+  }
+
+  @Test
+  void settingsThatContradictEachOtherAreAllNamed() {
+    variables.put("WCN_NAMESPACE_KEY", LocalNetwork.key(1).secretText());
+    variables.put("WCN_DIRECT_CALLS", "true");
+    variables.put("ECHO_TLS_CERT_FILE", "/cert.pem");
+    assertEquals(
+        List.of("WCN_NAMESPACE", "WCN_DIRECT_CALLS", "ECHO_TLS_KEY_FILE"),
+        problems().stream().map(problem -> problem.substring(0, problem.indexOf(':'))).toList());
+  }
+
+  @Test
+  void aRealNetworkPassesTheDoctorUnlessTheNamespaceIsNotGranted(@TempDir Path directory)
+      throws IOException {
+    try (AppNetwork real = new AppNetwork(directory, 3)) {
+      variables.putAll(real.variables());
+      assertEquals(List.of(), doctor());
+
+      variables.put("WCN_NAMESPACE", TestNetwork.operator(0) + "/7");
+      assertEquals(List.of("FAIL namespace"), doctor());
+      ClientAppSettings settings = settings();
+      StartException refusal =
+          assertThrows(
+              StartException.class,
+              () -> new ClientApp(settings, settings.network()::connect, lifecycle, readiness));
+      assertTrue(String.valueOf(refusal.getMessage()).contains("may not use the namespace"));
+    }
+  }
+}
