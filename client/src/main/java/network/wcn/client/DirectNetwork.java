@@ -123,9 +123,10 @@ final class DirectNetwork implements AutoCloseable {
     return known
         .filter(last -> {
           List<Integer> members = last.view.primary().members();
-          List<Integer> ready =
-              new DirectReplicas(last.view, last.operators, Optional.empty()).ready();
-          return 2 * members.stream().filter(ready::contains).count() > members.size();
+          DirectReplicas replicas = new DirectReplicas(last.view, last.operators, Optional.empty());
+          long ready =
+              members.stream().filter(slot -> replicas.operator(slot).isReachable()).count();
+          return 2 * ready > members.size();
         })
         .isPresent();
   }

@@ -4,21 +4,22 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import network.wcn.domain.client.NodeChoice;
 import network.wcn.domain.direct.DirectRouting.Reach;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.replication.ReadLatency;
-import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.routing.OperatorNodes;
+import network.wcn.domain.routing.OperatorRoute;
+import network.wcn.domain.routing.ReadLatency;
 
 /** A client's direct links to the nodes of one operator. Safe for use by many threads. */
 final class DirectOperator {
   private final OperatorId id;
   private final List<DirectLink> links;
   private final ReadLatency readLatency = new ReadLatency();
+  private final Route withoutToken = new Route(Optional.empty());
 
-  @GuardedBy("this")
-  private final NodeChoice<DirectLink> choice = new NodeChoice<>();
+  @GuardedBy("itself")
+  private final OperatorNodes<DirectLink> nodes;
 
   /**
    * @param links none if the client ignores the operator
@@ -26,7 +27,7 @@ final class DirectOperator {
   DirectOperator(OperatorId id, List<DirectLink> links) {
     this.id = id;
     this.links = List.copyOf(links);
-    choice.install(List.of(this.links));
+    this.nodes = new OperatorNodes<>(this.links);
   }
 
   OperatorId id() {
@@ -46,38 +47,54 @@ final class DirectOperator {
     return reach;
   }
 
-  /** Returns the round-trip time to the most distant of the operator's nodes. */
-  long roundTripNanos() {
-    long nanos = 0;
-    for (DirectLink link : links) {
-      nanos = Math.max(nanos, link.roundTripNanos());
+  /**
+   * Returns the links as an operation sees them.
+   *
+   * @param privateNamespace that the operation needs a token for, if any
+   */
+  OperatorRoute<DirectLink> route(Optional<Namespace> privateNamespace) {
+    return privateNamespace.isEmpty() ? withoutToken : new Route(privateNamespace);
+  }
+
+  /** The links that are ready for one namespace. */
+  private final class Route implements OperatorRoute<DirectLink> {
+    private final Optional<Namespace> privateNamespace;
+
+    Route(Optional<Namespace> privateNamespace) {
+      this.privateNamespace = privateNamespace;
     }
-    return nanos;
-  }
 
-  long expectedReadNanos() {
-    return readLatency.expectedNanos(roundTripNanos());
-  }
+    @Override
+    public boolean isReachable() {
+      return reach(privateNamespace) == Reach.READY;
+    }
 
-  void readEnded(ReplicaReply reply, long tookNanos) {
-    readLatency.add(reply, tookNanos, roundTripNanos());
-  }
+    @Override
+    public long roundTripNanos() {
+      long nanos = 0;
+      for (DirectLink link : links) {
+        nanos = Math.max(nanos, link.roundTripNanos());
+      }
+      return nanos;
+    }
 
-  /** Returns the node for a call, which has to be reported to {@link #ended}. */
-  synchronized Optional<DirectLink> begin(
-      Set<DirectLink> tried, Optional<Namespace> privateNamespace, long nowNanos) {
-    Optional<DirectLink> chosen =
-        choice.choose(tried, link -> link.isReady(privateNamespace), nowNanos);
-    chosen.ifPresent(choice::began);
-    return chosen;
-  }
+    @Override
+    public ReadLatency readLatency() {
+      return readLatency;
+    }
 
-  synchronized void ended(DirectLink link, boolean isAnswered, long nowNanos) {
-    choice.ended(link);
-    if (isAnswered) {
-      choice.heard(link, nowNanos);
-    } else {
-      choice.failed(link, nowNanos);
+    @Override
+    public Optional<DirectLink> begin(Set<DirectLink> tried, long nowNanos) {
+      synchronized (nodes) {
+        return nodes.begin(tried, link -> link.isReady(privateNamespace), nowNanos);
+      }
+    }
+
+    @Override
+    public void end(DirectLink link, OperatorNodes.Outcome outcome, long nowNanos) {
+      synchronized (nodes) {
+        nodes.end(link, outcome, nowNanos);
+      }
     }
   }
 }

@@ -7,8 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import network.wcn.domain.direct.DirectRouting;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.replication.Detours;
+import network.wcn.domain.routing.OperatorRoute;
 
 /**
  * The replicas as one direct operation sees them: under the view with which it began, and for its
@@ -19,28 +20,23 @@ import network.wcn.domain.replication.Detours;
  */
 record DirectReplicas(
     ClusterView view, Map<Integer, DirectOperator> operators, Optional<Namespace> privateNamespace)
-    implements DirectRouting.Replicas {
-  DirectOperator operator(int slot) {
+    implements DirectRouting.Replicas<DirectLink> {
+  private DirectOperator linksOf(int slot) {
     return Objects.requireNonNull(operators.get(slot));
+  }
+
+  OperatorId id(int slot) {
+    return linksOf(slot).id();
+  }
+
+  @Override
+  public OperatorRoute<DirectLink> operator(int slot) {
+    return linksOf(slot).route(privateNamespace);
   }
 
   @Override
   public DirectRouting.Reach reach(int slot) {
-    return operator(slot).reach(privateNamespace);
-  }
-
-  @Override
-  public long latencyNanos(int slot) {
-    return operator(slot).expectedReadNanos();
-  }
-
-  /** Returns the operators that would take a call now, nearest first. */
-  List<Integer> ready() {
-    return Detours.nearestFirst(
-        operators.keySet().stream()
-            .filter(slot -> reach(slot) == DirectRouting.Reach.READY)
-            .toList(),
-        slot -> operator(slot).roundTripNanos());
+    return linksOf(slot).reach(privateNamespace);
   }
 
   /** Returns the round-trip time to the most distant of {@code slots}. */

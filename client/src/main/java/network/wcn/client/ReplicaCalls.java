@@ -2,25 +2,28 @@ package network.wcn.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.direct.DirectRequest;
-import network.wcn.domain.direct.DirectRouting;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.Detours;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.routing.ForwarderChoice;
+import network.wcn.domain.routing.ForwardingRoutes;
+import network.wcn.domain.routing.OperatorRoute;
+import network.wcn.domain.routing.ReplicaCall;
+import network.wcn.domain.routing.ReplicaCall.Step;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.time.Deadline;
@@ -28,21 +31,15 @@ import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.StorageCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a client's direct calls to replicas: to any node of the operator, to its other nodes if
- * that one fails, and through another operator ({@link Detours}) if none is connected. Safe for use
- * by many threads.
+ * Sends a client's direct calls to replicas, where and for as long as {@link ReplicaCall} says.
+ * Safe for use by many threads.
  */
 final class ReplicaCalls {
-  /** After this and some round trips a replica counts as failed, as at a coordinator. */
-  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
-
-  /** Slow start needs so many round trips for the largest request or answer. */
-  private static final int CALL_ROUND_TRIPS = 8;
-
-  /** A client's line may be slow, and it carries a value once for each replica. */
-  private static final long NANOS_PER_REQUEST_BYTE = 1_000;
+  private static final ReplicaReply NO_ROUTE =
+      new ReplicaReply.Answered(StorageResponse.of(Refusal.noRoute()));
 
   private static final long POLL_NANOS = 2_000_000;
 
@@ -51,7 +48,7 @@ final class ReplicaCalls {
   private final LongAdder forwarded = new LongAdder();
 
   @GuardedBy("itself")
-  private final Detours<Integer> detours = new Detours<>();
+  private final ForwarderChoice<Integer> forwarders = new ForwarderChoice<>();
 
   ReplicaCalls(Ticker ticker) {
     this.ticker = ticker;
@@ -72,8 +69,7 @@ final class ReplicaCalls {
     if (request.operation() instanceof Operation.Write) {
       writesInFlight.incrementAndGet();
     }
-    new Call(replicas, slot, request, deadline, listener, whenEnded)
-        .tryNext(ReplicaReply.Reason.UNREACHABLE);
+    new Call(replicas, slot, request, deadline, listener, whenEnded).begin();
   }
 
   /** Waits until no write is in flight, at most until {@code deadline}. */
@@ -85,107 +81,109 @@ final class ReplicaCalls {
     }
   }
 
-  /** One call to a replica, and the nodes that were tried for it. */
-  private final class Call {
+  /** The replicas of one operation, with what all operations have learned of forwarders. */
+  private final class Forwarding implements ForwardingRoutes<DirectLink> {
     private final DirectReplicas replicas;
-    private final int slot;
+
+    Forwarding(DirectReplicas replicas) {
+      this.replicas = replicas;
+    }
+
+    @Override
+    public OperatorRoute<DirectLink> operator(int slot) {
+      return replicas.operator(slot);
+    }
+
+    @Override
+    public OptionalInt ownSlot() {
+      return replicas.ownSlot();
+    }
+
+    @Override
+    public IntStream slots() {
+      return replicas.operators().keySet().stream().mapToInt(Integer::intValue);
+    }
+
+    @Override
+    public boolean mayForwardTo(int replica) {
+      return true; // A direct request names its replica, and each node checks that.
+    }
+
+    @Override
+    public Optional<Integer> chooseForwarder(int replica, List<Integer> candidates, long nowNanos) {
+      Optional<Integer> chosen;
+      synchronized (forwarders) {
+        chosen = forwarders.choose(replica, candidates, nowNanos);
+      }
+      chosen.ifPresent(_ -> forwarded.increment());
+      return chosen;
+    }
+
+    @Override
+    public void forwarderWorked(int replica, int forwarder) {
+      synchronized (forwarders) {
+        forwarders.worked(replica, forwarder);
+      }
+    }
+
+    @Override
+    public void forwarderFailed(int replica, int forwarder, long nowNanos) {
+      synchronized (forwarders) {
+        forwarders.failed(replica, forwarder, nowNanos);
+      }
+    }
+  }
+
+  /** Runs one {@link ReplicaCall}. A forwarder gets the same request, which names its replica. */
+  private final class Call {
+    private final OperatorRoute<DirectLink> replica;
     private final Operation operation;
     private final Bytes payload;
-    private final Deadline deadline;
+    private final ReplicaCall<DirectLink> machine;
     private final ClientListener listener;
     private final Consumer<ReplicaReply> whenEnded;
     private final long begunNanos = ticker.nanos();
-    private final Set<DirectLink> triedNodes = new HashSet<>(2);
-
-    /** The operators that were asked to forward the call, the current one last. */
-    private final List<Integer> forwarders = new ArrayList<>(0);
 
     Call(
         DirectReplicas replicas,
         int slot,
         StorageRequest request,
-        Deadline operationDeadline,
+        Deadline deadline,
         ClientListener listener,
         Consumer<ReplicaReply> whenEnded) {
-      DirectOperator replica = replicas.operator(slot);
       long migrationId = replicas.view().contract().migration().id();
-      this.replicas = replicas;
-      this.slot = slot;
+      this.replica = replicas.operator(slot);
       this.operation = request.operation();
       this.payload =
-          DirectCodec.encodeRequest(new DirectRequest(replica.id(), migrationId, request));
-      long travelNanos =
-          CALL_ROUND_TRIPS * replica.roundTripNanos() + payload.size() * NANOS_PER_REQUEST_BYTE;
-      this.deadline =
-          operationDeadline.earlier(Deadline.after(ticker, CALL_TIMEOUT.plusNanos(travelNanos)));
+          DirectCodec.encodeRequest(new DirectRequest(replicas.id(slot), migrationId, request));
+      this.machine =
+          ReplicaCall.ofClient(
+              new Forwarding(replicas), slot, deadline.tickNanos(), payload.size());
       this.listener = listener;
       this.whenEnded = whenEnded;
     }
 
-    /** Calls the next node, or ends for {@code reason} if there is none. */
-    void tryNext(ReplicaReply.Reason reason) {
-      if (deadline.hasPassed(ticker)) {
-        detourFailed();
-        end(new ReplicaReply.Failed(ReplicaReply.Reason.TIMED_OUT));
-        return;
-      }
-      DirectOperator operator =
-          replicas.operator(forwarders.isEmpty() ? slot : forwarders.getLast());
-      operator
-          .begin(triedNodes, replicas.privateNamespace(), ticker.nanos())
-          .ifPresentOrElse(link -> send(operator, link), () -> tryDetour(reason));
+    void begin() {
+      carryOut(machine.begin(begunNanos), null);
     }
 
-    private void tryDetour(ReplicaReply.Reason reason) {
-      detourFailed();
-      Optional<Integer> forwarder = Optional.empty();
-      if (forwarders.size() < Detours.MAX_FORWARDERS_PER_CALL
-          && replicas.reach(slot) != DirectRouting.Reach.READY) {
-        List<Integer> candidates = new ArrayList<>(replicas.ready());
-        candidates.removeIf(other -> other == slot || forwarders.contains(other));
-        synchronized (detours) {
-          forwarder = detours.choose(slot, candidates, ticker.nanos());
-        }
+    private void carryOut(Step<DirectLink> step, @Nullable ReplicaReply answer) {
+      switch (step) {
+        case Step.Send<DirectLink>(DirectLink link, _, long deadlineNanos) ->
+            link.call(
+                StorageCodec.method(operation),
+                payload,
+                new Deadline(deadlineNanos),
+                new Attempt(link));
+        case Step.Deliver<DirectLink> _ -> end(Objects.requireNonNull(answer));
+        case Step.Fail<DirectLink>(ReplicaReply.Reason reason) ->
+            end(new ReplicaReply.Failed(reason));
       }
-      if (forwarder.isEmpty()) {
-        end(new ReplicaReply.Failed(reason));
-        return;
-      }
-      forwarded.increment();
-      forwarders.add(forwarder.get());
-      tryNext(reason);
-    }
-
-    private void detourFailed() {
-      if (!forwarders.isEmpty()) {
-        synchronized (detours) {
-          detours.failed(slot, forwarders.getLast(), ticker.nanos());
-        }
-      }
-    }
-
-    private void send(DirectOperator operator, DirectLink link) {
-      triedNodes.add(link);
-      link.call(StorageCodec.method(operation), payload, deadline, new Attempt(operator, link));
-    }
-
-    private void responded(StorageResponse response) {
-      if (!forwarders.isEmpty()) {
-        if (response.equals(StorageResponse.of(Refusal.noRoute()))) {
-          tryDetour(ReplicaReply.Reason.UNREACHABLE);
-          return;
-        }
-        synchronized (detours) {
-          detours.worked(slot, forwarders.getLast());
-        }
-      }
-      end(new ReplicaReply.Answered(response));
     }
 
     private void end(ReplicaReply reply) {
-      if (operation instanceof Operation.RecordRead) {
-        replicas.operator(slot).readEnded(reply, ticker.nanos() - begunNanos);
-      } else if (operation instanceof Operation.Write) {
+      replica.replied(operation, reply, ticker.nanos() - begunNanos);
+      if (operation instanceof Operation.Write) {
         writesInFlight.decrementAndGet();
       }
       whenEnded.accept(reply);
@@ -193,12 +191,10 @@ final class ReplicaCalls {
 
     /** The request to one node. */
     private final class Attempt implements CallOutcome {
-      private final DirectOperator operator;
       private final DirectLink link;
       private final long sentNanos = ticker.nanos();
 
-      Attempt(DirectOperator operator, DirectLink link) {
-        this.operator = operator;
+      Attempt(DirectLink link) {
         this.link = link;
       }
 
@@ -218,8 +214,9 @@ final class ReplicaCalls {
             link.tokenLost();
           }
         }
-        report(true, failure);
-        responded(response);
+        report(failure);
+        ReplicaReply answer = new ReplicaReply.Answered(response);
+        carryOut(machine.answered(answer.equals(NO_ROUTE), ticker.nanos()), answer);
       }
 
       @Override
@@ -228,14 +225,17 @@ final class ReplicaCalls {
       }
 
       private void fail(AttemptFailure failure) {
-        report(false, Optional.of(failure));
-        tryNext(ReplicaReply.Reason.BROKEN);
+        report(Optional.of(failure));
+        ReplicaReply.Reason reason =
+            failure instanceof AttemptFailure.Unanswered
+                ? ReplicaReply.Reason.TIMED_OUT
+                : ReplicaReply.Reason.BROKEN;
+        carryOut(machine.failed(reason, ticker.nanos()), null);
       }
 
-      private void report(boolean isAnswered, Optional<AttemptFailure> failure) {
-        long now = ticker.nanos();
-        operator.ended(link, isAnswered, now);
-        listener.attempted(link.node(), operation, Duration.ofNanos(now - sentNanos), failure);
+      private void report(Optional<AttemptFailure> failure) {
+        Duration took = Duration.ofNanos(ticker.nanos() - sentNanos);
+        listener.attempted(link.node(), operation, took, failure);
       }
     }
   }

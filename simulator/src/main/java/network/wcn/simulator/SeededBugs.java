@@ -133,7 +133,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "tombstonesAreForgottenAfterAnHour",
-                  10,
+                  0,
                   "Retention",
                   "return header.isRemembered(nowUnixSeconds)",
                   "return header.isRemembered(nowUnixSeconds + TOMBSTONE_TTL_SECONDS - 3_600)")
@@ -161,7 +161,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "undecidedOldValuesAreAnswered",
-                  223,
+                  86,
                   "ReplicaState",
                   "mayLack < majority ?",
                   "mayLack <= replicas.size() ?")
@@ -182,7 +182,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "stragglersAreNotRepaired",
-                  10,
+                  13,
                   "MergedRecordRead",
                   "    if (resolved) {",
                   "    if (resolved && states.isEmpty()) {")
@@ -324,7 +324,7 @@ public final class SeededBugs {
               "if (merged.isLive(now) && !held.holds(Optional.of(merged), now) &&"),
           bug(
               "fieldsBehindAShorterPageCountAsMissing",
-              9,
+              0,
               "ReplicaPages",
               "bound == null ? fields : fields.headMap(bound, true)",
               "fields"),
@@ -369,7 +369,7 @@ public final class SeededBugs {
               .in(COMING_BACK),
           bug(
                   "copyingBeginsTooEarly",
-                  35,
+                  33,
                   "KeyspaceSchedule",
                   "return plus(plus(switchNanos, skewNanos), PULL_DELAY.toNanos());",
                   "return 0;")
@@ -389,21 +389,21 @@ public final class SeededBugs {
               .in(QUIET),
           bug(
                   "aDatabaseThatLostItsDataAnswersReads",
-                  320,
+                  96,
                   "StorageReads",
                   "if (lacks(read)) {",
                   "if (read == null) {")
               .in(QUIET),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
-                  73,
+                  407,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "joiners.size()")
               .in(PLACED),
           bug(
                   "joinersWithoutALeaverCopyNothing",
-                  25,
+                  2,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "leavers.size()")
@@ -433,10 +433,12 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "forwardedCallsReachAnotherReplica",
-                  0,
+                  1,
                   "NodeRights",
                   "? view.slotOf(replica)",
                   "? view.ownSlot(peer, Optional.empty())")
+              .in(DIRECT),
+          bug("callsAreNeverForwarded", 0, "ReplicaCall", "FORWARDERS = 2;", "FORWARDERS = 0;")
               .in(DIRECT),
           bug(
                   "directClientsAreSecondsBehind",
@@ -447,7 +449,7 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  9,
+                  3,
                   "instance/Claim",
                   "network.equals(owner.network()) && ",
                   "")
@@ -468,7 +470,7 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "otherOperatorsAreNoWitnesses",
-                  14,
+                  13,
                   "HeartbeatWitness",
                   "runsOf(own).add(heard.earlier(same));",
                   "")
@@ -482,14 +484,14 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "borrowedNodesVoteTwice",
-                  10,
+                  0,
                   "NodeOwners",
                   "ownerOf(view, node).equals(Optional.of(idAt(view, slot)))",
                   "true")
               .in(MISTAKES),
           bug(
                   "borrowedNodesCountForNobody",
-                  10,
+                  0,
                   "Affiliation",
                   "view.ownSlot(self, ofDatabase)",
                   "OptionalInt.empty()")

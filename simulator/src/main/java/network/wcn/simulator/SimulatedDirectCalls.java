@@ -9,12 +9,13 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.Coordination;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.routing.OperatorRoute;
 
 /**
  * Lets a simulated client coordinate its own operations, as {@link DirectRouting} decides. Its view
  * is that of any node, and may be several migrations old. Its time is that of the nodes.
  */
-final class SimulatedDirectCalls implements DirectRouting.Replicas {
+final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConnection> {
   /** One operation in so many says hello to the nodes first. */
   private static final int OPERATIONS_PER_HELLO = 100;
 
@@ -47,12 +48,14 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas {
     if (meetsReferenceNodes && world.operator(slot).database.isOfReference) {
       return DirectRouting.Reach.UNSUPPORTED;
     }
-    return routes.isConnected(slot) ? DirectRouting.Reach.READY : DirectRouting.Reach.UNREACHABLE;
+    return operator(slot).isReachable()
+        ? DirectRouting.Reach.READY
+        : DirectRouting.Reach.UNREACHABLE;
   }
 
   @Override
-  public long latencyNanos(int slot) {
-    return 10 * World.MILLI;
+  public OperatorRoute<SimulatedConnection> operator(int slot) {
+    return routes.operator(slot);
   }
 
   /** Returns {@code operation}, ready to begin; nothing if it is left to a coordinator. */
@@ -63,6 +66,7 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas {
       return Optional.empty();
     }
     long migrationId = view.contract().migration().id();
+    long deadlineNanos = world.nowNanos() + SimulatedClient.POLICY.operationTimeout().toNanos();
     return routing
         .plan(view, operation, this, world.nowNanos())
         .map(context ->
@@ -72,7 +76,12 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas {
                 (slot, request, whenEnded) -> {
                   DirectRequest direct =
                       new DirectRequest(SimulatedChain.id(slot), migrationId, request);
-                  routes.call(slot, (node, reply) -> node.serveDirectly(direct, reply), whenEnded);
+                  routes.call(
+                      slot,
+                      request.operation(),
+                      deadlineNanos,
+                      (node, _, reply) -> node.serveDirectly(direct, reply),
+                      whenEnded);
                 },
                 () -> true,
                 response -> {

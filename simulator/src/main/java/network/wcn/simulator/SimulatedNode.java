@@ -1,6 +1,5 @@
 package network.wcn.simulator;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -24,11 +23,10 @@ import network.wcn.domain.replication.CoordinationContext;
 import network.wcn.domain.replication.CoordinatorAdmission;
 import network.wcn.domain.replication.PeerClocks;
 import network.wcn.domain.replication.Quorum;
-import network.wcn.domain.replication.ReadPlan;
-import network.wcn.domain.replication.ReplicaOrder;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.routing.ReadPlanner;
 
 /**
  * Simulates one node: runs the state machines of the production code, and passes requests on to its
@@ -40,12 +38,6 @@ final class SimulatedNode {
 
   /** How long a node without a chain waits at the most until it asks again. */
   private static final long MAX_BACKOFF_NANOS = 10 * World.SECOND;
-
-  /** How long a read waits for the replicas that it has asked first. */
-  private static final Duration HEDGE_DELAY = Duration.ofMillis(50);
-
-  /** All links are alike. */
-  private static final int LATENCY_CLASS = ReplicaOrder.latencyClass(World.MILLI);
 
   private final World world;
   final int slot;
@@ -155,6 +147,7 @@ final class SimulatedNode {
     if (up) {
       up = false;
       repairs = new SimulatedRepairs();
+      routes.close();
       routes = new SimulatedRoutes(world, Optional.of(this));
       claims.ifPresent(SimulatedClaims::end);
       claims = Optional.empty();
@@ -277,7 +270,7 @@ final class SimulatedNode {
     int born = incarnation;
     routes.forward(
         to,
-        (node, reply) -> node.serve(peer, request, reply),
+        (node, _, reply) -> node.serve(peer, request, reply),
         response -> {
           if (isAlive(born)) {
             answer.accept(response);
@@ -356,9 +349,12 @@ final class SimulatedNode {
       return;
     }
     int born = incarnation;
+    long deadlineNanos = world.nowNanos() + DEADLINE_NANOS;
+    SimulatedCoordination.Caller caller =
+        (replica, request, whenEnded) -> call(replica, request, deadlineNanos, whenEnded);
     SimulatedCoordination running =
         new SimulatedCoordination(
-            world, Coordination.of(operation, context), this::call, () -> isAlive(born), answer);
+            world, Coordination.of(operation, context), caller, () -> isAlive(born), answer);
     running.begin();
     world.after(DEADLINE_NANOS, running::deadlinePassed);
     world.after(DEADLINE_NANOS + World.MILLI, () -> running.checkAnswered(operation));
@@ -368,14 +364,17 @@ final class SimulatedNode {
     return up && incarnation == born;
   }
 
-  private void call(int replica, StorageRequest request, Consumer<ReplicaReply> whenEnded) {
+  private void call(
+      int replica, StorageRequest request, long deadlineNanos, Consumer<ReplicaReply> whenEnded) {
     routes.call(
         replica,
-        (node, answer) -> {
-          if (node.slot == operatorBehind(replica).orElse(replica)) {
-            node.serve(peer, request, answer);
-          } else {
+        request.operation(),
+        deadlineNanos,
+        (node, isForwarded, answer) -> {
+          if (isForwarded) {
             node.forward(peer, SimulatedChain.id(replica), request, answer);
+          } else {
+            node.serve(peer, request, answer);
           }
         },
         whenEnded);
@@ -384,15 +383,11 @@ final class SimulatedNode {
   private CoordinationContext context(Operation operation) {
     long now = clock.unixNanos();
     Quorum quorum = Quorum.of(view, operation, now);
-    reads++;
-    List<Integer> order =
-        ReplicaOrder.nearestFirst(
-            quorum.primary().replicas(), OptionalInt.of(slot), _ -> LATENCY_CLASS, reads);
     return new CoordinationContext(
         view.schedule().effectiveVersion(now),
         clock.unixSeconds(),
         quorum,
-        ReadPlan.of(order, reads, HEDGE_DELAY),
+        ReadPlanner.plan(operation, quorum.primary().replicas(), routes, () -> ++reads),
         repairs);
   }
 

@@ -1,38 +1,42 @@
 package network.wcn.simulator;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.Detours;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.routing.ForwarderChoice;
+import network.wcn.domain.routing.ForwardingRoutes;
+import network.wcn.domain.routing.OperatorRoute;
+import network.wcn.domain.routing.ReplicaCall;
+import network.wcn.domain.routing.ReplicaCall.Step;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the calls of a node or a direct client to replicas: to a node of the replica, or, if none
- * is connected, to the forwarder that {@link Detours} chooses.
+ * Carries the calls of a node or a direct client to replicas, where and for as long as {@link
+ * ReplicaCall} says.
  */
-final class SimulatedRoutes {
-  private static final long CALL_TIMEOUT_NANOS = 2 * World.SECOND;
-
-  private static final ReplicaReply NO_ROUTE =
-      new ReplicaReply.Answered(StorageResponse.of(Refusal.noRoute()));
-
-  private static final ReplicaReply UNREACHABLE =
-      new ReplicaReply.Failed(ReplicaReply.Reason.UNREACHABLE);
+final class SimulatedRoutes implements ForwardingRoutes<SimulatedConnection> {
+  private static final StorageResponse NO_ROUTE = StorageResponse.of(Refusal.noRoute());
 
   private final World world;
   private final int place;
   private final Optional<SimulatedNode> self;
-  private final Detours<Integer> detours = new Detours<>();
+  private final Map<Integer, SimulatedOperatorRoute> bySlot = new HashMap<>();
+  private final ForwarderChoice<Integer> forwarders = new ForwarderChoice<>();
+  private boolean isClosed;
 
   /** Hands a request to a node, which is of the replica or has to forward it. */
   @FunctionalInterface
   interface Delivery {
-    void deliver(SimulatedNode node, Consumer<StorageResponse> answer);
+    void deliver(SimulatedNode node, boolean isForwarded, Consumer<StorageResponse> answer);
   }
 
   /**
@@ -44,112 +48,146 @@ final class SimulatedRoutes {
     this.place = self.map(node -> node.slot).orElse(Links.CLIENTS);
   }
 
-  /** Returns whether a node of that operator seems connected. */
-  boolean isConnected(int slot) {
-    return !world.network.isKnownCut(place, slot)
-        && operatorBehind(slot)
-            .filter(behind -> behind.nodes.stream().anyMatch(SimulatedNode::seemsOpen))
-            .isPresent();
+  /** The caller has crashed: its calls send nothing more, and never end. */
+  void close() {
+    isClosed = true;
+  }
+
+  @Override
+  public OperatorRoute<SimulatedConnection> operator(int slot) {
+    List<SimulatedNode> nodes = nodesOf(slot);
+    SimulatedOperatorRoute route = bySlot.get(slot);
+    if (route == null || !route.nodes.equals(nodes)) {
+      route = new SimulatedOperatorRoute(world, place, slot, nodes);
+      bySlot.put(slot, route);
+    }
+    return route;
   }
 
   /** A client calls whatever nodes are listed, and relies on them. */
-  private Optional<SimulatedOperator> operatorBehind(int slot) {
-    OptionalInt behind =
-        self.map(node -> node.operatorBehind(slot))
-            .orElseGet(() -> OptionalInt.of(world.chain.listedIn(slot)));
-    return behind.isPresent() ? Optional.of(world.operator(behind.getAsInt())) : Optional.empty();
+  private List<SimulatedNode> nodesOf(int slot) {
+    if (self.isEmpty()) {
+      return world.operator(world.chain.listedIn(slot)).nodes;
+    }
+    if (slot == place) {
+      return List.of(self.get());
+    }
+    OptionalInt behind = self.get().operatorBehind(slot);
+    return behind.isPresent() ? world.operator(behind.getAsInt()).nodes : List.of();
   }
 
-  /** Calls the replica of {@code slot}, by a detour if that is needed and the network has them. */
-  void call(int slot, Delivery delivery, Consumer<ReplicaReply> whenEnded) {
-    if (slot != place && world.hasDirectCalls && !isConnected(slot)) {
-      detour(slot, List.of(), delivery, whenEnded);
-    } else {
-      send(slot, delivery, whenEnded);
-    }
+  @Override
+  public OptionalInt ownSlot() {
+    return self.isPresent() ? OptionalInt.of(place) : OptionalInt.empty();
   }
 
-  private void detour(
-      int slot, List<Integer> tried, Delivery delivery, Consumer<ReplicaReply> whenEnded) {
-    List<Integer> forwarders =
-        IntStream.range(0, world.operators.size())
-            .filter(other -> other != place && other != slot && !tried.contains(other))
-            .filter(this::isConnected)
-            .boxed()
-            .toList();
-    Optional<Integer> chosen =
-        tried.size() < Detours.MAX_FORWARDERS_PER_CALL
-            ? detours.choose(slot, forwarders, world.nowNanos())
-            : Optional.empty();
-    if (chosen.isEmpty()) {
-      world.after(0, () -> whenEnded.accept(UNREACHABLE));
-      return;
-    }
-    int forwarder = chosen.get();
-    send(
-        forwarder,
+  @Override
+  public IntStream slots() {
+    return IntStream.range(0, world.operators.size());
+  }
+
+  @Override
+  public boolean mayForwardTo(int replica) {
+    return world.hasDirectCalls && !nodesOf(replica).isEmpty();
+  }
+
+  @Override
+  public Optional<Integer> chooseForwarder(int replica, List<Integer> candidates, long nowNanos) {
+    return forwarders.choose(replica, candidates, nowNanos);
+  }
+
+  @Override
+  public void forwarderWorked(int replica, int forwarder) {
+    forwarders.worked(replica, forwarder);
+  }
+
+  @Override
+  public void forwarderFailed(int replica, int forwarder, long nowNanos) {
+    forwarders.failed(replica, forwarder, nowNanos);
+  }
+
+  /** Makes an operation's call to the replica of {@code slot}. */
+  void call(
+      int slot,
+      Operation operation,
+      long deadlineNanos,
+      Delivery delivery,
+      Consumer<ReplicaReply> whenEnded) {
+    OperatorRoute<SimulatedConnection> replica = operator(slot);
+    long begunNanos = world.nowNanos();
+    run(
+        self.isPresent()
+            ? ReplicaCall.ofCoordinator(this, slot, deadlineNanos)
+            : ReplicaCall.ofClient(this, slot, deadlineNanos, 0),
         delivery,
         reply -> {
-          if (reply instanceof ReplicaReply.Answered && !reply.equals(NO_ROUTE)) {
-            detours.worked(slot, forwarder);
-            whenEnded.accept(reply);
-            return;
-          }
-          detours.failed(slot, forwarder, world.nowNanos());
-          if (reply.equals(NO_ROUTE)) {
-            List<Integer> more = Stream.concat(tried.stream(), Stream.of(forwarder)).toList();
-            detour(slot, more, delivery, whenEnded);
-          } else {
-            whenEnded.accept(reply);
-          }
+          replica.replied(operation, reply, world.nowNanos() - begunNanos);
+          whenEnded.accept(reply);
         });
   }
 
-  /** Passes a call on for somebody else: without a detour, so that it makes one hop. */
+  /** Passes a call on for somebody else. It is not forwarded again, so that it makes one hop. */
   void forward(int slot, Delivery delivery, Consumer<StorageResponse> answer) {
-    send(
-        slot,
+    long deadlineNanos = world.nowNanos() + ReplicaCall.TIMEOUT.toNanos();
+    run(
+        ReplicaCall.withoutForwarding(operator(slot), deadlineNanos),
         delivery,
         reply ->
             answer.accept(
                 reply instanceof ReplicaReply.Answered(StorageResponse response)
                     ? response
-                    : StorageResponse.of(Refusal.noRoute())));
+                    : NO_ROUTE));
   }
 
-  /** Calls a node of that operator; {@code whenEnded} hears the first of answer and timeout. */
-  private void send(int slot, Delivery delivery, Consumer<ReplicaReply> whenEnded) {
-    Optional<SimulatedNode> node =
-        slot == place ? self : operatorBehind(slot).flatMap(SimulatedOperator::anyOpen);
-    Consumer<ReplicaReply> once = new Once(whenEnded);
-    if (node.isEmpty() || world.network.isKnownCut(place, slot)) {
-      // Reported later, never from within the call, so that the order of events is the shell's.
-      world.after(0, () -> once.accept(UNREACHABLE));
-      return;
-    }
-    Consumer<StorageResponse> answer =
-        response -> world.send(slot, place, () -> once.accept(new ReplicaReply.Answered(response)));
-    world.send(place, slot, () -> delivery.deliver(node.get(), answer));
-    world.after(
-        CALL_TIMEOUT_NANOS,
-        () -> once.accept(new ReplicaReply.Failed(ReplicaReply.Reason.TIMED_OUT)));
+  private void run(
+      ReplicaCall<SimulatedConnection> machine,
+      Delivery delivery,
+      Consumer<ReplicaReply> whenEnded) {
+    new Call(machine, delivery, whenEnded).carryOut(machine.begin(world.nowNanos()), null);
   }
 
-  /** Passes on the first reply only. */
-  private static final class Once implements Consumer<ReplicaReply> {
-    private final Consumer<ReplicaReply> target;
-    private boolean isDone;
+  /** Runs one {@link ReplicaCall}. */
+  private final class Call {
+    private final ReplicaCall<SimulatedConnection> machine;
+    private final Delivery delivery;
+    private final Consumer<ReplicaReply> whenEnded;
 
-    Once(Consumer<ReplicaReply> target) {
-      this.target = target;
+    Call(
+        ReplicaCall<SimulatedConnection> machine,
+        Delivery delivery,
+        Consumer<ReplicaReply> whenEnded) {
+      this.machine = machine;
+      this.delivery = delivery;
+      this.whenEnded = whenEnded;
     }
 
-    @Override
-    public void accept(ReplicaReply reply) {
-      if (!isDone) {
-        isDone = true;
-        target.accept(reply);
+    void carryOut(Step<SimulatedConnection> step, @Nullable ReplicaReply answer) {
+      switch (step) {
+        case Step.Send<SimulatedConnection>(var connection, boolean isForwarded, long deadline) ->
+            connection.request(
+                (node, reply) -> delivery.deliver(node, isForwarded, reply),
+                deadline,
+                this::requestEnded);
+        case Step.Deliver<SimulatedConnection> _ ->
+            whenEnded.accept(Objects.requireNonNull(answer));
+        // Reported later, never from within the call, so that the order of events is the shell's.
+        case Step.Fail<SimulatedConnection>(ReplicaReply.Reason reason) ->
+            world.after(0, () -> whenEnded.accept(new ReplicaReply.Failed(reason)));
       }
+    }
+
+    private void requestEnded(ReplicaReply reply) {
+      if (isClosed) {
+        return;
+      }
+      Step<SimulatedConnection> next =
+          switch (reply) {
+            case ReplicaReply.Answered(StorageResponse response) ->
+                machine.answered(response.equals(NO_ROUTE), world.nowNanos());
+            case ReplicaReply.Failed(ReplicaReply.Reason reason) ->
+                machine.failed(reason, world.nowNanos());
+          };
+      carryOut(next, reply);
     }
   }
 }

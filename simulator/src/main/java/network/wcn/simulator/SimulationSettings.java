@@ -18,7 +18,7 @@ package network.wcn.simulator;
  * @param placedPercent networks with regions, which change their replication strategy and their
  *     number of replicas, and lose whole regions; not those with replicas of the reference
  * @param directPercent networks in which most clients call replicas themselves, single routes are
- *     cut, and calls take detours
+ *     cut, and calls are forwarded
  * @param mistakePercent networks in which an operator at last uses a wrong, outdated or second
  *     directory, or lists the nodes of another; not those with replicas of the reference
  */
@@ -58,7 +58,7 @@ public record SimulationSettings(
         mistakePercent);
   }
 
-  /** Returns these settings with direct calls and detours in so many of the networks. */
+  /** Returns these settings with direct calls and forwarding in so many of the networks. */
   public SimulationSettings withDirectPercent(int percent) {
     return new SimulationSettings(
         operators,

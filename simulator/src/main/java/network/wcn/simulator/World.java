@@ -21,7 +21,7 @@ final class World {
   final List<SimulatedOperator> operators = new ArrayList<>();
   final SimulatedChain chain;
 
-  /** Whether some clients call replicas themselves, routes are cut, and calls take detours. */
+  /** Whether some clients call replicas themselves, routes are cut, and calls are forwarded. */
   final boolean hasDirectCalls;
 
   /** Whether an operator makes one of the {@link Mistakes} at last. */

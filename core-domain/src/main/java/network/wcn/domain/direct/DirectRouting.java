@@ -1,7 +1,6 @@
 package network.wcn.domain.direct;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -11,12 +10,11 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.CoordinationContext;
 import network.wcn.domain.replication.Quorum;
-import network.wcn.domain.replication.ReadLatency;
-import network.wcn.domain.replication.ReadPlan;
 import network.wcn.domain.replication.RepairBudget;
-import network.wcn.domain.replication.ReplicaOrder;
 import network.wcn.domain.replication.RequestLimits;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.routing.ReadPlanner;
+import network.wcn.domain.routing.Routes;
 
 /**
  * Decides whether a client coordinates an operation itself, and gives it what a {@link
@@ -55,11 +53,13 @@ public final class DirectRouting {
   }
 
   /** What a client knows of the replicas, by slot. */
-  public interface Replicas {
+  public interface Replicas<N> extends Routes<N> {
     Reach reach(int slot);
 
-    /** Returns how long a read of that replica is expected to take. */
-    long latencyNanos(int slot);
+    @Override
+    default OptionalInt ownSlot() {
+      return OptionalInt.empty();
+    }
   }
 
   /**
@@ -80,7 +80,7 @@ public final class DirectRouting {
 
   /** Returns how to coordinate {@code operation}, or nothing if it is left to a coordinator. */
   public Optional<CoordinationContext> plan(
-      ClusterView view, Operation operation, Replicas replicas, long nowNanos) {
+      ClusterView view, Operation operation, Replicas<?> replicas, long nowNanos) {
     OptionalLong time = clock.unixNanos(nowNanos);
     if (time.isEmpty() || isPaused(nowNanos) || operation instanceof Operation.SetExp) {
       return Optional.empty();
@@ -102,31 +102,13 @@ public final class DirectRouting {
         || RequestLimits.DEFAULT.check(operation, unixSeconds).isPresent()) {
       return Optional.empty();
     }
-    List<Integer> slots = quorum.primary().replicas();
     return Optional.of(
         new CoordinationContext(
             view.schedule().effectiveVersion(unixNanos),
             unixSeconds,
             quorum,
-            operation instanceof Operation.Read
-                ? readPlan(slots, ready, replicas)
-                : ReadPlan.ofAll(slots),
+            ReadPlanner.plan(operation, quorum.primary().replicas(), replicas, () -> ++reads),
             repairs));
-  }
-
-  private ReadPlan readPlan(List<Integer> slots, Set<Integer> ready, Replicas replicas) {
-    reads++;
-    List<Integer> order =
-        ReplicaOrder.nearestFirst(
-            slots,
-            OptionalInt.empty(),
-            slot ->
-                ready.contains(slot)
-                    ? ReplicaOrder.latencyClass(replicas.latencyNanos(slot))
-                    : ReplicaOrder.UNREACHABLE,
-            reads);
-    long lastOfQuorumNanos = replicas.latencyNanos(order.get(order.size() / 2));
-    return ReadPlan.of(order, reads, ReadLatency.hedgeDelay(lastOfQuorumNanos));
   }
 
   private boolean isPaused(long nowNanos) {

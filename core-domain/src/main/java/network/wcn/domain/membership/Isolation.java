@@ -11,7 +11,8 @@ import network.wcn.domain.keyspace.ShardId;
  *
  * <p>A node is isolated if, during the whole grace period, it was {@linkplain Reach cut off} or
  * could not reach its own database. It is degraded while some shards have only a majority left, or
- * while it is impaired: its view is stale, or it reaches several operators only by a detour.
+ * while it is impaired: its view is stale, or it reaches several operators only through a
+ * forwarder.
  *
  * <p>The grace period is for a node that has served. One that has just started is connecting until
  * every shard has a replica to spare, at most for as long.

@@ -24,30 +24,33 @@ import network.wcn.domain.replication.CoordinationContext;
 import network.wcn.domain.replication.ReadPlan;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.routing.FakeRoutes;
+import network.wcn.domain.routing.OperatorRoute;
 import org.junit.jupiter.api.Test;
 
 /** Checks when a client coordinates by itself, and how. Slots 0 to 4 hold every key. */
-class DirectRoutingTest implements DirectRouting.Replicas, RepairBudget {
+class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
   private static final long UNIX_SECONDS = 1_800_000_000;
   private static final RecordKey KEY = new RecordKey.Single(Namespace.SHARED, Bytes.utf8("key"));
   private static final Operation GET = new Operation.Get(KEY);
   private static final RecordVersion VERSION = new RecordVersion(UNIX_SECONDS * 1_000_000);
-  private static final List<Integer> LATENCY_MILLIS = List.of(220, 170, 5, 220, 170);
 
   private final ClusterView view = ViewFixture.view(ViewFixture.sixOperators());
   private final DirectRouting routing = new DirectRouting(this);
   private final Map<Integer, Reach> reaches = new HashMap<>();
+  private final FakeRoutes routes = new FakeRoutes(220, 170, 5, 220, 170);
 
   @Override
   public Reach reach(int slot) {
-    return reaches.getOrDefault(slot, Reach.READY);
+    return reaches.getOrDefault(
+        slot, operator(slot).isReachable() ? Reach.READY : Reach.UNREACHABLE);
   }
 
   @Override
-  public long latencyNanos(int slot) {
-    return LATENCY_MILLIS.get(slot) * MILLI;
+  public OperatorRoute<String> operator(int slot) {
+    return routes.operator(slot);
   }
 
   @Override
@@ -77,7 +80,7 @@ class DirectRoutingTest implements DirectRouting.Replicas, RepairBudget {
     hear(1, UNIX_SECONDS, MILLI);
     assertEquals(Set.of(1, 2, 4), askedFirst());
 
-    reaches.putAll(Map.of(1, Reach.UNREACHABLE, 3, Reach.UNREACHABLE));
+    routes.disconnect("B1", "B2", "D1", "D2");
     assertEquals(Set.of(0, 2, 4), askedFirst());
   }
 

@@ -75,7 +75,7 @@ import network.wcn.port.time.WallClock;
 /** Starts a node: its view of the cluster, its links, its two RPC ports and its HTTP port. */
 public final class NodeServer {
   private static final Duration LINK_CHECK = Duration.ofSeconds(5);
-  private static final Duration DETOUR_PROBE = Duration.ofSeconds(1);
+  private static final Duration FORWARDER_PROBE = Duration.ofSeconds(1);
   private static final Duration SIGNER_CHECK = Duration.ofMinutes(10);
 
   private static final Duration DATABASE_CALL = Duration.ofMillis(1500);
@@ -159,7 +159,7 @@ public final class NodeServer {
     lifecycle.onClose("database watch", watch);
     watch.start();
     ForwardingLinks replicas = new ForwardingLinks(links, tracker, clock, ticker, metrics);
-    timer.every(DETOUR_PROBE, replicas::probe);
+    timer.every(FORWARDER_PROBE, replicas::probe);
     RewardsWatch rewards = new RewardsWatch(settings.rewards(), adapters.incentives()::get, ticker);
     lifecycle.onClose("rewards", rewards);
     rewards.start(operator::id, metrics);
@@ -213,7 +213,7 @@ public final class NodeServer {
     new RegionWatch(
             tracker,
             operator::slotIn,
-            slot -> links.operator(slot).isReachable() || links.isReachedByDetour(slot),
+            slot -> links.operator(slot).isReachable() || links.isReachedByForwarder(slot),
             metrics)
         .start(timer);
     new HealthWatch(

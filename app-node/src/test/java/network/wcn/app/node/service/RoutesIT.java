@@ -61,7 +61,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks direct calls and detours with the real client, five nodes and five databases. On a busy
+ * Checks direct calls and forwarding with the real client, five nodes and five databases. On a busy
  * machine any operation may fall back to a coordinator, so tests repeat until one takes its route.
  */
 @Timeout(120)

@@ -2,7 +2,6 @@ package network.wcn.app.node.service.coordination;
 
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +10,6 @@ import java.util.function.Consumer;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.auth.ClientAccess;
 import network.wcn.app.node.service.membership.ClockWatch;
-import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.api.Api;
@@ -25,10 +23,9 @@ import network.wcn.domain.replication.Coordination;
 import network.wcn.domain.replication.CoordinationContext;
 import network.wcn.domain.replication.CoordinatorAdmission;
 import network.wcn.domain.replication.Quorum;
-import network.wcn.domain.replication.ReadPlan;
 import network.wcn.domain.replication.RepairBudget;
-import network.wcn.domain.replication.ReplicaOrder;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.routing.ReadPlanner;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
@@ -162,22 +159,7 @@ public final class CoordinatorService implements RpcService {
         view.schedule().effectiveVersion(nowNanos),
         nowMicros / 1_000_000,
         quorum,
-        operation instanceof Operation.Read read
-            ? plan(read, quorum.primary().replicas())
-            : ReadPlan.ofAll(quorum.primary().replicas()),
+        ReadPlanner.plan(operation, quorum.primary().replicas(), replicas, reads::incrementAndGet),
         repairs);
-  }
-
-  private ReadPlan plan(Operation.Read read, List<Integer> slots) {
-    int turn = reads.incrementAndGet();
-    List<Integer> order =
-        ReplicaOrder.nearestFirst(
-            slots, replicas.ownSlot(), slot -> replicas.operator(slot).slowness(), turn);
-    OperatorLink lastOfQuorum = replicas.operator(order.get(order.size() / 2));
-    Duration hedgeDelay =
-        read instanceof Operation.MapRead
-            ? lastOfQuorum.mapHedgeDelay()
-            : lastOfQuorum.hedgeDelay();
-    return ReadPlan.of(order, turn, hedgeDelay);
   }
 }

@@ -181,11 +181,8 @@ final class RunningOperation {
     }
 
     private void replied(ReplicaReply reply) {
-      if (operation instanceof Operation.RecordRead) {
-        operator.readEnded(reply, ticker.nanos() - begunNanos);
-      } else if (operation instanceof Operation.MapRead) {
-        operator.mapReadEnded(reply, ticker.nanos() - begunNanos);
-      } else if (isRepair && !reply.isDone()) {
+      operator.replied(operation, reply, ticker.nanos() - begunNanos);
+      if (isRepair && !reply.isDone()) {
         counters.failedRepairs().increment();
       }
       happened(new Event.Reply(number, reply));

@@ -18,6 +18,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.routing.ReplicaCall;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
@@ -45,8 +46,6 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
   public static final LinkSettings BULK =
       new LinkSettings(
           Duration.ofSeconds(1), Duration.ofSeconds(1), 200, Duration.ofSeconds(10), Priority.LOW);
-
-  private static final Duration REPLICA_CALL = Duration.ofSeconds(2);
 
   private final PeerConnectionPolicy policy;
   private final Function<ClusterView, OptionalInt> findOwnSlot;
@@ -167,7 +166,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
     List<OperatorLink> bySlot = new ArrayList<>();
     for (List<LinkTarget> ofOperator : nodes) {
       List<RpcLink> open = ofOperator.stream().map(links::link).flatMap(Optional::stream).toList();
-      bySlot.add(new OperatorLink(open, REPLICA_CALL, ticker));
+      bySlot.add(new OperatorLink(open, ReplicaCall.TIMEOUT, ticker));
     }
     ownSlot.ifPresent(slot -> bySlot.set(slot, database));
     known = new Known(ownSlot, List.copyOf(bySlot));

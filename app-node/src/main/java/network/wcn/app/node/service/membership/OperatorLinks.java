@@ -3,14 +3,18 @@ package network.wcn.app.node.service.membership;
 import java.util.OptionalInt;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.routing.Routes;
+import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 
 /** Finds the connections to an operator by its slot, by which the keyspace names replicas. */
-public interface OperatorLinks {
+public interface OperatorLinks extends Routes<RpcLink> {
   /** Returns the link to the operator of {@code slot}; it has no nodes if the slot is empty. */
+  @Override
   OperatorLink operator(int slot);
 
   /** Returns the slot of this node's own operator, if the view tells. */
+  @Override
   OptionalInt ownSlot();
 
   /**
@@ -31,7 +35,7 @@ public interface OperatorLinks {
   }
 
   /** Returns whether {@link #call} gets through to an operator that is not connected. */
-  default boolean isReachedByDetour(int slot) {
+  default boolean isReachedByForwarder(int slot) {
     return false;
   }
 }

@@ -80,10 +80,10 @@ public final class HealthWatch {
     List<Integer> members = isListed ? view.primary().members() : List.of();
     List<Integer> reachable =
         members.stream()
-            .filter(
-                slot -> replicas.operator(slot).isReachable() || replicas.isReachedByDetour(slot))
+            .filter(slot ->
+                replicas.operator(slot).isReachable() || replicas.isReachedByForwarder(slot))
             .toList();
-    long detoured = members.stream().filter(replicas::isReachedByDetour).count();
+    long forwarded = members.stream().filter(replicas::isReachedByForwarder).count();
     Isolation.Reach reach =
         isListed
             ? Isolation.Reach.of(view.primary(), reachable)
@@ -94,7 +94,7 @@ public final class HealthWatch {
         isolation.judge(
             reach,
             isDatabaseReachable,
-            Isolation.isImpaired(isViewStale, detoured),
+            Isolation.isImpaired(isViewStale, forwarded),
             ticker.nanos());
     readiness.set(Unready.DB_UNREACHABLE, !isDatabaseReachable);
     MigrationStatus status = copying.get();

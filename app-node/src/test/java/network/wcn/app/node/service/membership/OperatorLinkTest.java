@@ -16,9 +16,7 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.operation.Answer;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.time.Deadline;
@@ -73,20 +71,6 @@ class OperatorLinkTest {
 
     assertEquals(
         Deadline.after(nanos::get, Duration.ofMillis(4_560)), first.calls().getFirst().deadline());
-    assertEquals(Duration.ofMillis(980), distant.hedgeDelay());
-    assertEquals(Duration.ofMillis(980), distant.mapHedgeDelay());
-  }
-
-  @Test
-  void slowReadsOfMapsDelayOnlyTheirOwnHedgeAndOnlySoFar() {
-    ReplicaReply count = new ReplicaReply.Answered(StorageResponse.of(new Answer.Cardinality(7)));
-
-    operator.mapReadEnded(count, Duration.ofMillis(800).toNanos());
-    assertEquals(Duration.ofMillis(320), operator.mapHedgeDelay());
-
-    operator.mapReadEnded(count, Duration.ofSeconds(2).toNanos());
-    assertEquals(Duration.ofMillis(750), operator.mapHedgeDelay());
-    assertEquals(Duration.ofMillis(20), operator.hedgeDelay());
   }
 
   @Test
@@ -161,7 +145,8 @@ class OperatorLinkTest {
 
   @Test
   void nothingIsTriedAgainAfterTheDeadline() {
-    call(Deadline.after(nanos::get, Duration.ofSeconds(-1)));
+    call(Deadline.after(nanos::get, Duration.ofSeconds(1)));
+    nanos.set(1_000_000_000);
     first.calls().getFirst().fail(LinkException.Kind.CONNECTION);
 
     assertEquals(List.of("TIMED_OUT"), heard);

@@ -1,4 +1,4 @@
-package network.wcn.domain.replication;
+package network.wcn.domain.routing;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,26 +24,14 @@ import org.jspecify.annotations.Nullable;
  * @param <K> what names an operator
  * @see "docs/regions.md#around-a-cut"
  */
-public final class Detours<K> {
-  /** How many forwarders one call tries. */
-  public static final int MAX_FORWARDERS_PER_CALL = 2;
-
+public final class ForwarderChoice<K> {
   private static final int MAX_FAILURES = 3;
   private static final long PROBE_INTERVAL_NANOS = 250_000_000L;
 
-  /** What was learned is forgotten when no detour to a replica was wanted for so long. */
+  /** What was learned is forgotten when no forwarder for a replica was wanted for so long. */
   private static final long FORGET_NANOS = 15_000_000_000L;
 
-  private final Map<K, Detour<K>> byReplica = new HashMap<>();
-
-  /** Returns {@code operators} by their round trip, which is read once for each. */
-  public static <K> List<K> nearestFirst(List<K> operators, ToLongFunction<K> roundTripNanos) {
-    return operators.stream()
-        .map(operator -> Map.entry(operator, roundTripNanos.applyAsLong(operator)))
-        .sorted(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .toList();
-  }
+  private final Map<K, History<K>> byReplica = new HashMap<>();
 
   /**
    * Returns who forwards the next call to {@code replica}, or nothing if that call shall fail.
@@ -53,57 +40,57 @@ public final class Detours<K> {
    *     nearest first
    */
   public Optional<K> choose(K replica, List<K> forwarders, long nowNanos) {
-    byReplica.values().removeIf(detour -> detour.isForgotten(nowNanos));
-    Detour<K> detour = byReplica.computeIfAbsent(replica, _ -> new Detour<>());
-    detour.wantedNanos = nowNanos;
-    if (detour.working != null && forwarders.contains(detour.working)) {
-      return Optional.of(detour.working);
+    byReplica.values().removeIf(history -> history.isForgotten(nowNanos));
+    History<K> history = byReplica.computeIfAbsent(replica, _ -> new History<>());
+    history.wantedNanos = nowNanos;
+    if (history.working != null && forwarders.contains(history.working)) {
+      return Optional.of(history.working);
     }
-    Optional<K> untried = forwarders.stream().filter(k -> !detour.failed.contains(k)).findFirst();
-    if (untried.isPresent() || forwarders.isEmpty() || nowNanos - detour.nextProbeNanos < 0) {
+    Optional<K> untried = forwarders.stream().filter(k -> !history.failed.contains(k)).findFirst();
+    if (untried.isPresent() || forwarders.isEmpty() || nowNanos - history.nextProbeNanos < 0) {
       return untried;
     }
-    detour.nextProbeNanos = nowNanos + PROBE_INTERVAL_NANOS;
-    return Optional.of(forwarders.get(Math.floorMod(detour.probes++, forwarders.size())));
+    history.nextProbeNanos = nowNanos + PROBE_INTERVAL_NANOS;
+    return Optional.of(forwarders.get(Math.floorMod(history.probes++, forwarders.size())));
   }
 
   /** Notes that {@code forwarder} brought an answer of {@code replica}. */
   public void worked(K replica, K forwarder) {
-    Detour<K> detour = byReplica.get(replica);
-    if (detour != null) {
-      detour.working = forwarder;
-      detour.failures = 0;
-      detour.failed.clear();
+    History<K> history = byReplica.get(replica);
+    if (history != null) {
+      history.working = forwarder;
+      history.failures = 0;
+      history.failed.clear();
     }
   }
 
   /** Notes that {@code forwarder} brought no answer of {@code replica}. */
   public void failed(K replica, K forwarder, long nowNanos) {
-    Detour<K> detour = byReplica.get(replica);
-    if (detour == null) {
+    History<K> history = byReplica.get(replica);
+    if (history == null) {
       return;
     }
-    if (forwarder.equals(detour.working)) {
-      if (++detour.failures < MAX_FAILURES) {
+    if (forwarder.equals(history.working)) {
+      if (++history.failures < MAX_FAILURES) {
         return;
       }
-      detour.working = null;
+      history.working = null;
     }
-    if (detour.failed.add(forwarder)) {
-      detour.nextProbeNanos = nowNanos + PROBE_INTERVAL_NANOS;
+    if (history.failed.add(forwarder)) {
+      history.nextProbeNanos = nowNanos + PROBE_INTERVAL_NANOS;
     }
   }
 
   /** Returns the forwarder that has lately brought answers of {@code replica}, if there is one. */
   public Optional<K> working(K replica, long nowNanos) {
-    Detour<K> detour = byReplica.get(replica);
-    return detour == null || detour.isForgotten(nowNanos)
+    History<K> history = byReplica.get(replica);
+    return history == null || history.isForgotten(nowNanos)
         ? Optional.empty()
-        : Optional.ofNullable(detour.working);
+        : Optional.ofNullable(history.working);
   }
 
-  /** What is known of the ways to one replica. */
-  private static final class Detour<K> {
+  /** How the forwarders to one replica have done. */
+  private static final class History<K> {
     private final Set<K> failed = new HashSet<>();
     private @Nullable K working;
     private int failures;

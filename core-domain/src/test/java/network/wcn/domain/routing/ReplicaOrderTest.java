@@ -1,4 +1,4 @@
-package network.wcn.domain.replication;
+package network.wcn.domain.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

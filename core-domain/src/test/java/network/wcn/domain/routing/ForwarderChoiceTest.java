@@ -1,4 +1,4 @@
-package network.wcn.domain.replication;
+package network.wcn.domain.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,46 +8,46 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A coordinator cannot reach replica B, and is connected to C, D and E. */
-class DetoursTest {
+class ForwarderChoiceTest {
   private static final long MILLI = 1_000_000;
   private static final List<String> FORWARDERS = List.of("C", "D", "E");
 
-  private final Detours<String> detours = new Detours<>();
+  private final ForwarderChoice<String> choice = new ForwarderChoice<>();
   private long now;
 
   private Optional<String> next() {
-    return detours.choose("B", FORWARDERS, now);
+    return choice.choose("B", FORWARDERS, now);
   }
 
   private void failAll() {
     for (String forwarder : FORWARDERS) {
       assertEquals(Optional.of(forwarder), next());
-      detours.failed("B", forwarder, now);
+      choice.failed("B", forwarder, now);
     }
   }
 
   @Test
   void forwardersAreTriedNearestFirstUntilOneGetsThrough() {
     assertEquals(Optional.of("C"), next());
-    detours.failed("B", "C", now);
+    choice.failed("B", "C", now);
     assertEquals(Optional.of("D"), next());
-    detours.worked("B", "D");
+    choice.worked("B", "D");
 
     assertEquals(Optional.of("D"), next());
-    assertEquals(Optional.of("D"), detours.working("B", now));
+    assertEquals(Optional.of("D"), choice.working("B", now));
   }
 
   @Test
   void aForwarderThatWorksIsGivenUpAfterThreeFailuresInARow() {
     var _ = next();
-    detours.worked("B", "C");
-    detours.failed("B", "C", now);
-    detours.failed("B", "C", now);
+    choice.worked("B", "C");
+    choice.failed("B", "C", now);
+    choice.failed("B", "C", now);
     assertEquals(Optional.of("C"), next());
 
-    detours.failed("B", "C", now);
+    choice.failed("B", "C", now);
     assertEquals(Optional.of("D"), next());
-    assertEquals(Optional.empty(), detours.working("B", now));
+    assertEquals(Optional.empty(), choice.working("B", now));
   }
 
   @Test
@@ -59,7 +59,7 @@ class DetoursTest {
       next()
           .ifPresent(forwarder -> {
             probed.add(forwarder);
-            detours.failed("B", forwarder, now);
+            choice.failed("B", forwarder, now);
           });
     }
 
@@ -67,10 +67,10 @@ class DetoursTest {
   }
 
   @Test
-  void aProbeThatGetsThroughOpensTheDetourForAllCalls() {
+  void aProbeThatGetsThroughGivesAllCallsItsForwarder() {
     failAll();
     now += 250 * MILLI;
-    detours.worked("B", next().orElseThrow());
+    choice.worked("B", next().orElseThrow());
 
     assertEquals(Optional.of("C"), next());
     assertEquals(Optional.of("C"), next());
@@ -85,7 +85,7 @@ class DetoursTest {
   }
 
   @Test
-  void withoutAnotherOperatorThereIsNoDetour() {
-    assertEquals(Optional.empty(), detours.choose("B", List.of(), now));
+  void withoutAnotherOperatorThereIsNoForwarder() {
+    assertEquals(Optional.empty(), choice.choose("B", List.of(), now));
   }
 }

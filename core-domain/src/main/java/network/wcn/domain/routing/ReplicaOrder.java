@@ -1,4 +1,4 @@
-package network.wcn.domain.replication;
+package network.wcn.domain.routing;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,9 +12,9 @@ import java.util.function.IntUnaryOperator;
  * fastest. Replicas that are alike take turns, which spreads the load. The order affects only
  * speed: any quorum gives a right answer.
  */
-public final class ReplicaOrder {
+final class ReplicaOrder {
   /** The latency class of a replica to which there is no connection. */
-  public static final int UNREACHABLE = Integer.MAX_VALUE;
+  static final int UNREACHABLE = Integer.MAX_VALUE;
 
   /** From 2^24 ns (17 ms) on, differences are distances and no longer noise. */
   private static final int DISTANT_BITS = 24;
@@ -30,7 +30,7 @@ public final class ReplicaOrder {
    * Returns a class that similar latencies share; 0 is the fastest. Below 17 ms they may be twice
    * as long, above it an eighth longer, so that 170 ms comes before 220 ms.
    */
-  public static int latencyClass(long latencyNanos) {
+  static int latencyClass(long latencyNanos) {
     int bits = Long.SIZE - Long.numberOfLeadingZeros(latencyNanos);
     long fine = bits > DISTANT_BITS ? latencyNanos >>> (bits - 1 - FINE_BITS) : 0;
     return (bits << FINE_BITS) + (int) (fine % (1 << FINE_BITS));
@@ -43,7 +43,7 @@ public final class ReplicaOrder {
    * @param latencyClassOf gives the {@link #latencyClass} of a slot, or {@link #UNREACHABLE}
    * @param turn counts the coordinator's reads
    */
-  public static List<Integer> nearestFirst(
+  static List<Integer> nearestFirst(
       List<Integer> replicas, OptionalInt own, IntUnaryOperator latencyClassOf, int turn) {
     List<Candidate> order = new ArrayList<>(replicas.size());
     for (int slot : replicas) {

@@ -1,0 +1,31 @@
+package network.wcn.domain.routing;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The routes of a caller that may ask other operators to forward a call. All its calls share one
+ * {@link ForwarderChoice}; an implementation adds the lock that its threads need, and no rule.
+ *
+ * @param <N> a connection to a node
+ */
+public interface ForwardingRoutes<N> extends Routes<N> {
+  /** Returns the slots that have an operator. */
+  IntStream slots();
+
+  /**
+   * Returns false if a forwarder might take a call for {@code replica} to the wrong nodes, because
+   * that operator lists nodes of another.
+   */
+  boolean mayForwardTo(int replica);
+
+  /** Calls {@link ForwarderChoice#choose}. */
+  Optional<Integer> chooseForwarder(int replica, List<Integer> candidates, long nowNanos);
+
+  /** Calls {@link ForwarderChoice#worked}. */
+  void forwarderWorked(int replica, int forwarder);
+
+  /** Calls {@link ForwarderChoice#failed}. */
+  void forwarderFailed(int replica, int forwarder, long nowNanos);
+}

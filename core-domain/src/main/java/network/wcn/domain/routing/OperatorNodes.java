@@ -1,0 +1,57 @@
+package network.wcn.domain.routing;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import network.wcn.domain.client.NodeChoice;
+
+/**
+ * Chooses among the nodes of one operator: they take turns, and one whose call broke off is avoided
+ * for a while. Times are those of a monotonic clock. Not safe for use by several threads at once.
+ *
+ * @param <N> a connection to a node; compared by {@code equals}
+ */
+public final class OperatorNodes<N> {
+  private final NodeChoice<N> choice = new NodeChoice<>();
+
+  /** How a request to one node ended. */
+  public enum Outcome {
+    ANSWERED,
+    /** The request could not be sent or broke off. This counts against the node. */
+    FAILED,
+    /**
+     * This does not count against the node: the caller may have had little time, or the database is
+     * slow, which all nodes of the operator share. A dead node loses its connection.
+     */
+    TIMED_OUT
+  }
+
+  public OperatorNodes(List<N> nodes) {
+    choice.install(List.of(nodes));
+  }
+
+  /** Returns the connected node whose turn it is, for work whose end is not reported. */
+  public Optional<N> anyOpen(Predicate<N> isOpen, long nowNanos) {
+    return choice.choose(Set.of(), isOpen, nowNanos);
+  }
+
+  /** Returns a connected node that is not in {@code tried}; its request has to {@link #end}. */
+  public Optional<N> begin(Set<N> tried, Predicate<N> isOpen, long nowNanos) {
+    Optional<N> chosen = choice.choose(tried, isOpen, nowNanos);
+    if (chosen.isPresent()) {
+      choice.began(chosen.get());
+    }
+    return chosen;
+  }
+
+  /** Notes how the request to a node ended that {@link #begin} has returned. */
+  public void end(N node, Outcome outcome, long nowNanos) {
+    choice.ended(node);
+    switch (outcome) {
+      case ANSWERED -> choice.heard(node, nowNanos);
+      case FAILED -> choice.failed(node, nowNanos);
+      case TIMED_OUT -> {}
+    }
+  }
+}

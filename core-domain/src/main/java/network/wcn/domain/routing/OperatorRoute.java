@@ -1,0 +1,41 @@
+package network.wcn.domain.routing;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaReply;
+
+/**
+ * A caller's connections to the nodes of one operator. All its calls share one {@link
+ * OperatorNodes}; an implementation adds the lock that its threads need, and no rule.
+ *
+ * @param <N> a connection to a node
+ */
+public interface OperatorRoute<N> {
+  /** Returns whether one of the nodes would take a call now. */
+  boolean isReachable();
+
+  /** Returns the round-trip time to the most distant of the nodes; 0 if none is known. */
+  long roundTripNanos();
+
+  /** Returns how long a call may take, apart from the time that it travels. */
+  default Duration timeout() {
+    return ReplicaCall.TIMEOUT;
+  }
+
+  ReadLatency readLatency();
+
+  /** Calls {@link OperatorNodes#begin}. */
+  Optional<N> begin(Set<N> tried, long nowNanos);
+
+  /** Calls {@link OperatorNodes#end}. */
+  void end(N node, OperatorNodes.Outcome outcome, long nowNanos);
+
+  /** Notes how a call for this operator's replica ended, whichever way it took. */
+  default void replied(Operation operation, ReplicaReply reply, long tookNanos) {
+    if (operation instanceof Operation.Read read) {
+      readLatency().add(read, reply, tookNanos, roundTripNanos());
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package network.wcn.domain.routing;
+
+import java.time.Duration;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+
+/**
+ * How long reads of one replica took lately, as moving averages for records and for maps: they
+ * decide which replicas a read asks first, and when it asks more. Any thread may call; of two
+ * samples at once one may get lost.
+ */
+public final class ReadLatency {
+  /** About how many of the latest reads count. */
+  private static final int SMOOTHING = 8;
+
+  /** A refusal or failure comes fast, but whoever asks has to read elsewhere. */
+  private static final long FAILURE_NANOS = 500_000_000;
+
+  private static final long MIN_HEDGE_DELAY_NANOS = 20_000_000;
+  private static final int HEDGE_DELAY_FACTOR = 3;
+
+  /** Reads of a few large maps must not keep those of small ones waiting for a stalled replica. */
+  private static final long MAX_MAP_HEDGE_DELAY_NANOS = 750_000_000;
+
+  private volatile long recordNanos;
+  private volatile long mapNanos;
+
+  /** Notes how a read ended, and how long that took. */
+  void add(Operation.Read read, ReplicaReply reply, long tookNanos, long roundTripNanos) {
+    boolean isOfUse = reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded _);
+    long sample = isOfUse ? tookNanos : FAILURE_NANOS + 2 * roundTripNanos;
+    if (read instanceof Operation.MapRead) {
+      mapNanos = smoothed(mapNanos, sample);
+    } else {
+      recordNanos = smoothed(recordNanos, sample);
+    }
+  }
+
+  private static long smoothed(long known, long sample) {
+    return known + (sample - known) / SMOOTHING;
+  }
+
+  /** Returns how long the next read of a record is expected to take: at least the round trip. */
+  long expectedNanos(long roundTripNanos) {
+    return Math.max(recordNanos, roundTripNanos);
+  }
+
+  /**
+   * Returns how long {@code read} waits for this replica until others are asked. Reads of maps take
+   * longer, above all under load, when asking five replicas instead of three would hurt most.
+   */
+  Duration hedgeDelay(Operation.Read read, long roundTripNanos) {
+    long nanos = hedgeDelayNanos(expectedNanos(roundTripNanos));
+    if (read instanceof Operation.MapRead) {
+      nanos = Math.max(nanos, Math.min(hedgeDelayNanos(mapNanos), MAX_MAP_HEDGE_DELAY_NANOS));
+    }
+    return Duration.ofNanos(nanos);
+  }
+
+  private static long hedgeDelayNanos(long latencyNanos) {
+    return MIN_HEDGE_DELAY_NANOS + HEDGE_DELAY_FACTOR * latencyNanos;
+  }
+}

@@ -1,0 +1,44 @@
+package network.wcn.domain.routing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.IntSupplier;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReadPlan;
+
+/**
+ * Makes the {@link ReadPlan} of an operation, for nodes, direct clients and the simulator alike.
+ *
+ * <p>A read asks the nearest majority first ({@link ReplicaOrder}). It asks the others, too, when
+ * the last of that majority takes much longer than it did lately ({@link ReadLatency}).
+ */
+public final class ReadPlanner {
+  private ReadPlanner() {}
+
+  /**
+   * Returns whom {@code operation} asks when. A write asks all replicas at once.
+   *
+   * @param replicas the slots of the primary replica set
+   * @param nextTurn counts the caller's reads; it is called once for a read, and not for a write
+   */
+  public static ReadPlan plan(
+      Operation operation, List<Integer> replicas, Routes<?> routes, IntSupplier nextTurn) {
+    if (!(operation instanceof Operation.Read read)) {
+      return ReadPlan.ofAll(replicas);
+    }
+    int turn = nextTurn.getAsInt();
+    List<Integer> order =
+        ReplicaOrder.nearestFirst(
+            replicas, routes.ownSlot(), slot -> latencyClass(routes.operator(slot)), turn);
+    OperatorRoute<?> lastOfQuorum = routes.operator(order.get(order.size() / 2));
+    Duration hedgeDelay =
+        lastOfQuorum.readLatency().hedgeDelay(read, lastOfQuorum.roundTripNanos());
+    return ReadPlan.of(order, turn, hedgeDelay);
+  }
+
+  private static int latencyClass(OperatorRoute<?> operator) {
+    return operator.isReachable()
+        ? ReplicaOrder.latencyClass(operator.readLatency().expectedNanos(operator.roundTripNanos()))
+        : ReplicaOrder.UNREACHABLE;
+  }
+}
