@@ -12,7 +12,7 @@
 mtype:progress write = running;
 mtype:progress deletion = notBegun;
 bool isOld;          /* The value is 23 hours old: OldValues.isOldValue. */
-bool isForgettable;  /* The tombstone is 24 hours old: Retention.judge. */
+bool isForgettable;  /* The tombstone is 24 hours old: Retention.verdictOn. */
 
 byte values;         /* Replicas that hold the value. */
 byte tombstones;     /* Replicas that hold a tombstone. It beats the value. */

@@ -95,7 +95,7 @@ active proctype network() {
   od
 }
 
-/* KeyspaceSchedule.acceptsDataPull */
+/* KeyspaceSchedule.acceptsMigrationCopy */
 #ifdef WEAK_COPY_WHILE_OLD_VERSION_IS_ACCEPTED
 #define MAY_COPY (phase == switching || phase == copying)
 #else

@@ -201,7 +201,7 @@ public final class LoadOptions extends Output {
   public void fill(Callers target, LoadClient links) throws InterruptedException {
     links
         .unreachable()
-        .forEach(server -> tell("cannot connect to " + server + ": calls go to the others"));
+        .forEach(server -> printText("cannot connect to " + server + ": calls go to the others"));
     boolean isMix = operations.isEmpty();
     boolean withRecords =
         isMix ? maps < 100 : operations.stream().anyMatch(kind -> !kind.isOfMap());
@@ -218,7 +218,7 @@ public final class LoadOptions extends Output {
     if (!filled.errors().isEmpty()) {
       throw new CommandException("the records to ask for cannot be stored: " + filled.errors());
     }
-    tell("stored " + filled.servedCount() + " records");
+    printText("stored " + filled.servedCount() + " records");
   }
 
   /**
@@ -233,7 +233,7 @@ public final class LoadOptions extends Output {
     }
     long wrong = rows.stream().mapToLong(row -> row.figures().wrongCount()).sum();
     if (verify) {
-      tell("wrong answers: " + wrong);
+      printText("wrong answers: " + wrong);
     }
     return wrong == 0 ? ExitStatus.DONE : ExitStatus.FAILED;
   }
@@ -244,12 +244,12 @@ public final class LoadOptions extends Output {
         operations.isEmpty()
             ? List.of(Optional.empty())
             : operations.stream().map(Optional::of).toList();
-    tell(LoadRow.HEADER);
+    printText(LoadRow.HEADER);
     for (Optional<OperationKind> kind : kinds) {
       for (int count : callers) {
         for (LoadTarget target : targets) {
           rows.add(measure(target, count, kind));
-          tell(rows.getLast().text());
+          printText(rows.getLast().text());
         }
       }
     }

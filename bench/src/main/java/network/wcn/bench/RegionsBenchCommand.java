@@ -110,7 +110,7 @@ final class RegionsBenchCommand implements Callable<Integer> {
           "this network has no regions; start one with wcn devnet --regions eu,us,ap --replicas 3");
     }
     PhysicalLimit limit = PhysicalLimit.of(network);
-    output.tell(
+    output.printText(
         COLUMNS.formatted(
             "client",
             "route",
@@ -153,7 +153,7 @@ final class RegionsBenchCommand implements Callable<Integer> {
         callers.runFor(
             Duration.ofSeconds(seconds), callerCount, client, figures, Optional.of(kind));
         rows.add(new Row(region, route, kind, limit, figures));
-        output.tell(rows.getLast().text());
+        output.printText(rows.getLast().text());
         figures = new LoadStatistics();
       }
     }

@@ -70,7 +70,7 @@ class DeveloperCommandsTest {
   }
 
   @Test
-  void resyncingANodeOfADevnetIsWrongUsage() {
+  void refillingANodeOfADevnetIsWrongUsage() {
     assertWrong("3/db", "devnet", "resync", "--dir", directory.toString(), "3/node-1");
   }
 

@@ -14,7 +14,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.TimeToLive;
-import network.wcn.domain.replication.RequestLimits;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /** Checks records of the shortest life and the largest size on a network that is running. */
 final class RecordLimits {

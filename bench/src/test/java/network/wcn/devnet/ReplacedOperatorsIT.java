@@ -83,14 +83,14 @@ class ReplacedOperatorsIT {
   private void changeAndKill(ServerName node, String... words) {
     change = CompletableFuture.supplyAsync(() -> network.triedDevnet(words));
     TestDevnet.await(
-        () -> change.isDone() || isPulling(node.operator()),
+        () -> change.isDone() || isCopying(node.operator()),
         Duration.ofMinutes(2),
         node + " does not pull");
     network.devnet().kill(node);
   }
 
   /** Asks the command that operators use, which hears it from the operator's signing node. */
-  private boolean isPulling(int number) {
+  private boolean isCopying(int number) {
     JsonNode status = network.tried("operator", "migration", "status", "--json").json();
     for (JsonNode operator : status.path("operators")) {
       if (operator.get("name").asText().equals("operator-" + number)) {

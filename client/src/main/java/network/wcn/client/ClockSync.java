@@ -184,11 +184,11 @@ final class ClockSync {
       answer.completeExceptionally(e);
     }
     return answer.thenAccept(
-        response -> TimeCodec.decode(response).ifPresent(time -> heard(node, time, sentNanos)));
+        response -> TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos)));
   }
 
-  private synchronized void heard(ClientNode node, long unixMicros, long sentNanos) {
-    clock.heard(node.owner(), unixMicros, sentNanos, ticker.nanos(), wall.unixMicros());
+  private synchronized void onTime(ClientNode node, long unixMicros, long sentNanos) {
+    clock.onTime(node.owner(), unixMicros, sentNanos, ticker.nanos(), wall.unixMicros());
     hasHeard = true;
     nextRefresh = Deadline.after(ticker, REFRESH_INTERVAL);
   }

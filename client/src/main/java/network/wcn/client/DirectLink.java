@@ -67,7 +67,7 @@ final class DirectLink implements AutoCloseable {
   /** Hears the time that a node has told, and returns whether it was of use. */
   @FunctionalInterface
   interface TimeListener {
-    boolean heard(long unixMicros, long sentNanos, long receivedNanos);
+    boolean onTime(long unixMicros, long sentNanos, long receivedNanos);
   }
 
   DirectLink(
@@ -194,7 +194,7 @@ final class DirectLink implements AutoCloseable {
     OptionalLong time = welcome.unixMicros();
     if (welcome.mustReconnect()) {
       disconnect(Duration.ZERO);
-    } else if (time.isPresent() && times.heard(time.getAsLong(), sentNanos, receivedNanos)) {
+    } else if (time.isPresent() && times.onTime(time.getAsLong(), sentNanos, receivedNanos)) {
       presented = Optional.of(token);
       failedHellos = 0;
       nextAttempt = new Deadline(receivedNanos);

@@ -17,10 +17,10 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.CoordinatorAdmission;
-import network.wcn.domain.replication.PageLimits;
-import network.wcn.domain.replication.StorageReads;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.CoordinatorAdmission;
+import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.replication.reads.StorageReads;
 
 /** Answers operations from records in memory, by the rules that nodes and databases follow. */
 final class InMemoryStore {

@@ -24,7 +24,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.RequestLimits;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
 import network.wcn.wire.identity.SecretKey;

@@ -77,7 +77,7 @@ final class NodeSelection {
   }
 
   Selected select(ContractView view) {
-    Verdict verdict = keyed.map(reader -> judgeKey(view, reader)).orElse(Verdict.UNKNOWN);
+    Verdict verdict = keyed.map(reader -> checkKey(view, reader)).orElse(Verdict.UNKNOWN);
     List<ClientNode> listed = listedIn(view);
     if (verdict == Verdict.RIGHT) {
       return of(listed, /* isWholeNetwork= */ true, problemOfTrust(listed));
@@ -92,7 +92,7 @@ final class NodeSelection {
             : problemOfTrust(listed));
   }
 
-  private Verdict judgeKey(ContractView view, ContractDataReader reader) {
+  private Verdict checkKey(ContractView view, ContractDataReader reader) {
     if (isKeyRight) {
       return Verdict.RIGHT;
     }
@@ -104,7 +104,7 @@ final class NodeSelection {
                     node.peer(),
                     Ipv4Address.fromBytes(Bytes.of(node.address().getAddress().getAddress()))))
             .collect(Collectors.toSet());
-    Verdict verdict = ClusterKeyCheck.judge(view, reader, reached, Set.of());
+    Verdict verdict = ClusterKeyCheck.verdictOn(view, reader, reached, Set.of());
     isKeyRight = verdict == Verdict.RIGHT;
     if (verdict == Verdict.UNKNOWN && !hasWarned) {
       hasWarned = true;

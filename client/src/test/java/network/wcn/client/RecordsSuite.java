@@ -18,7 +18,7 @@ import network.wcn.client.OperationException.Kind;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.LiveRecord;
-import network.wcn.domain.replication.RequestLimits;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.UnreadableValueException;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;

@@ -315,13 +315,14 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   }
 
   @Command(
-      name = "resync",
+      name = "refill",
+      aliases = "resync",
       description = {
         "Copies what an operator's database has to hold from the other operators: wcn node "
-            + "resync as the operator's first node.",
+            + "refill as the operator's first node.",
         "The database has to run."
       })
-  int resync(@Mixin ServerPlace where) {
+  int refill(@Mixin ServerPlace where) {
     if (!where.server.isDatabase()) {
       throw where.wrongUsage("a database is called like 3/db, got " + where.server);
     }
@@ -330,10 +331,10 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     Map<String, String> asNode =
         new ServerCommand(devnet.network().directory(), file)
             .environment(file.find(ServerName.node(where.server.operator(), 1)).name());
-    CommandLine resync =
+    CommandLine refill =
         CommandShell.of(new NodeCommand(asNode))
             .setOut(where.command().commandLine().getOut())
             .setErr(where.command().commandLine().getErr());
-    return where.isJson() ? resync.execute("resync", "--json") : resync.execute("resync");
+    return where.isJson() ? refill.execute("refill", "--json") : refill.execute("refill");
   }
 }

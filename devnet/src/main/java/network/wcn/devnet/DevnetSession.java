@@ -37,7 +37,7 @@ final class DevnetSession {
     Runtime.getRuntime().addShutdownHook(ending);
     long began = System.nanoTime();
     // If this fails, the hook ends what was started as soon as this process exits.
-    devnet.start(output::tell);
+    devnet.start(output::printText);
     announce((System.nanoTime() - began) / 1e9);
     if (detach) {
       isOurs.set(false);
@@ -48,10 +48,10 @@ final class DevnetSession {
 
   private void end() {
     if (isOurs.compareAndSet(true, false)) {
-      output.tell("stopping...");
+      output.printText("stopping...");
       devnet.halt();
       int forced = devnet.stop();
-      output.tell(forced == 0 ? "stopped" : "stopped, " + forced + " processes by force");
+      output.printText(forced == 0 ? "stopped" : "stopped, " + forced + " processes by force");
     }
   }
 
@@ -118,7 +118,7 @@ final class DevnetSession {
         Thread.sleep(REFRESH_INTERVAL);
       }
       isOurs.set(false);
-      output.tell("the network was stopped");
+      output.printText("the network was stopped");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -127,7 +127,7 @@ final class DevnetSession {
   private void tellChanges(List<DevnetTable.Row> rows, Map<ServerName, String> states) {
     boolean first = states.isEmpty();
     if (first) {
-      DevnetTable.lines(rows).forEach(output::tell);
+      DevnetTable.lines(rows).forEach(output::printText);
     }
     for (DevnetTable.Row row : rows) {
       String former = states.put(row.name(), row.state());

@@ -88,7 +88,7 @@ public final class NetworkChanges {
     try (ClusterContract contract = contract()) {
       contract.submit(new ContractCall.AddNodeOperator(DevnetGenesis.entry(file, fresh)));
     }
-    output.tell("starting the servers of operator " + number);
+    output.printText("starting the servers of operator " + number);
     devnet.start(file().namesOf(number));
   }
 
@@ -123,7 +123,7 @@ public final class NetworkChanges {
     requireChainOnTime();
     DevnetFile.Operator old = operator(number);
     devnet.kill(file().namesOf(number));
-    output.tell("the servers of operator " + number + " are dead");
+    output.printText("the servers of operator " + number + " are dead");
     try {
       for (Program program : Program.values()) {
         FileTree.remove(program.dataOf(old.database()));
@@ -173,7 +173,7 @@ public final class NetworkChanges {
         wcn("operator", "maintenance", "start", "--as", own);
       }
       for (ServerName name : file().namesOf(number)) {
-        output.tell("restarting " + name);
+        output.printText("restarting " + name);
         devnet.restart(name);
       }
       wcn("operator", "maintenance", "finish", "--as", own);
@@ -188,7 +188,7 @@ public final class NetworkChanges {
 
   /** Runs a command of operators or owners on this network. */
   private void wcn(String... words) {
-    output.tell("$ ./wcn " + String.join(" ", words));
+    output.printText("$ ./wcn " + String.join(" ", words));
     List<String> all = new ArrayList<>(Arrays.asList(words));
     all.addAll(List.of("--yes", "--config", devnet.network().file().toString()));
     CommandLine outer = output.command().commandLine();

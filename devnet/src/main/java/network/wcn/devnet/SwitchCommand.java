@@ -50,7 +50,7 @@ final class SwitchCommand implements Runnable {
             .with(List.of(name), program)
             .checked(devnet.network().read());
     if (name.isDatabase()) {
-      where.tell(name + " will serve what is in " + program.dataOf(server));
+      where.printText(name + " will serve what is in " + program.dataOf(server));
     }
     if (besidePort != null) {
       startBeside(devnet, name, choice, besidePort);

@@ -32,7 +32,7 @@ final class ExpectedAnswer {
   }
 
   /** Fails if the answer is none that this operation can have. */
-  void judge(Answer answer, long endedSeconds) {
+  void check(Answer answer, long endedSeconds) {
     History.Window window = history.window(beganSeconds, endedSeconds);
     switch (operation) {
       case Operation.Write write -> {

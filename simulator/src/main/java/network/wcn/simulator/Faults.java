@@ -119,7 +119,7 @@ final class Faults {
       operator.database.clock.jump(ahead);
       operator.nodes.forEach(node -> node.clock.jump(ahead));
     }
-    world.nodes().forEach(SimulatedNode::hearClocks);
+    world.nodes().forEach(SimulatedNode::sampleClocks);
   }
 
   private void crash(SimulatedDatabase database, long lastsNanos) {

@@ -2,7 +2,7 @@ package network.wcn.simulator;
 
 import java.util.Optional;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.replication.ComparisonSchedule;
+import network.wcn.domain.replication.comparison.ComparisonSchedule;
 
 /** Ends all faults, and checks that every read is answered and that the replicas become equal. */
 record Recovery(World world, History history, Workload workload, Faults faults) {

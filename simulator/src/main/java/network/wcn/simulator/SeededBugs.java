@@ -249,8 +249,8 @@ public final class SeededBugs {
                   "completionComesBeforeTheData",
                   0,
                   "MigrationDriver",
-                  "isPulling() && planned().isComplete()",
-                  "isPulling()")
+                  "isCopying() && planned().isComplete()",
+                  "isCopying()")
               .in(RARE),
           bug(
                   "aLeaverForgetsDuringTheMigration",
@@ -371,7 +371,7 @@ public final class SeededBugs {
                   "copyingBeginsTooEarly",
                   33,
                   "KeyspaceSchedule",
-                  "return plus(plus(switchNanos, skewNanos), PULL_DELAY.toNanos());",
+                  "return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());",
                   "return 0;")
               .in(RARE),
           bug(

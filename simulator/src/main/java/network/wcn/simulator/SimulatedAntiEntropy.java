@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.replication.ComparisonSchedule;
-import network.wcn.domain.replication.ShardComparison;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ComparisonSchedule;
+import network.wcn.domain.replication.comparison.ShardComparison;
+import network.wcn.domain.replication.comparison.ShardPage;
 
 /**
  * Compares the simulated replicas of every shard in the background, as the production code decides.

@@ -171,7 +171,7 @@ final class SimulatedChain {
         long delay = node.slot == late ? TOO_LATE_NANOS : random.nextLong(LATEST_NANOS);
         Optional<ContractEvent> heard =
             random.nextInt(5) == 0 ? Optional.empty() : Optional.of(event);
-        world.after(delay, () -> node.hear(heard));
+        world.after(delay, () -> node.onContractEvent(heard));
       }
     }
   }

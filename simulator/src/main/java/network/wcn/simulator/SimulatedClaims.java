@@ -109,7 +109,7 @@ final class SimulatedClaims {
         node.database()
             .answer(new Claim(SimulatedChain.NETWORK, own, purpose, witness.of(operator, now)));
     ofDatabase = answer.owner().map(DirectoryOwner::operator);
-    witness.heard(operator, answer.heartbeat().stream().toList(), now);
+    witness.record(operator, answer.heartbeat().stream().toList(), now);
     boolean isAccepted =
         purpose != Claim.Purpose.CHECK && answer.verdict() == ClaimAnswer.Verdict.ACCEPTED;
     run = isAccepted ? OptionalLong.of(answer.run()) : OptionalLong.empty();

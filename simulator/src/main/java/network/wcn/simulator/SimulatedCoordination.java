@@ -5,11 +5,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.Coordination;
-import network.wcn.domain.replication.CoordinatorEffect;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.Coordination;
+import network.wcn.domain.replication.coordination.CoordinatorEffect;
 
 /** Runs one operation's {@link Coordination} for a node or a direct client, and checks its work. */
 final class SimulatedCoordination {

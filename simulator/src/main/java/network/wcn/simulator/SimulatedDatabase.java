@@ -23,13 +23,13 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.PageLimits;
-import network.wcn.domain.replication.RequestLimits;
 import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.ShardPage;
-import network.wcn.domain.replication.StorageReads;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.domain.replication.comparison.ShardPage;
+import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.transfer.Completeness;
 import network.wcn.domain.transfer.TransferRecord;
 
@@ -199,20 +199,20 @@ final class SimulatedDatabase {
     synced.forEach(Runnable::run);
   }
 
-  /** Merges what was pulled from other replicas, and answers once it is on disk. */
-  void load(List<Pulled> records) {
-    records.forEach(pulled -> store.write(pulled.key(), pulled.record()));
+  /** Merges what was copied from other replicas, and answers once it is on disk. */
+  void load(List<Copied> records) {
+    records.forEach(copied -> store.write(copied.key(), copied.record()));
     sync();
   }
 
   /** A record on its way to an operator that joins. */
-  record Pulled(RecordKey key, StoredRecord record) {}
+  record Copied(RecordKey key, StoredRecord record) {}
 
   /** Returns what this database holds of some keys. */
-  List<Pulled> export(Predicate<RecordKey> which) {
+  List<Copied> export(Predicate<RecordKey> which) {
     return store.content().entrySet().stream()
         .filter(entry -> which.test(entry.getKey()))
-        .map(entry -> new Pulled(entry.getKey(), entry.getValue()))
+        .map(entry -> new Copied(entry.getKey(), entry.getValue()))
         .toList();
   }
 
@@ -277,7 +277,7 @@ final class SimulatedDatabase {
   }
 
   private Optional<StoredRecord> left(StoredRecord record, long now) {
-    return switch (Retention.STANDARD.judge(record.header(), now)) {
+    return switch (Retention.STANDARD.verdictOn(record.header(), now)) {
       case KEEP -> Optional.of(record);
       case REMOVE -> Optional.empty();
       case DROP_PAYLOAD -> {

@@ -7,8 +7,8 @@ import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.direct.DirectRouting;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.Coordination;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.routing.OperatorRoute;
 
 /**

@@ -17,7 +17,7 @@ import network.wcn.domain.transfer.TransferRecord;
 
 /** All that a simulated database has on its disk at one moment, as in a snapshot. */
 record SimulatedDirectory(
-    List<SimulatedDatabase.Pulled> records,
+    List<SimulatedDatabase.Copied> records,
     Completeness completeness,
     Optional<TransferRecord> transferRecord,
     DirectoryIdentity identity) {
@@ -34,7 +34,7 @@ record SimulatedDirectory(
     return new SimulatedDirectory(
         IntStream.range(0, world.settings.keys())
             .mapToObj(key ->
-                new SimulatedDatabase.Pulled(
+                new SimulatedDatabase.Copied(
                     new RecordKey.Single(Workload.NAMESPACE, Workload.key(key)), record))
             .toList(),
         Completeness.lacking(MissingShards.NONE),

@@ -20,7 +20,7 @@ import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.transfer.TransferSchedule;
-import network.wcn.domain.transfer.TransferSchedule.Fetch;
+import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.domain.transfer.TransferSchedule.Probe;
 
@@ -83,7 +83,7 @@ final class SimulatedMigrations {
 
   private void goOn() {
     if (node.isUp()) {
-      driver.judgeClock(node.isClockWrong());
+      driver.onClockChecked(node.isClockWrong());
       driver.next(node.clock.unixNanos()).forEach(this::carryOut);
     }
   }
@@ -129,7 +129,7 @@ final class SimulatedMigrations {
                 world.chain.call(SimulatedChain.id(node.slot), call);
                 driver.completed(node.clock.unixNanos());
               });
-      case MigrationEffect.Pull pull -> new Pull(pull).next();
+      case MigrationEffect.Copy copy -> new Copy(copy).next();
       case MigrationEffect.Probe probe -> probe(probe);
     }
   }
@@ -151,7 +151,7 @@ final class SimulatedMigrations {
         });
   }
 
-  private List<SimulatedDatabase.Pulled> export(int source, ShardSet shards) {
+  private List<SimulatedDatabase.Copied> export(int source, ShardSet shards) {
     return databaseOf(source).export(key -> shards.contains(ShardId.of(key.key())));
   }
 
@@ -181,17 +181,17 @@ final class SimulatedMigrations {
         });
   }
 
-  /** Carries out one fetch, pass by pass. */
-  private final class Pull {
-    private final MigrationEffect.Pull effect;
-    private final Fetch fetch;
+  /** Carries out one copy, pass by pass. */
+  private final class Copy {
+    private final MigrationEffect.Copy effect;
+    private final Attempt attempt;
     private final ShardCopy copy;
     private final Iterator<ShardCopy.Pass> passes;
 
-    Pull(MigrationEffect.Pull effect) {
+    Copy(MigrationEffect.Copy effect) {
       this.effect = effect;
-      this.fetch = effect.fetch();
-      this.copy = new ShardCopy(fetch, node.clock.unixSeconds());
+      this.attempt = effect.attempt();
+      this.copy = new ShardCopy(attempt, node.clock.unixSeconds());
       this.passes = copy.passes().iterator();
     }
 
@@ -199,34 +199,34 @@ final class SimulatedMigrations {
       if (passes.hasNext()) {
         later(100, () -> read(passes.next()));
       } else {
-        driver.pulled(effect);
+        driver.copied(effect);
       }
     }
 
     private void read(ShardCopy.Pass pass) {
       int slot = pass.source().orElse(node.slot);
       if (pass instanceof ShardCopy.Pass.Copy) {
-        Optional<Refusal> refusal = refusal(slot, fetch.shards(), effect.keyspaceVersion());
+        Optional<Refusal> refusal = refusal(slot, attempt.shards(), effect.keyspaceVersion());
         if (refusal.isPresent()) {
           TransferSchedule.Miss miss = TransferSchedule.Miss.of(refusal.get());
-          driver.pullMissed(effect, slot, refusal.toString(), miss, node.clock.unixNanos());
+          driver.copyMissed(effect, slot, refusal.toString(), miss, node.clock.unixNanos());
           return;
         }
       } else if (!node.mayUseDatabase()
-          || (pass instanceof ShardCopy.Pass.Vote && node.database().lacks(fetch.shards()))) {
-        driver.pullPostponed(effect);
+          || (pass instanceof ShardCopy.Pass.Vote && node.database().lacks(attempt.shards()))) {
+        driver.copyPostponed(effect);
         return;
       }
-      List<SimulatedDatabase.Pulled> records = new ArrayList<>();
-      for (SimulatedDatabase.Pulled pulled : export(slot, fetch.shards())) {
-        copy.toStore(pass, pulled.key(), pulled.record())
-            .ifPresent(record -> records.add(new SimulatedDatabase.Pulled(pulled.key(), record)));
+      List<SimulatedDatabase.Copied> records = new ArrayList<>();
+      for (SimulatedDatabase.Copied copied : export(slot, attempt.shards())) {
+        copy.toStore(pass, copied.key(), copied.record())
+            .ifPresent(record -> records.add(new SimulatedDatabase.Copied(copied.key(), record)));
       }
       // What was exported takes a while to arrive; writes go on meanwhile.
-      later(3_000 / fetch.sources().size(), () -> store(records));
+      later(3_000 / attempt.sources().size(), () -> store(records));
     }
 
-    private void store(List<SimulatedDatabase.Pulled> records) {
+    private void store(List<SimulatedDatabase.Copied> records) {
       if (!driver.awaits(effect)) {
         return; // The migration is over, and the links are closed.
       }
@@ -234,7 +234,7 @@ final class SimulatedMigrations {
         node.database().load(records);
         next();
       } else {
-        driver.pullPostponed(effect);
+        driver.copyPostponed(effect);
       }
     }
   }

@@ -18,14 +18,14 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.ViewSuccession;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.Coordination;
-import network.wcn.domain.replication.CoordinationContext;
-import network.wcn.domain.replication.CoordinatorAdmission;
-import network.wcn.domain.replication.PeerClocks;
-import network.wcn.domain.replication.Quorum;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.CoordinatorAdmission;
+import network.wcn.domain.replication.admission.PeerClocks;
+import network.wcn.domain.replication.coordination.Coordination;
+import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.routing.ReadPlanner;
 
 /**
@@ -131,10 +131,10 @@ final class SimulatedNode {
   }
 
   /** Hears the time of all operators, as happens every few seconds. */
-  void hearClocks() {
+  void sampleClocks() {
     for (SimulatedOperator other : world.operators) {
       SimulatedNode node = other.nodes.getFirst();
-      peerClocks.heard(node.slot, node.clock.unixSeconds(), world.nowNanos() / World.SECOND);
+      peerClocks.onTime(node.slot, node.clock.unixSeconds(), world.nowNanos() / World.SECOND);
     }
   }
 
@@ -216,12 +216,12 @@ final class SimulatedNode {
   void findChain() {
     if (!hasChain) {
       hasChain = true;
-      hear(Optional.empty());
+      onContractEvent(Optional.empty());
     }
   }
 
   /** The contract changed: reads it, unless the change is known already. */
-  void hear(Optional<ContractEvent> event) {
+  void onContractEvent(Optional<ContractEvent> event) {
     if (up && hasChain && event.map(succession::onEvent).orElse(true)) {
       readView();
     }
@@ -288,7 +288,7 @@ final class SimulatedNode {
           DirectRights.repairAfter(reason, direct.request().operation()).ifPresent(this::repair);
           answer.accept(StorageResponse.of(reason.refusal()));
         };
-    switch (DirectRights.judge(
+    switch (DirectRights.check(
         view,
         direct,
         namespace -> admission.mayUseDirectly(SimulatedChain.CLIENT, namespace),

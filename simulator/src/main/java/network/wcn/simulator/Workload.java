@@ -210,7 +210,7 @@ final class Workload {
             case ClientResult.GivenUp _ -> failed++;
             case ClientResult.Answered(var answer) -> {
               answered++;
-              expectation.judge(answer, world.clocks.unixSeconds());
+              expectation.check(answer, world.clocks.unixSeconds());
             }
           }
           then.accept(result);

@@ -53,7 +53,7 @@ final class World {
     for (int slot = 0; slot < settings.operators(); slot++) {
       operators.add(new SimulatedOperator(this, slot));
     }
-    nodes().forEach(SimulatedNode::hearClocks);
+    nodes().forEach(SimulatedNode::sampleClocks);
   }
 
   SimulatedOperator operator(int slot) {

@@ -53,7 +53,7 @@ class RecoveryTest {
   @EnumSource(names = {"RECORDS", "NONE"})
   void aForgottenTombstoneIsCompactedBeforeReplicasHaveToBeEqual(Scenario.ReadKind way) {
     StoredRecord tombstone = StoredRecord.tombstone(new RecordVersion(version.micros() + 1));
-    database(1).load(List.of(new SimulatedDatabase.Pulled(KEY, tombstone)));
+    database(1).load(List.of(new SimulatedDatabase.Copied(KEY, tombstone)));
     workload.pass(2 * DAY_SECONDS * World.SECOND);
     new SimulatedAntiEntropy(world).begin();
 

@@ -143,13 +143,13 @@ public final class FakeClusterContract implements ClusterContract {
         while (!isPartitioned && subscriptions.contains(this) && next < cluster.eventCount()) {
           ContractEvent event = cluster.event(next++);
           if (!takeOne(lostEvents)) {
-            tell(event);
+            publish(event);
           }
         }
       } while (requests.decrementAndGet() > 0);
     }
 
-    private void tell(ContractEvent event) {
+    private void publish(ContractEvent event) {
       try {
         listener.onEvent(event);
       } catch (RuntimeException e) {

@@ -187,7 +187,7 @@ public class FakeRecordStore implements RecordStore {
 
   /** Returns what {@link Retention} leaves of {@code row}. */
   static Optional<StoredRecord> left(StoredRecord row, long now) {
-    return switch (Retention.STANDARD.judge(row.header(), now)) {
+    return switch (Retention.STANDARD.verdictOn(row.header(), now)) {
       case KEEP -> Optional.of(row);
       case DROP_PAYLOAD ->
           Optional.of(new StoredRecord(Retention.withoutPayload(row.header()), Bytes.empty()));

@@ -86,20 +86,20 @@ final class WriterProcess implements CrashSuite.Writer {
         IntStream.rangeClosed(last + 1, last + BATCHES).mapToObj(NumberedBatches::batch).toList();
     // Not System.out, which ignores that its reader is gone.
     try (OutputStream output = new FileOutputStream(FileDescriptor.out)) {
-      tell(output, last);
+      report(output, last);
       try (RecordStore store =
           factory.open(Path.of(arguments[1]), new SettableClock(Arbitraries.NOW))) {
         for (List<Merge> batch : batches) {
           store.apply(batch);
           last++;
-          tell(output, last);
+          report(output, last);
         }
       }
     }
   }
 
   /** One write to the pipe: a kill leaves all of it or nothing, and it has a line of its own. */
-  private static void tell(OutputStream output, int number) throws IOException {
+  private static void report(OutputStream output, int number) throws IOException {
     output.write(("\napplied " + number + "\n").getBytes(StandardCharsets.UTF_8));
   }
 }

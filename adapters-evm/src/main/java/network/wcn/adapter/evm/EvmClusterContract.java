@@ -30,7 +30,7 @@ public final class EvmClusterContract implements ClusterContract {
   private final Providers chain;
   private final ChainReader reader;
   private final Optional<TransactionSender> sender;
-  private final Optional<BalanceWatch> balance;
+  private final Optional<LowBalanceWarning> balance;
   private final Set<EvmSubscription> subscriptions = ConcurrentHashMap.newKeySet();
 
   /**
@@ -53,7 +53,7 @@ public final class EvmClusterContract implements ClusterContract {
             metrics);
     this.reader = new ChainReader(chain, contract, metrics);
     this.sender = signer.map(key -> new TransactionSender(chain, key, settings, metrics));
-    this.balance = sender.map(account -> new BalanceWatch(account, metrics));
+    this.balance = sender.map(account -> new LowBalanceWarning(account, metrics));
   }
 
   @Override
@@ -120,7 +120,7 @@ public final class EvmClusterContract implements ClusterContract {
   @Override
   public void close() {
     chain.close();
-    balance.ifPresent(BalanceWatch::close);
+    balance.ifPresent(LowBalanceWarning::close);
     subscriptions.forEach(EvmSubscription::close);
   }
 }

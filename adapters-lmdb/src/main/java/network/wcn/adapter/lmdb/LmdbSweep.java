@@ -117,7 +117,7 @@ final class LmdbSweep {
         boolean found = seek(cursor);
         for (int judged = 0; found && judged < rows; judged++) {
           reached = LmdbExport.bytes(cursor.key());
-          judge(new RowKey(table, reached), cursor.val());
+          sweep(new RowKey(table, reached), cursor.val());
           found = cursor.next();
         }
         return found;
@@ -129,14 +129,14 @@ final class LmdbSweep {
         return cursor.first();
       }
       boolean found = cursor.get(tables.key(last), GetOp.MDB_SET_RANGE);
-      boolean isJudged = found && Arrays.equals(LmdbExport.bytes(cursor.key()), last);
-      return isJudged ? cursor.next() : found;
+      boolean isChecked = found && Arrays.equals(LmdbExport.bytes(cursor.key()), last);
+      return isChecked ? cursor.next() : found;
     }
 
-    private void judge(RowKey key, ByteBuffer value) {
+    private void sweep(RowKey key, ByteBuffer value) {
       try {
         RecordHeader header = CheckedRow.header(key, value);
-        if (Retention.STANDARD.judge(header, now) != Retention.Verdict.KEEP) {
+        if (Retention.STANDARD.verdictOn(header, now) != Retention.Verdict.KEEP) {
           outdated.put(key, header);
         }
       } catch (StoreException fault) {
@@ -147,7 +147,7 @@ final class LmdbSweep {
 
     void write(Txn<ByteBuffer> transaction) {
       outdated.forEach((key, header) -> {
-        if (Retention.STANDARD.judge(header, now) == Retention.Verdict.DROP_PAYLOAD) {
+        if (Retention.STANDARD.verdictOn(header, now) == Retention.Verdict.DROP_PAYLOAD) {
           tables.put(
               transaction, key, new StoredRecord(Retention.withoutPayload(header), Bytes.empty()));
         } else {

@@ -274,7 +274,7 @@ final class DataFileCheckTest {
     assertTrue(refused > 100, "refused " + refused);
   }
 
-  private void tell(String where) {
+  private void report(String where) {
     System.out.printf(
         "flipped bits of %s: %d refused, %d met by readers, %d harmless, wrong: 0%n",
         where, refused, met, harmless);
@@ -289,7 +289,7 @@ final class DataFileCheckTest {
       tryAll(0, 160, 1);
       tryAll(PAGE, PAGE + 160, 1);
     }
-    tell("meta pages");
+    report("meta pages");
     assertTrue(refused > 400, "refused " + refused);
   }
 
@@ -304,7 +304,7 @@ final class DataFileCheckTest {
     for (long page = 2 * PAGE; page < Files.size(data()); page += 29 * PAGE) {
       tryAll(page, page + 24, 1);
     }
-    tell("all pages");
+    report("all pages");
     assertTrue(refused > 0 && met > 0, "refused " + refused + ", met " + met);
   }
 }

@@ -99,15 +99,16 @@ final class ReadOnlyDiskTest {
         Generations.write(store, 1);
       }
       remount("ro");
-      tell("a database that is not there", () -> Generations.open(disk.resolve("absent")).close());
+      report(
+          "a database that is not there", () -> Generations.open(disk.resolve("absent")).close());
       try (LmdbRecordStore store = Generations.open(place)) {
         read(store);
         refuse(store);
         remount("rw");
-        tell("a trial on a disk that can be written to", store::probe);
+        report("a trial on a disk that can be written to", store::probe);
       }
       try (LmdbRecordStore store = Generations.open(place)) {
-        tell("a trial once opened anew", store::probe);
+        report("a trial once opened anew", store::probe);
         Generations.write(store, 2);
         tellGeneration(store);
         examineUnseen(store);
@@ -115,7 +116,7 @@ final class ReadOnlyDiskTest {
       Path old = disk.resolve("old");
       LmdbUpgradeTest.make(old, 1);
       remount("ro");
-      tell("a database of format 1", () -> Generations.open(old).close());
+      report("a database of format 1", () -> Generations.open(old).close());
     }
 
     /** Examines the database where LMDB can make no entry in the table of its readers. */
@@ -126,15 +127,15 @@ final class ReadOnlyDiskTest {
       ExportCursor cursor = Generations.examine(readOnly.resolve(place.getFileName()));
       if (cursor.next().isPresent()) {
         Generations.write(store, 3);
-        tell(
+        report(
             "examined through a read-only mount while it is written",
             () -> tellCount("wrongly examined", cursor));
       }
     }
 
     private void read(LmdbRecordStore store) throws IOException, InterruptedException {
-      tell("in the background at first", store::checkBackground);
-      tell("in the background later", store::checkBackground);
+      report("in the background at first", store::checkBackground);
+      report("in the background later", store::checkBackground);
       tellGeneration(store);
       tellCount("exported", store.export(PositionRange.ALL));
       tellCount("examined", Generations.examine(place));
@@ -147,9 +148,9 @@ final class ReadOnlyDiskTest {
     }
 
     private static void refuse(LmdbRecordStore store) {
-      tell("a batch", () -> Generations.write(store, 2));
-      tell("a trial", store::probe);
-      tell("a purge", store::purge);
+      report("a batch", () -> Generations.write(store, 2));
+      report("a trial", store::probe);
+      report("a purge", store::purge);
     }
 
     private void remount(String way) throws IOException, InterruptedException {
@@ -162,7 +163,7 @@ final class ReadOnlyDiskTest {
       ChildProcess.run(new ProcessBuilder(command));
     }
 
-    private static void tell(String doing, Runnable done) {
+    private static void report(String doing, Runnable done) {
       String met = "nothing";
       try {
         done.run();

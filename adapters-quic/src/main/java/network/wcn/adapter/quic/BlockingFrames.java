@@ -282,11 +282,11 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
   @Override
   public void finished() {
     // Whether the connection has ended, too, is known after this round of the event thread.
-    stack.execute(this::judgeEnd);
+    stack.execute(this::checkEnd);
   }
 
   /** Decides whether the peer ended its side, or the connection was lost. */
-  private void judgeEnd() {
+  private void checkEnd() {
     if (!stream.isConnected()) {
       inputEnded(connectionLost());
     } else if (assembler.isInsideFrame()) {
@@ -308,7 +308,7 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
 
   @Override
   public synchronized void closed() {
-    judgeEnd();
+    checkEnd();
     if (outputFault == null) {
       outputFault = connectionLost();
     }

@@ -290,9 +290,9 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
   }
 
   @Override
-  public void heard() {
+  public void onPacket() {
     silentChecks = 0;
-    watch.heard();
+    watch.onPacket();
     if (state == State.ACCEPTED) {
       link.measured(roundTripNanos());
     }

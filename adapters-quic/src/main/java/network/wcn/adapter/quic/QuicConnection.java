@@ -41,7 +41,7 @@ public interface QuicConnection {
     default void streamLimitChanged() {}
 
     /** Packets have come. */
-    default void heard() {}
+    default void onPacket() {}
 
     /** Something says that nobody listens at the peer's address any more; that can be forged. */
     default void doubted(LinkException cause) {}

@@ -284,7 +284,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
     private final QuicStream stream;
     private final byte[] bytes = new byte[Preamble.SIZE_BYTES + Preamble.OFFER.size()];
     private int seen;
-    private boolean isJudged;
+    private boolean isChecked;
 
     PreambleReader(QuicStream stream) {
       this.stream = stream;
@@ -295,16 +295,16 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
       int wanted = Math.min(bytes.length - seen, in.remaining());
       in.get(bytes, seen, wanted);
       seen += wanted;
-      if (isJudged) {
+      if (isChecked) {
         return;
       }
       if (seen >= Preamble.VERSION_SIZE_BYTES
           && ByteBuffer.wrap(bytes).getInt() != Preamble.PROTOCOL_VERSION) {
-        isJudged = true;
+        isChecked = true;
         turnAway("version", peer);
         refuse(stream, new ConnectionStatus.UnsupportedProtocol());
       } else if (seen >= Preamble.SIZE_BYTES) {
-        isJudged = true;
+        isChecked = true;
         byte[] following = Arrays.copyOfRange(bytes, Preamble.SIZE_BYTES, seen);
         requested(
             stream,
@@ -315,7 +315,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
 
     @Override
     public void finished() {
-      if (!isJudged) {
+      if (!isChecked) {
         close();
       }
     }

@@ -41,7 +41,7 @@ final class SilentPeerDetector extends Deadlines.Entry {
   }
 
   /** Notes that packets came. */
-  void heard() {
+  void onPacket() {
     lastHeardNanos = deadlines.nanos();
     expectsPong = false;
     if (isSuspected) {

@@ -69,13 +69,13 @@ class QuicLinkTest {
   void aSlowPeerHasTimeWhileItsPacketsCome() {
     for (int i = 0; i < 9; i++) {
       stack.advance(SILENCE.minusMillis(500));
-      stack.connecting().getLast().heard();
+      stack.connecting().getLast().onPacket();
     }
     assertEquals(1, stack.connecting().size());
 
     for (int i = 0; i < 9; i++) {
       stack.advance(SILENCE.minusMillis(500));
-      stack.connecting().getLast().heard();
+      stack.connecting().getLast().onPacket();
     }
     assertEquals(2, stack.connecting().size(), "not for ever");
   }

@@ -66,20 +66,20 @@ final class RaftSubscription implements ClusterContract.Subscription {
 
   private void deliver(Reply.State state) {
     if (seen.isEmpty()) {
-      tell(listener::onMissedEvents);
+      deliver(listener::onMissedEvents);
     } else if (!seen.get().group().equals(state.group())) {
       // The group was restored from a backup, which may be older than what we have seen.
-      tell(listener::onReorganisation);
+      deliver(listener::onReorganisation);
     } else {
-      state.events().forEach(event -> tell(() -> listener.onEvent(event)));
+      state.events().forEach(event -> deliver(() -> listener.onEvent(event)));
       BigInteger told = seen.get().version().add(BigInteger.valueOf(state.events().size()));
       if (!told.equals(state.version())) {
-        tell(listener::onMissedEvents);
+        deliver(listener::onMissedEvents);
       }
     }
   }
 
-  private void tell(Runnable notification) {
+  private void deliver(Runnable notification) {
     try {
       if (!isClosed) {
         notification.run();

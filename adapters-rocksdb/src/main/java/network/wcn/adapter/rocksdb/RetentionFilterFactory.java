@@ -103,7 +103,7 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
   }
 
   // Called from native code, once per record.
-  byte judge(
+  byte decide(
       long state,
       int level,
       long key,
@@ -135,13 +135,13 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
   }
 
   private Retention.Verdict verdict(long state, long value, long valueSize) {
-    long judgedAt = NativeFilters.MEMORY.get(JAVA_LONG, state + NOW);
-    if (judgedAt < 0 || valueSize < RowCodec.HEADER_BYTES) {
+    long checkedAt = NativeFilters.MEMORY.get(JAVA_LONG, state + NOW);
+    if (checkedAt < 0 || valueSize < RowCodec.HEADER_BYTES) {
       return Retention.Verdict.KEEP;
     }
     byte kind = NativeFilters.MEMORY.get(JAVA_BYTE, value);
     return RowCodec.isKind(kind)
-        ? Retention.STANDARD.judge(header(kind, value), judgedAt)
+        ? Retention.STANDARD.verdictOn(header(kind, value), checkedAt)
         : Retention.Verdict.KEEP;
   }
 

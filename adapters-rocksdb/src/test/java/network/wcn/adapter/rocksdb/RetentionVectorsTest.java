@@ -61,7 +61,7 @@ final class RetentionVectorsTest {
     try {
       Optional<StoredRecord> row =
           StoredValue.decode(Bytes.fromHex(vector.get("hex").asText())).record();
-      return row.map(record -> Retention.STANDARD.judge(record.header(), now));
+      return row.map(record -> Retention.STANDARD.verdictOn(record.header(), now));
     } catch (MalformedMessageException _) {
       return Optional.empty();
     }

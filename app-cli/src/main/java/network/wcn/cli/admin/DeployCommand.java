@@ -122,7 +122,7 @@ final class DeployCommand implements Runnable {
     if (contract.isAgreed(preview.toString(), preview, false)) {
       OperatorId address =
           contract.send(chain.account(), () -> chain.deploy(genesis, contract.output()::note));
-      contract.output().tell("Deployed!\nSmart-contract address: " + address);
+      contract.output().printText("Deployed!\nSmart-contract address: " + address);
       if (wanted instanceof Placement) {
         place(address, wanted);
       }

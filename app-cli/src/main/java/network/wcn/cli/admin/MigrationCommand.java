@@ -7,7 +7,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.Change;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
-import network.wcn.cli.contract.MigrationWatch;
+import network.wcn.cli.contract.MigrationDisplay;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.wire.onchain.KeyspaceCalls;
@@ -95,9 +95,9 @@ final class MigrationCommand extends CommandGroup {
               calls.subList(0, calls.size() - 1),
               new Change(preview.toString(), preview, calls.getLast()));
       if (isStarted && isAwaited) {
-        new MigrationWatch(contract, session.changed(), nodes).follow();
+        new MigrationDisplay(contract, session.changed(), nodes).follow();
       } else if (isStarted && !contract.output().isJson()) {
-        new MigrationWatch(contract, session.changed(), nodes).show();
+        new MigrationDisplay(contract, session.changed(), nodes).show();
       }
     });
   }

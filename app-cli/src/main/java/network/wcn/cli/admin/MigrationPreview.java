@@ -28,7 +28,7 @@ final class MigrationPreview {
   private final OptionalLong databaseBytes;
   private final Map<Integer, Integer> before;
   private final Map<Integer, Integer> after;
-  private final SortedMap<Integer, SortedMap<Integer, Integer>> pulls;
+  private final SortedMap<Integer, SortedMap<Integer, Integer>> copies;
   private final RegionRisks risksBefore;
   private final RegionRisks risksAfter;
 
@@ -50,7 +50,7 @@ final class MigrationPreview {
     Keyspace to = Keyspace.of(change.after());
     before = from.shardCounts();
     after = to.shardCounts();
-    pulls = new MigrationPlan(from, to).pullCounts();
+    copies = new MigrationPlan(from, to).copyCounts();
     IntFunction<Labels> ownLabels = slot -> session.at(slot).orElseThrow().labels();
     risksBefore = new RegionRisks(from, ownLabels);
     risksAfter = new RegionRisks(to, ownLabels);
@@ -62,7 +62,7 @@ final class MigrationPreview {
         .put("removing", change.removed().stream().map(session::reference).toList())
         .put(
             "moving_shards",
-            pulls.values().stream()
+            copies.values().stream()
                 .flatMap(sources -> sources.values().stream())
                 .mapToInt(Integer::intValue)
                 .sum())
@@ -103,10 +103,10 @@ final class MigrationPreview {
   private JsonObject json(int slot) {
     List<JsonObject> sources = new ArrayList<>();
     long sum = 0;
-    boolean isKnown = pulls.containsKey(slot);
-    for (Map.Entry<Integer, Integer> pull : pulls.getOrDefault(slot, new TreeMap<>()).entrySet()) {
-      JsonObject source = session.reference(pull.getKey()).put("shards", pull.getValue());
-      OptionalLong bytes = bytes(pull.getKey(), pull.getValue());
+    boolean isKnown = copies.containsKey(slot);
+    for (Map.Entry<Integer, Integer> copy : copies.getOrDefault(slot, new TreeMap<>()).entrySet()) {
+      JsonObject source = session.reference(copy.getKey()).put("shards", copy.getValue());
+      OptionalLong bytes = bytes(copy.getKey(), copy.getValue());
       bytes.ifPresent(known -> source.put("bytes", known));
       isKnown &= bytes.isPresent();
       sum += bytes.orElse(0);

@@ -34,7 +34,7 @@ final class OwnershipCommand extends CommandGroup {
         change(session.view().owner(), newOwner, new ContractCall.TransferOwnership(newOwner)));
     contract
         .output()
-        .tell("The new owner takes over by wcn admin ownership accept, with its own key.");
+        .printText("The new owner takes over by wcn admin ownership accept, with its own key.");
   }
 
   @Command(name = "accept", description = "Takes the contract over, as the account that was named.")

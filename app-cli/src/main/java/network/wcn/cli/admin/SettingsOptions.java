@@ -34,7 +34,7 @@ final class SettingsOptions {
 
   @Option(
       names = "--migration-concurrency",
-      description = "Shards that an operator pulls at once; 0: no limit.")
+      description = "Shards that an operator copies at once; 0: no limit.")
   private Optional<Integer> migrationConcurrency = Optional.empty();
 
   @Option(

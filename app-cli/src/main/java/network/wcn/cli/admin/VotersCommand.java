@@ -74,7 +74,7 @@ final class VotersCommand extends CommandGroup {
               .or(() ->
                   VoterRules.lossOfMajority(old, named, VoterHealth.healthy(voters.voters())));
       if (objection.isPresent()) {
-        contract.output().tell(preview);
+        contract.output().printText(preview);
         throw new CommandException("nothing was sent: " + objection.get());
       }
       if (contract.isAgreed(preview, change, false)) {

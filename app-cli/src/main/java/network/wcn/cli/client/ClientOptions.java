@@ -26,7 +26,7 @@ import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.replication.RequestLimits;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.UnreadableValueException;
 import network.wcn.wire.identity.SecretKey;
 import org.jspecify.annotations.Nullable;

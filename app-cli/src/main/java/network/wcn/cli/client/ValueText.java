@@ -10,7 +10,7 @@ import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.replication.RequestLimits;
+import network.wcn.domain.replication.admission.RequestLimits;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

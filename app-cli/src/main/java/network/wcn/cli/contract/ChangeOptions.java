@@ -175,7 +175,7 @@ public final class ChangeOptions extends ContractOptions {
     OperatorId account = session.account();
     CallReceipt receipt = send(account, () -> session.contract().submit(change.call()));
     if (change.call() instanceof ContractCall.AcceptOwnership) {
-      output().tell("OK. " + account + " is the new owner");
+      output().printText("OK. " + account + " is the new owner");
     }
     if (receipt.gasUsed() == 0) {
       finish(
@@ -200,7 +200,7 @@ public final class ChangeOptions extends ContractOptions {
     if (isQuiet) {
       output().note(text);
     } else {
-      output().tell(text);
+      output().printText(text);
     }
     if (isDryRun) {
       finish(json, "dry_run", "Dry run: nothing was sent.");

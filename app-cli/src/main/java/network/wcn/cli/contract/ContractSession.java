@@ -245,7 +245,7 @@ public final class ContractSession {
           Optional.of(
               options.skipsKeyCheck()
                   ? ClusterKeyCheck.Verdict.RIGHT
-                  : ClusterKeyCheck.judge(view(), data, Set.of(), Set.of()));
+                  : ClusterKeyCheck.verdictOn(view(), data, Set.of(), Set.of()));
       if (keyVerdict.get() == ClusterKeyCheck.Verdict.UNKNOWN) {
         options
             .output()

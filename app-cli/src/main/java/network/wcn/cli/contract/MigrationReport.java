@@ -131,7 +131,7 @@ record MigrationReport(ContractSession session, JsonNode page, Instant now) {
   private String phase() {
     NetworkSettings settings = session.settings();
     KeyspaceSchedule schedule = KeyspaceSchedule.of(session.view(), settings);
-    Instant copying = Instant.EPOCH.plusNanos(schedule.pullStartUnixNanos().orElseThrow());
+    Instant copying = Instant.EPOCH.plusNanos(schedule.copyStartUnixNanos().orElseThrow());
     return now.isBefore(copying)
         ? " Copying begins in " + Amounts.time(Duration.between(now, copying)) + "."
         : "";

@@ -157,7 +157,7 @@ final class DeployIncentivesCommand implements Runnable {
                     existing.orElseGet(() -> deployment.deployTestStaking(holder)),
                     oracle,
                     parameters));
-    change.output().tell("REWARDS_CONTRACT_ADDRESS=" + rewards);
+    change.output().printText("REWARDS_CONTRACT_ADDRESS=" + rewards);
     giveRoles(chain, rewards, roleCalls);
     change.finish(
         json,

@@ -89,10 +89,10 @@ final class StakeEstimateCommand implements Runnable {
         .put("first_epoch", first.number())
         .put("min_weight_wei", minimum.toString());
     if (amount != null) {
-      tellEpochs(lock, first);
+      printEpochs(lock, first);
     }
     if (until != null) {
-      tellAmounts(lock, first, epoch("--until", until));
+      printAmounts(lock, first, epoch("--until", until));
     }
     output.answer(String.join("\n", lines), json);
     if (weeks > INITIAL_MAX_WEEKS) {
@@ -108,7 +108,7 @@ final class StakeEstimateCommand implements Runnable {
     }
   }
 
-  private void tellEpochs(StakeLock lock, Epoch first) {
+  private void printEpochs(StakeLock lock, Epoch first) {
     BigInteger weight = lock.weightAt(first.start());
     boolean isEnough = weight.compareTo(minimum) >= 0;
     Optional<BigInteger> needed = lock.amountToKeep(minimum, first);
@@ -144,7 +144,7 @@ final class StakeEstimateCommand implements Runnable {
         .put("min_amount_wei", needed.map(BigInteger::toString));
   }
 
-  private void tellAmounts(StakeLock lock, Epoch first, Epoch last) {
+  private void printAmounts(StakeLock lock, Epoch first, Epoch last) {
     if (last.number() < first.number()) {
       throw output.wrongUsage(
           "--until is before the next epoch, which begins on " + UtcTime.text(first.start()));

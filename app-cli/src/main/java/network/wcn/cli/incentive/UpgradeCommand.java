@@ -99,7 +99,7 @@ final class UpgradeCommand implements Runnable {
     if (isCodeOnly) {
       change
           .output()
-          .tell(
+          .printText(
               "%s: to %s, data 0x%s"
                   .formatted(call.contract().label(), encoded.to(), encoded.data().toHex()));
       return json;

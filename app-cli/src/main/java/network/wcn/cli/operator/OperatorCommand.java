@@ -12,7 +12,7 @@ import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.ContractText;
 import network.wcn.cli.contract.LabelOptions;
 import network.wcn.cli.contract.MaintenanceCommand;
-import network.wcn.cli.contract.MigrationWatch;
+import network.wcn.cli.contract.MigrationDisplay;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.cli.contract.SigningRole;
 import network.wcn.cli.incentive.ClaimCommand;
@@ -236,7 +236,7 @@ public final class OperatorCommand extends ContractCommandGroup {
                 description = "Go on until the migration ends; exit status 1 if it was aborted.")
             boolean isWatched) {
       contract.run(session -> {
-        MigrationWatch watch = new MigrationWatch(contract, session, nodes);
+        MigrationDisplay watch = new MigrationDisplay(contract, session, nodes);
         if (isWatched) {
           watch.follow();
         } else {

@@ -114,12 +114,12 @@ class MigrationBenchIT {
           CompletableFuture.runAsync(() -> changes.handOver(newcomer - 1, newcomer));
       int port = DevnetFile.read(file).operators().getLast().nodes().getFirst().metricsPort();
       URI status = URI.create("http://127.0.0.1:" + port + "/status");
-      JsonNode _ = askWhile(next -> !isPulling(next) && !move.isDone(), status);
+      JsonNode _ = askWhile(next -> !isCopying(next) && !move.isDone(), status);
       assertFalse(move.isDone(), "the migration ended before it was measured");
       AtomicBoolean isMoving = new AtomicBoolean(true);
       CompletableFuture<List<LoadStatistics>> load =
           CompletableFuture.supplyAsync(() -> run(callers, links, _ -> isMoving.get()));
-      JsonNode progress = askWhile(MigrationBenchIT::isPulling, status);
+      JsonNode progress = askWhile(MigrationBenchIT::isCopying, status);
       isMoving.set(false);
       List<LoadStatistics> moving = load.join();
       move.join();
@@ -196,7 +196,7 @@ class MigrationBenchIT {
     }
   }
 
-  private static boolean isPulling(JsonNode progress) {
+  private static boolean isCopying(JsonNode progress) {
     return progress.path("phase").asText().equals("pulling");
   }
 

@@ -18,7 +18,7 @@ import network.wcn.domain.operation.Refusal;
  * <pre>
  *  read or write a record   every node, with a keyspace version that counts now
  *  have that forwarded      the same nodes, to any operator
- *  copy shards              during a migration every node, once pulling has begun;
+ *  copy shards              during a migration every node, once copying has begun;
  *                           otherwise nodes of an operator that holds all of these shards,
  *                           from another one that does
  *  compare a shard          nodes of an operator that holds it
@@ -67,10 +67,10 @@ public final class NodeRights {
     if (slots.isEmpty()) {
       return Optional.of(Refusal.unauthorized());
     }
-    if (view.schedule().acceptsDataPull(keyspaceVersion, nowUnixNanos)) {
+    if (view.schedule().acceptsMigrationCopy(keyspaceVersion, nowUnixNanos)) {
       return Optional.empty();
     }
-    if (!view.schedule().acceptsResync(keyspaceVersion, nowUnixNanos)) {
+    if (!view.schedule().acceptsRefill(keyspaceVersion, nowUnixNanos)) {
       return Optional.of(Refusal.keyspaceVersionMismatch());
     }
     return slots.stream().anyMatch(slot -> view.primary().holdsAll(slot, shards))

@@ -16,8 +16,8 @@ import network.wcn.domain.client.AttemptFailure.Unanswered;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.RequestLimits;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
  * Decides about one operation of a client: which node to ask, when to retry, and when to give up.
@@ -172,7 +172,7 @@ public final class ClientCall<N> {
     Attempt<N> over = inFlight.remove(attempt);
     if (over != null) {
       choice.ended(over.node);
-      choice.heard(over.node, nowNanos);
+      choice.onAnswer(over.node, nowNanos);
       if (isTimed) {
         long tookNanos = nowNanos - over.sentNanos;
         choice.served(over.node, tookNanos - roundTrip.apply(over.node).toNanos(), nowNanos);
@@ -184,7 +184,7 @@ public final class ClientCall<N> {
   public List<ClientEffect<N>> refused(int attempt, Refusal refusal, long nowNanos) {
     Attempt<N> over = inFlight.get(attempt);
     if (over != null) {
-      choice.heard(over.node, nowNanos);
+      choice.onAnswer(over.node, nowNanos);
     }
     return failed(attempt, new Refused(refusal), nowNanos);
   }

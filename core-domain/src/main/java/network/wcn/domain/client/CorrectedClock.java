@@ -63,7 +63,7 @@ public final class CorrectedClock<S> {
    *
    * @param wallMicros the machine's clock at {@code receivedNanos}
    */
-  public void heard(
+  public void onTime(
       S operator, long unixMicros, long sentNanos, long receivedNanos, long wallMicros) {
     if (hasStepped(wallMicros, receivedNanos)) {
       forget();

@@ -131,7 +131,7 @@ public final class NodeChoice<N> {
     known.inFlight = Math.max(0, known.inFlight - 1);
   }
 
-  public void heard(N node, long nowNanos) {
+  public void onAnswer(N node, long nowNanos) {
     Health known = healthOf(node);
     known.everHeard = true;
     known.heardNanos = nowNanos;

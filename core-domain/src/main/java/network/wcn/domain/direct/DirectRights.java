@@ -9,10 +9,10 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.domain.replication.RequestLimits;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
  * Decides what a client may ask of a replica: only what a coordinator would do on its word.
@@ -53,7 +53,7 @@ public final class DirectRights {
    *     network.wcn.domain.auth.ClientRights#mayUseDirectly}
    * @param isClockWrong whether the node has found its own clock wrong
    */
-  public static Verdict judge(
+  public static Verdict check(
       ClusterView view,
       DirectRequest direct,
       Predicate<Namespace> mayUse,
@@ -76,8 +76,8 @@ public final class DirectRights {
     }
     long nowUnixSeconds = nowUnixNanos / NANOS_PER_SECOND;
     return switch (operation) {
-      case Operation.Write write -> judgeWrite(slot.getAsInt(), write, request, nowUnixSeconds);
-      case Operation.Read read -> judgeRead(slot.getAsInt(), read, request, nowUnixSeconds);
+      case Operation.Write write -> checkWrite(slot.getAsInt(), write, request, nowUnixSeconds);
+      case Operation.Read read -> checkRead(slot.getAsInt(), read, request, nowUnixSeconds);
     };
   }
 
@@ -94,7 +94,7 @@ public final class DirectRights {
         || view.migratingReplicas(shard).filter(next -> next.contains(slot)).isPresent();
   }
 
-  private static Verdict judgeWrite(
+  private static Verdict checkWrite(
       int slot, Operation.Write write, StorageRequest request, long nowUnixSeconds) {
     boolean isRepair = request.trailer().orElse(null) instanceof RequestTrailer.Repair;
     if (write instanceof Operation.SetExp) {
@@ -110,7 +110,7 @@ public final class DirectRights {
         slot, new StorageRequest(write, request.keyspaceVersion(), Optional.empty()));
   }
 
-  private static Verdict judgeRead(
+  private static Verdict checkRead(
       int slot, Operation.Read read, StorageRequest request, long nowUnixSeconds) {
     if (RequestLimits.checkSize(read).isPresent()) {
       return new Verdict.Refuse(DirectRefusal.LIMITS);

@@ -8,17 +8,18 @@ import java.util.Set;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.CoordinationContext;
-import network.wcn.domain.replication.Quorum;
 import network.wcn.domain.replication.RepairBudget;
-import network.wcn.domain.replication.RequestLimits;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.routing.ReadPlanner;
 import network.wcn.domain.routing.Routes;
 
 /**
  * Decides whether a client coordinates an operation itself, and gives it what a {@link
- * network.wcn.domain.replication.Coordination} needs. It leaves an operation to a coordinator if
+ * network.wcn.domain.replication.coordination.Coordination} needs. It leaves an operation to a
+ * coordinator if
  *
  * <ul>
  *   <li>replicas would refuse it: {@code set_exp}, and what breaks a limit ({@link DirectRights});
@@ -75,7 +76,7 @@ public final class DirectRouting {
    */
   public boolean heardTime(
       OperatorId operator, long unixNanos, long sentNanos, long receivedNanos) {
-    return clock.heard(operator, unixNanos, sentNanos, receivedNanos);
+    return clock.onTime(operator, unixNanos, sentNanos, receivedNanos);
   }
 
   /** Returns how to coordinate {@code operation}, or nothing if it is left to a coordinator. */

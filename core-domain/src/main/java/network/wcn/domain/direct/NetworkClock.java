@@ -28,7 +28,7 @@ final class NetworkClock {
   /**
    * Notes the time that a node told between two readings of the monotonic clock, if it is of use.
    */
-  boolean heard(OperatorId operator, long unixNanos, long sentNanos, long receivedNanos) {
+  boolean onTime(OperatorId operator, long unixNanos, long sentNanos, long receivedNanos) {
     long roundTripNanos = receivedNanos - sentNanos;
     if (roundTripNanos > MAX_ROUND_TRIP_NANOS) {
       return false;

@@ -71,7 +71,7 @@ public final class HeartbeatWitness {
   }
 
   /** Notes what a database or node of {@code operator} itself has said. */
-  public void heard(OperatorId operator, List<Heartbeat> heartbeats, long nowMillis) {
+  public void record(OperatorId operator, List<Heartbeat> heartbeats, long nowMillis) {
     heartbeats.forEach(heartbeat -> runsOf(operator).add(Heard.of(heartbeat, nowMillis)));
   }
 
@@ -84,14 +84,14 @@ public final class HeartbeatWitness {
     if (view.slotOf(operator).stream().noneMatch(view.slotsOfNode(caller)::contains)) {
       return Optional.empty();
     }
-    heard(operator, told, nowMillis);
+    record(operator, told, nowMillis);
     return Optional.of(of(operator, nowMillis));
   }
 
   /** Notes what a node of {@code witness} has answered about {@code own}, this node's operator. */
   public void answered(OperatorId own, OperatorId witness, List<Heartbeat> told, long nowMillis) {
     if (witness.equals(own)) {
-      heard(own, told, nowMillis);
+      record(own, told, nowMillis);
       return;
     }
     answers.remove(witness);

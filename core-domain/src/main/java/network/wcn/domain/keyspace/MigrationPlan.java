@@ -28,11 +28,11 @@ import java.util.stream.Stream;
  * @see "docs/keyspace.md#keyspace-changes"
  */
 public record MigrationPlan(Keyspace from, Keyspace to) {
-  /** The operator of slot {@code puller} copies the shard from that of slot {@code source}. */
-  public record Pull(ShardId shard, int puller, int source) {}
+  /** The operator of slot {@code receiver} copies the shard from that of slot {@code source}. */
+  public record Copy(ShardId shard, int receiver, int source) {}
 
-  /** Returns the pulls of one shard, those of joiners first; at most five. */
-  public List<Pull> pulls(ShardId shard) {
+  /** Returns the copies of one shard, those of joiners first; at most five. */
+  public List<Copy> copies(ShardId shard) {
     ReplicaSet before = from.replicas(shard);
     ReplicaSet after = to.replicas(shard);
     if (before.hasSameSlots(after)) {
@@ -41,26 +41,26 @@ public record MigrationPlan(Keyspace from, Keyspace to) {
     List<Integer> leavers = before.slots().stream().filter(slot -> !after.contains(slot)).toList();
     List<Integer> joiners = after.slots().stream().filter(slot -> !before.contains(slot)).toList();
     List<Integer> stayers = after.slots().stream().filter(before::contains).toList();
-    List<Integer> pullers = Stream.of(joiners, stayers, joiners).flatMap(List::stream).toList();
+    List<Integer> receivers = Stream.of(joiners, stayers, joiners).flatMap(List::stream).toList();
     List<Integer> sources = Stream.of(leavers, before.slots()).flatMap(List::stream).toList();
-    List<Pull> pulls = new ArrayList<>();
+    List<Copy> copies = new ArrayList<>();
     for (int i = 0; i < Math.max(joiners.size(), leavers.size()); i++) {
-      pulls.add(new Pull(shard, pullers.get(i), sources.get(i)));
+      copies.add(new Copy(shard, receivers.get(i), sources.get(i)));
     }
-    return pulls;
+    return copies;
   }
 
   /**
-   * Returns how many shards each operator pulls from each source, slots ascending; computed anew,
+   * Returns how many shards each operator copies from each source, slots ascending; computed anew,
    * in some milliseconds.
    */
-  public SortedMap<Integer, SortedMap<Integer, Integer>> pullCounts() {
+  public SortedMap<Integer, SortedMap<Integer, Integer>> copyCounts() {
     SortedMap<Integer, SortedMap<Integer, Integer>> counts = new TreeMap<>();
     for (int index = 0; index < ShardId.COUNT; index++) {
-      for (Pull pull : pulls(new ShardId(index))) {
+      for (Copy copy : copies(new ShardId(index))) {
         counts
-            .computeIfAbsent(pull.puller(), _ -> new TreeMap<>())
-            .merge(pull.source(), 1, Integer::sum);
+            .computeIfAbsent(copy.receiver(), _ -> new TreeMap<>())
+            .merge(copy.source(), 1, Integer::sum);
       }
     }
     return counts;

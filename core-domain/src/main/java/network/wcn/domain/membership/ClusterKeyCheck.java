@@ -75,7 +75,7 @@ public final class ClusterKeyCheck {
    * @param expected where nodes are reached, so that the contract should list them there
    * @param possible where the contract may list a node, such as at any address of its machine
    */
-  public static Verdict judge(
+  public static Verdict verdictOn(
       ContractView view,
       ContractDataReader reader,
       Set<Location> expected,

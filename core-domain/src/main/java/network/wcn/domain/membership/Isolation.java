@@ -75,7 +75,7 @@ public final class Isolation {
   }
 
   /** Returns the state of a node that sees this. */
-  public State judge(Reach reach, boolean isDatabaseReachable, boolean isImpaired, long nowNanos) {
+  public State update(Reach reach, boolean isDatabaseReachable, boolean isImpaired, long nowNanos) {
     boolean isCutOff = reach.isCutOff() || !isDatabaseReachable;
     if (!isCutOff) {
       cutOffSinceNanos = Optional.empty();

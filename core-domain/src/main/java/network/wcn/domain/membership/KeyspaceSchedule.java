@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 public record KeyspaceSchedule(
     long oldVersion, long newVersion, boolean migrating, long switchNanos, long skewNanos) {
   /** How long to wait before shards are copied, once replicas accept only the new version. */
-  private static final Duration PULL_DELAY = Duration.ofSeconds(2);
+  private static final Duration COPY_DELAY = Duration.ofSeconds(2);
 
   /** Returns the schedule of a view's latest keyspace change. */
   public static KeyspaceSchedule of(ContractView view, NetworkSettings settings) {
@@ -57,35 +57,35 @@ public record KeyspaceSchedule(
   }
 
   /** Returns whether writes go to the old and the new replica set now. */
-  public boolean shadowsWrites(long nowUnixNanos) {
+  public boolean needsJointQuorum(long nowUnixNanos) {
     return migrating && nowUnixNanos >= switchNanos;
   }
 
   /** Returns whether a new replica may have acknowledged a write by now. */
-  public boolean mayHaveShadowedWrites(long nowUnixNanos) {
+  public boolean mayHaveUsedJointQuorum(long nowUnixNanos) {
     return migrating && nowUnixNanos >= switchNanos - skewNanos;
   }
 
-  /** Returns when pulling begins, nanoseconds since the Unix epoch; nothing unless migrating. */
-  public OptionalLong pullStartUnixNanos() {
-    return migrating ? OptionalLong.of(pullStart()) : OptionalLong.empty();
+  /** Returns when copying begins, nanoseconds since the Unix epoch; nothing unless migrating. */
+  public OptionalLong copyStartUnixNanos() {
+    return migrating ? OptionalLong.of(copyStart()) : OptionalLong.empty();
   }
 
-  /** Returns whether a replica lets an operator of keyspace {@code version} pull its data now. */
-  public boolean acceptsDataPull(long version, long nowUnixNanos) {
-    return migrating && version == newVersion && nowUnixNanos >= pullStart();
+  /** Returns whether a replica lets an operator of keyspace {@code version} copy its data now. */
+  public boolean acceptsMigrationCopy(long version, long nowUnixNanos) {
+    return migrating && version == newVersion && nowUnixNanos >= copyStart();
   }
 
   /**
-   * Returns whether a replica lets an operator fetch again what it holds in keyspace {@code
+   * Returns whether a replica lets an operator copy again what it holds in keyspace {@code
    * version}: only while no keyspace replaces another. The reference never does.
    */
-  public boolean acceptsResync(long version, long nowUnixNanos) {
+  public boolean acceptsRefill(long version, long nowUnixNanos) {
     return !migrating && version == newVersion && acceptsOperation(version, nowUnixNanos);
   }
 
-  private long pullStart() {
-    return plus(plus(switchNanos, skewNanos), PULL_DELAY.toNanos());
+  private long copyStart() {
+    return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());
   }
 
   /** Seconds up to the year 9999 are valid; those beyond 2262 become the last nanosecond. */

@@ -17,7 +17,7 @@ import network.wcn.domain.keyspace.UniformLayout;
  * @param minOperators fewest operators the contract allows, 0 to 255
  * @param eventPropagationLatency how long an event of the contract takes to reach every node
  * @param clockSkew how far apart the clocks of two nodes may be
- * @param migrationConcurrency shards that a migration pulls at once, 0 to 65,535; 0 means no limit
+ * @param migrationConcurrency shards that a migration copies at once, 0 to 65,535; 0 means no limit
  * @param migrationTxBytesPerSecond bytes per second a node sends for migrations, unsigned 32 bits;
  *     0 means no limit
  * @param migrationRxBytesPerSecond bytes per second a node receives for migrations, unsigned 32

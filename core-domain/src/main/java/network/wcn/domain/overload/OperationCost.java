@@ -1,7 +1,7 @@
 package network.wcn.domain.overload;
 
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.RequestLimits;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /** How much work an operation is. Each class has its own queue, so cheap ones pass costly ones. */
 public enum OperationCost {

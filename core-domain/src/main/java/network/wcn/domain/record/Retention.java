@@ -140,7 +140,7 @@ public record Retention(long maxTtlSeconds) {
    * @param nowUnixSeconds the clock of the database, not negative
    * @throws IllegalArgumentException if {@code nowUnixSeconds} is negative
    */
-  public Verdict judge(RecordHeader header, long nowUnixSeconds) {
+  public Verdict verdictOn(RecordHeader header, long nowUnixSeconds) {
     if (nowUnixSeconds < 0) {
       throw new IllegalArgumentException("a clock before 1970 forgets nothing: " + nowUnixSeconds);
     }
@@ -148,12 +148,12 @@ public record Retention(long maxTtlSeconds) {
       return Verdict.REMOVE;
     }
     if (header.kind() == PayloadKind.VALUE) {
-      return judgeValue(header, nowUnixSeconds);
+      return verdictOnValue(header, nowUnixSeconds);
     }
     return header.isRemembered(nowUnixSeconds) ? Verdict.KEEP : Verdict.REMOVE;
   }
 
-  private Verdict judgeValue(RecordHeader header, long now) {
+  private Verdict verdictOnValue(RecordHeader header, long now) {
     long expiresAt = header.expiration().unixSeconds();
     if (!header.expiration().isPast(now)) {
       long latest = now + maxTtlSeconds + MAX_AHEAD_SECONDS;

@@ -1,6 +1,7 @@
 package network.wcn.domain.replication;
 
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.replication.coordination.Coordination;
 
 /** How a call to a replica ended, for the {@link Coordination} that made it. */
 public sealed interface ReplicaReply {

@@ -1,6 +1,7 @@
 package network.wcn.domain.replication;
 
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.replication.reads.PageLimits;
 
 /**
  * Extra data that our nodes append to a request, to compare and repair replicas exactly. Replicas

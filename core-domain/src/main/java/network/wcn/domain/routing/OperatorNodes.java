@@ -49,7 +49,7 @@ public final class OperatorNodes<N> {
   public void end(N node, Outcome outcome, long nowNanos) {
     choice.ended(node);
     switch (outcome) {
-      case ANSWERED -> choice.heard(node, nowNanos);
+      case ANSWERED -> choice.onAnswer(node, nowNanos);
       case FAILED -> choice.failed(node, nowNanos);
       case TIMED_OUT -> {}
     }

@@ -51,8 +51,8 @@ public final class MigrationDriver {
   static final long CHECK_INTERVAL = 10 * SECOND;
 
   /**
-   * How long after forgetting shards to begin to pull them: a write of before has then reached the
-   * replicas that we pull from, or will never be acknowledged.
+   * How long after forgetting shards to begin to copy them: a write of before has then reached the
+   * replicas that we copy from, or will never be acknowledged.
    */
   static final long DELAY_AFTER_CLEANING = 5 * SECOND;
 
@@ -63,8 +63,8 @@ public final class MigrationDriver {
   private static final Backoff BACKOFF =
       new Backoff(Duration.ofSeconds(1), Duration.ofNanos(MAX_BACKOFF));
 
-  /** How many shards are pulled at once where the network sets no limit. */
-  private static final int MAX_MIGRATION_FETCHES = 64;
+  /** How many shards are copied at once where the network sets no limit. */
+  private static final int MAX_MIGRATION_COPIES = 64;
 
   private final TransferState progress;
   private final boolean signs;
@@ -89,7 +89,7 @@ public final class MigrationDriver {
   /** Counts the schedules, so that a late report on an earlier one is ignored. */
   private int scheduleId;
 
-  private int fetchedBefore;
+  private int copiedBefore;
   private long nextStepAt = Long.MIN_VALUE;
   private int failures;
   private Optional<String> problem = Optional.empty();
@@ -117,7 +117,7 @@ public final class MigrationDriver {
   }
 
   /** Notes whether the node's clock is wrong. Then it only asks what the database has lost. */
-  public void judgeClock(boolean isWrong) {
+  public void onClockChecked(boolean isWrong) {
     isClockWrong = isWrong;
   }
 
@@ -165,7 +165,7 @@ public final class MigrationDriver {
               effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork)));
       planned()
           .next(nowUnixNanos)
-          .forEach(fetch -> effects.add(new MigrationEffect.Pull(scheduleId, fetch, version)));
+          .forEach(attempt -> effects.add(new MigrationEffect.Copy(scheduleId, attempt, version)));
     }
     return List.copyOf(effects);
   }
@@ -201,19 +201,19 @@ public final class MigrationDriver {
         && (progress.isMigrating() || now - known.since() >= GIVEN_UP_RETENTION)) {
       return MigrationState.CLEANING;
     }
-    if (shards().isPulling() && planned().isComplete() && now >= pullStart()) {
+    if (shards().isCopying() && planned().isComplete() && now >= copyStart()) {
       return MigrationState.REPORTING;
     }
-    if (!shards().isPulling() && !progress.isRefilling()) {
+    if (!shards().isCopying() && !progress.isRefilling()) {
       return MigrationState.IDLE;
     }
-    boolean doOthersSend = progress.isMigrating() ? now >= pullStart() : isResyncAccepted(now);
+    boolean doOthersSend = progress.isMigrating() ? now >= copyStart() : isRefillAccepted(now);
     return doOthersSend ? MigrationState.COPYING : MigrationState.WAITING;
   }
 
   private Optional<MigrationEffect.Step> nextStep(long now) {
     boolean wasRefilling = progress.isRefilling();
-    progress.fetched(schedule.map(TransferSchedule::takeComplete).orElse(ShardSet.EMPTY));
+    progress.copied(schedule.map(TransferSchedule::takeComplete).orElse(ShardSet.EMPTY));
     boolean hasRefillEnded = wasRefilling && !progress.isRefilling();
     if (now >= nextCheckAt || hasRefillEnded) {
       return Optional.of(new MigrationEffect.Check(progress.missing().orElse(MissingShards.NONE)));
@@ -255,35 +255,35 @@ public final class MigrationDriver {
   }
 
   /** Returns whether others send shards now: for a while after an abort they refuse. */
-  private boolean isResyncAccepted(long now) {
+  private boolean isRefillAccepted(long now) {
     ClusterView newest = view.orElseThrow();
-    return newest.schedule().acceptsResync(newest.contract().keyspaceVersion(), now);
+    return newest.schedule().acceptsRefill(newest.contract().keyspaceVersion(), now);
   }
 
-  private long pullStart() {
-    long byContract = view.orElseThrow().schedule().pullStartUnixNanos().orElse(Long.MAX_VALUE);
+  private long copyStart() {
+    long byContract = view.orElseThrow().schedule().copyStartUnixNanos().orElse(Long.MAX_VALUE);
     return Math.max(byContract, progress.record().since() + DELAY_AFTER_CLEANING);
   }
 
-  /** Returns the schedule of what is left to pull, made when it is first needed. */
+  /** Returns the schedule of what is left to copy, made when it is first needed. */
   private TransferSchedule planned() {
     if (schedule.isEmpty()) {
-      ShardSet there = shards().isPulling() ? progress.record().fetched() : ShardSet.EMPTY;
+      ShardSet there = shards().isCopying() ? progress.record().copied() : ShardSet.EMPTY;
       ShardSet lost = progress.missing().orElse(MissingShards.NONE).shards();
       List<ShardTransfer> plan = shards().toCopy(lost, there, progress.record().since());
       schedule =
           Optional.of(
               progress.isMigrating()
-                  ? new TransferSchedule(plan, maxFetches(MAX_MIGRATION_FETCHES))
+                  ? new TransferSchedule(plan, maxCopies(MAX_MIGRATION_COPIES))
                   : TransferSchedule.ofRefill(
-                      plan, maxFetches(ShardTransfer.MAX_CONCURRENT_RESYNCS)));
+                      plan, maxCopies(ShardTransfer.MAX_CONCURRENT_REFILLS)));
       scheduleId++;
-      fetchedBefore = there.count();
+      copiedBefore = there.count();
     }
     return schedule.orElseThrow();
   }
 
-  private int maxFetches(int ownLimit) {
+  private int maxCopies(int ownLimit) {
     int ofNetwork = view.orElseThrow().settings().migrationConcurrency();
     return ofNetwork == 0 ? ownLimit : Math.min(ofNetwork, ownLimit);
   }
@@ -368,28 +368,28 @@ public final class MigrationDriver {
         .ifPresent(running -> running.probeMissed(probe.probe(), why, miss, nowUnixNanos));
   }
 
-  /** All passes of a pull are complete, and what they stored is on our disk. */
-  public void pulled(MigrationEffect.Pull pull) {
-    scheduleOf(pull).ifPresent(running -> running.fetched(pull.fetch().id()));
+  /** All passes of a copy are complete, and what they stored is on our disk. */
+  public void copied(MigrationEffect.Copy copy) {
+    scheduleOf(copy).ifPresent(running -> running.copied(copy.attempt().id()));
   }
 
-  /** A pull failed because of the operator of slot {@code source}; those before it answered. */
-  public void pullMissed(
-      MigrationEffect.Pull pull, int source, String why, Miss miss, long nowUnixNanos) {
-    scheduleOf(pull)
-        .ifPresent(running -> running.missed(pull.fetch().id(), source, why, miss, nowUnixNanos));
+  /** A copy failed because of the operator of slot {@code source}; those before it answered. */
+  public void copyMissed(
+      MigrationEffect.Copy copy, int source, String why, Miss miss, long nowUnixNanos) {
+    scheduleOf(copy)
+        .ifPresent(running -> running.missed(copy.attempt().id(), source, why, miss, nowUnixNanos));
   }
 
-  /** A pull failed through no fault of the operators that were asked. */
-  public void pullPostponed(MigrationEffect.Pull pull) {
-    scheduleOf(pull).ifPresent(running -> running.postponed(pull.fetch().id()));
+  /** A copy failed through no fault of the operators that were asked. */
+  public void copyPostponed(MigrationEffect.Copy copy) {
+    scheduleOf(copy).ifPresent(running -> running.postponed(copy.attempt().id()));
   }
 
   /**
-   * Returns whether a report on {@code pull} still counts: not once the driver has planned anew.
+   * Returns whether a report on {@code copy} still counts: not once the driver has planned anew.
    */
-  public boolean awaits(MigrationEffect.Pull pull) {
-    return scheduleOf(pull).isPresent();
+  public boolean awaits(MigrationEffect.Copy copy) {
+    return scheduleOf(copy).isPresent();
   }
 
   private Optional<TransferSchedule> scheduleOf(MigrationEffect.Scheduled effect) {
@@ -413,8 +413,8 @@ public final class MigrationDriver {
     return new MigrationStatus(
         phase(nowUnixNanos, other.isPresent()),
         missingCount(),
-        schedule.map(running -> fetchedBefore + running.shardCount()).orElse(0),
-        schedule.map(running -> fetchedBefore + running.completeCount()).orElse(0),
+        schedule.map(running -> copiedBefore + running.shardCount()).orElse(0),
+        schedule.map(running -> copiedBefore + running.completeCount()).orElse(0),
         schedule.map(TransferSchedule::completeCount).orElse(0),
         schedule.map(TransferSchedule::sources).orElseGet(TreeMap::new),
         other,
@@ -432,7 +432,7 @@ public final class MigrationDriver {
           ? Phase.UNFILLED
           : Phase.REFILLING;
     }
-    if (slot().isEmpty() || !shards().isPulling()) {
+    if (slot().isEmpty() || !shards().isCopying()) {
       return Phase.DONE;
     }
     if (isStandingBy) {

@@ -37,7 +37,7 @@ public sealed interface MigrationEffect {
    *
    * @param keyspaceVersion the newest one
    */
-  record Pull(int scheduleId, TransferSchedule.Fetch fetch, long keyspaceVersion)
+  record Copy(int scheduleId, TransferSchedule.Attempt attempt, long keyspaceVersion)
       implements Scheduled {}
 
   /**

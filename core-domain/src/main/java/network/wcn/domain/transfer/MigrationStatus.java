@@ -12,8 +12,8 @@ import network.wcn.domain.identity.PeerId;
  * @param missing how many shards its database does not answer reads of; all as long as that is
  *     unknown
  * @param shards how many have to be copied
- * @param fetched how many of them are on disk
- * @param fetchedNow how many of those were fetched by this driver
+ * @param copied how many of them are on disk
+ * @param copiedNow how many of those were copied by this driver
  * @param sources what has come from other operators, by slot
  * @param otherDriver the node that drives the migration instead of this one
  * @param problem why our own database or the contract fails, if one does
@@ -22,8 +22,8 @@ public record MigrationStatus(
     Phase phase,
     int missing,
     int shards,
-    int fetched,
-    int fetchedNow,
+    int copied,
+    int copiedNow,
     SortedMap<Integer, TransferSchedule.Sent> sources,
     Optional<PeerId> otherDriver,
     Optional<String> problem) {

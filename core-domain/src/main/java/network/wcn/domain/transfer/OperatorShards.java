@@ -21,7 +21,7 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
   private static final long MICROS = 1_000_000;
 
   /** Returns whether a migration runs and the contract waits for the operator. */
-  boolean isPulling() {
+  boolean isCopying() {
     return view.migration().filter(now -> now.pulling().contains(slot)).isPresent();
   }
 
@@ -40,7 +40,7 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
   /** Returns the shards that are new to the operator, or after a migration all that it lacks. */
   ShardSet toForget() {
     return scope.filter(shard ->
-        !isHeld(shard) && (view.migration().isEmpty() || (isPulling() && willBeHeld(shard))));
+        !isHeld(shard) && (view.migration().isEmpty() || (isCopying() && willBeHeld(shard))));
   }
 
   /**
@@ -50,7 +50,7 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
    */
   ShardSet toRefill(MissingShards lost) {
     boolean areBrought =
-        isPulling() && lost.since() <= view.migration().orElseThrow().startedAt() * MICROS;
+        isCopying() && lost.since() <= view.migration().orElseThrow().startedAt() * MICROS;
     return lost.shards()
         .and(scope)
         .filter(shard -> isHeld(shard) || (!areBrought && willBeHeld(shard)));
@@ -64,15 +64,15 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
    * @param cleanedAt when it removed its stale data of them, nanoseconds since the Unix epoch
    */
   List<ShardTransfer> toCopy(ShardSet lost, ShardSet there, long cleanedAt) {
-    ShardSet toRefill = isPulling() ? lost.filter(this::isHeld) : lost;
+    ShardSet toRefill = isCopying() ? lost.filter(this::isHeld) : lost;
     List<ShardTransfer> transfers =
-        new ArrayList<>(ShardTransfer.ofResync(view.primary(), slot, toRefill));
-    if (isPulling()) {
+        new ArrayList<>(ShardTransfer.ofRefill(view.primary(), slot, toRefill));
+    if (isCopying()) {
       MigrationPlan plan = new MigrationPlan(view.primary(), target().orElseThrow());
       // A lost shard comes from a majority. A copy from one leaver must not pass for its refill.
       ShardSet awaited = scope.filter(shard -> !there.contains(shard) && !toRefill.contains(shard));
       transfers.addAll(
-          view.schedule().mayHaveShadowedWrites(cleanedAt)
+          view.schedule().mayHaveUsedJointQuorum(cleanedAt)
               ? ShardTransfer.ofLateJoiner(plan, slot, awaited)
               : ShardTransfer.ofMigration(plan, slot, awaited));
     }

@@ -13,10 +13,10 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
-import network.wcn.domain.transfer.TransferSchedule.Fetch;
+import network.wcn.domain.transfer.TransferSchedule.Attempt;
 
 /**
- * Decides what one fetch stores in our database, of the records that its sources send.
+ * Decides what one copy stores in our database, of the records that its sources send.
  *
  * <p>That is everything, except for an {@linkplain OldValues old value} that a majority of the
  * replicas lack. It was deleted or never acknowledged, and a copy could bring it to a majority. So
@@ -60,13 +60,13 @@ public final class ShardCopy {
     record Sweep() implements Pass {}
   }
 
-  public ShardCopy(Fetch fetch, long nowUnixSeconds) {
-    Purpose purpose = fetch.transfer().purpose();
+  public ShardCopy(Attempt attempt, long nowUnixSeconds) {
+    Purpose purpose = attempt.transfer().purpose();
     if (purpose == Purpose.STAY) {
       passes.add(new Pass.Vote());
     }
-    fetch.sources().forEach(slot -> passes.add(new Pass.Copy(slot)));
-    this.minHolders = passes.size() - fetch.transfer().majority() + 1;
+    attempt.sources().forEach(slot -> passes.add(new Pass.Copy(slot)));
+    this.minHolders = passes.size() - attempt.transfer().majority() + 1;
     this.nowUnixSeconds = nowUnixSeconds;
     // A joiner has removed what it had of the shards.
     if (purpose != Purpose.JOIN && minHolders > 0) {

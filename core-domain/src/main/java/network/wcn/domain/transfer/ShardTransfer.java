@@ -23,7 +23,7 @@ import network.wcn.domain.keyspace.ShardSet;
  * such write. For a joiner the source that the {@link MigrationPlan} names is enough, too: then a
  * majority of the new replicas holds each write. {@link #ofLateJoiner} is the exception.
  *
- * @param ranges what is fetched, in one go; small, since a large network has thousands of transfers
+ * @param ranges what is copied, in one go; small, since a large network has thousands of transfers
  * @param replaced slot of the one operator that is enough, if there is one: as a rule it is
  *     replaced
  * @param others slots of the other operators that hold the shards, the one to ask first first
@@ -32,14 +32,7 @@ import network.wcn.domain.keyspace.ShardSet;
 public record ShardTransfer(
     List<ShardSet.Range> ranges, OptionalInt replaced, List<Integer> others, Purpose purpose) {
   /** How many transfers an operator gets from another one at once while no migration runs. */
-  public static final int MAX_CONCURRENT_RESYNCS = 8;
-
-  /**
-   * The same by its former name.
-   *
-   * @deprecated use {@link #MAX_CONCURRENT_RESYNCS}
-   */
-  @Deprecated public static final int RESYNCS_AT_ONCE = MAX_CONCURRENT_RESYNCS;
+  public static final int MAX_CONCURRENT_REFILLS = 8;
 
   /**
    * How many neighbouring shards are looked at together: those that come from the same operators
@@ -89,41 +82,41 @@ public record ShardTransfer(
   }
 
   /**
-   * Returns what the operator of slot {@code puller} pulls in a migration, by ascending shard.
+   * Returns what the operator of slot {@code receiver} copies in a migration, by ascending shard.
    *
    * @param among only these shards are looked at
    */
-  public static List<ShardTransfer> ofMigration(MigrationPlan plan, int puller, ShardSet among) {
-    return joined(among, shard -> plannedSources(plan, puller, shard, false));
+  public static List<ShardTransfer> ofMigration(MigrationPlan plan, int receiver, ShardSet among) {
+    return joined(among, shard -> plannedSources(plan, receiver, shard, false));
   }
 
   /**
-   * Returns whom {@code puller} asks for a shard. A joiner that copies one leaver leaves the number
-   * of an old value's holders unchanged. A replica that stays, or replaces two leavers, could raise
-   * it, and so asks all replicas.
+   * Returns whom {@code receiver} asks for a shard. A joiner that copies one leaver leaves the
+   * number of an old value's holders unchanged. A replica that stays, or replaces two leavers,
+   * could raise it, and so asks all replicas.
    *
    * @param isLate see {@link #ofLateJoiner}
    */
   private static Optional<Sources> plannedSources(
-      MigrationPlan plan, int puller, ShardId shard, boolean isLate) {
-    if (!plan.to().replicas(shard).contains(puller)) {
+      MigrationPlan plan, int receiver, ShardId shard, boolean isLate) {
+    if (!plan.to().replicas(shard).contains(receiver)) {
       return Optional.empty();
     }
-    List<MigrationPlan.Pull> pulls = plan.pulls(shard);
+    List<MigrationPlan.Copy> copies = plan.copies(shard);
     List<Integer> planned =
-        pulls.stream()
-            .filter(pull -> pull.puller() == puller)
-            .map(MigrationPlan.Pull::source)
+        copies.stream()
+            .filter(copy -> copy.receiver() == receiver)
+            .map(MigrationPlan.Copy::source)
             .toList();
     if (planned.isEmpty()) {
       return Optional.empty();
     }
     ReplicaSet before = plan.from().replicas(shard);
-    if (before.contains(puller)) {
+    if (before.contains(receiver)) {
       return Optional.of(
-          new Sources(OptionalInt.empty(), othersThan(puller, before), Purpose.STAY));
+          new Sources(OptionalInt.empty(), othersThan(receiver, before), Purpose.STAY));
     }
-    if (planned.size() > 1 || (isLate && pulls.size() > 1)) {
+    if (planned.size() > 1 || (isLate && copies.size() > 1)) {
       return Optional.of(new Sources(OptionalInt.empty(), before.slots(), Purpose.JOIN));
     }
     int source = planned.getFirst();
@@ -133,7 +126,7 @@ public record ShardTransfer(
 
   /**
    * Returns the same as {@link #ofMigration} for a joiner that may have erased writes which it had
-   * acknowledged, when it removed its stale data. Shards with several pulls come from a majority.
+   * acknowledged, when it removed its stale data. Shards with several copies come from a majority.
    *
    * <p>Example: D and E replace A and B. E has copied the shard, and then misses a write, as does
    * A. D acknowledges the write, and erases it. A cannot give it back, and the copy that B has is
@@ -146,10 +139,10 @@ public record ShardTransfer(
   }
 
   /**
-   * Returns what the operator of slot {@code operator} has to fetch to hold again everything that
-   * is acknowledged in some shards, by ascending shard.
+   * Returns what the operator of slot {@code operator} has to copy to hold again everything that is
+   * acknowledged in some shards, by ascending shard.
    */
-  public static List<ShardTransfer> ofResync(Keyspace keyspace, int operator, ShardSet lost) {
+  public static List<ShardTransfer> ofRefill(Keyspace keyspace, int operator, ShardSet lost) {
     return joined(
         lost,
         shard ->

@@ -13,10 +13,10 @@ import network.wcn.domain.keyspace.ShardSet;
  * @param isClean whether the shards that the operator does not hold yet, or no longer, are
  *     forgotten
  * @param since when they were, or when the stage was first seen; nanoseconds since the Unix epoch
- * @param fetched new shards of which everything is on disk
+ * @param copied new shards of which everything is on disk
  */
 public record TransferRecord(
-    PeerId driver, long savedAt, Stage stage, boolean isClean, long since, ShardSet fetched) {
+    PeerId driver, long savedAt, Stage stage, boolean isClean, long since, ShardSet copied) {
 
   /**
    * The state of the network's latest migration.
@@ -32,14 +32,14 @@ public record TransferRecord(
   }
 
   TransferRecord savedBy(PeerId node, long now) {
-    return new TransferRecord(node, now, stage, isClean, since, fetched);
+    return new TransferRecord(node, now, stage, isClean, since, copied);
   }
 
   TransferRecord cleaned(long now) {
-    return new TransferRecord(driver, savedAt, stage, true, now, fetched);
+    return new TransferRecord(driver, savedAt, stage, true, now, copied);
   }
 
-  TransferRecord with(ShardSet newFetched) {
-    return new TransferRecord(driver, savedAt, stage, isClean, since, newFetched);
+  TransferRecord with(ShardSet newCopied) {
+    return new TransferRecord(driver, savedAt, stage, isClean, since, newCopied);
   }
 }

@@ -28,14 +28,14 @@ import network.wcn.domain.transfer.TransferSource.State;
  * their data, too, so that nobody has more. An operator that is silent or refuses may hold the only
  * copy, and is waited for without a time limit.
  *
- * <p>Where one operator is not enough, a fetch asks all that answer, so that {@link ShardCopy} has
+ * <p>Where one operator is not enough, a copy asks all that answer, so that {@link ShardCopy} has
  * their votes on old values.
  *
  * <p>A refill first probes each operator: one that holds no record need not be asked for thousands
  * of empty ranges. This also lets a new network start in which some operators run the reference,
  * whose nodes send nothing outside a migration: see {@link Finding#UNWRITTEN}.
  *
- * <p>Deterministic: the time goes in, probes and fetches come out. Not safe for use by several
+ * <p>Deterministic: the time goes in, probes and copies come out. Not safe for use by several
  * threads.
  */
 public final class TransferSchedule {
@@ -44,7 +44,7 @@ public final class TransferSchedule {
   /** Limits memory: a vote keeps an entry for each old value of its shards. */
   private static final int MAX_SHARDS_IN_VOTES = ShardId.COUNT / 32;
 
-  private final int maxFetches;
+  private final int maxCopies;
   private final Deque<TransferTask> waiting = new ArrayDeque<>();
 
   /** Tasks without an available source; checked again once a second. */
@@ -59,7 +59,7 @@ public final class TransferSchedule {
   private ShardSet complete = ShardSet.EMPTY;
   private final int shardCount;
   private int completeShards;
-  private int fetches;
+  private int attempts;
   private long lookAgainNanos;
 
   /** Whether a source has changed since the held tasks were checked. */
@@ -68,20 +68,20 @@ public final class TransferSchedule {
   private boolean isBlocked;
 
   /**
-   * Makes a schedule of which nothing is done, and that fetches without probing.
+   * Makes a schedule of which nothing is done, and that copies without probing.
    *
-   * @param maxFetches how many fetches may run at the same time
-   * @throws IllegalArgumentException if {@code maxFetches} is less than 1
+   * @param maxCopies how many copies may run at the same time
+   * @throws IllegalArgumentException if {@code maxCopies} is less than 1
    */
-  public TransferSchedule(Collection<ShardTransfer> plan, int maxFetches) {
-    this(plan, maxFetches, State.HOLDS_DATA);
+  public TransferSchedule(Collection<ShardTransfer> plan, int maxCopies) {
+    this(plan, maxCopies, State.HOLDS_DATA);
   }
 
-  private TransferSchedule(Collection<ShardTransfer> plan, int maxFetches, State ofSources) {
-    if (maxFetches < 1) {
-      throw new IllegalArgumentException("at least 1 fetch has to run, got " + maxFetches);
+  private TransferSchedule(Collection<ShardTransfer> plan, int maxCopies, State ofSources) {
+    if (maxCopies < 1) {
+      throw new IllegalArgumentException("at least 1 copy has to run, got " + maxCopies);
     }
-    this.maxFetches = maxFetches;
+    this.maxCopies = maxCopies;
     this.shardCount = plan.stream().mapToInt(ShardTransfer::count).sum();
     for (ShardTransfer transfer : plan) {
       waiting.add(new TransferTask(transfer, this::source));
@@ -90,9 +90,9 @@ public final class TransferSchedule {
     }
   }
 
-  /** Returns a schedule that fetches from an operator only once a probe has found data there. */
-  public static TransferSchedule ofRefill(Collection<ShardTransfer> plan, int maxFetches) {
-    TransferSchedule schedule = new TransferSchedule(plan, maxFetches, State.UNKNOWN);
+  /** Returns a schedule that copies from an operator only once a probe has found data there. */
+  public static TransferSchedule ofRefill(Collection<ShardTransfer> plan, int maxCopies) {
+    TransferSchedule schedule = new TransferSchedule(plan, maxCopies, State.UNKNOWN);
     Map<Integer, List<ShardSet.Range>> ranges = new TreeMap<>();
     for (ShardTransfer transfer : plan) {
       for (int slot : transfer.others()) {
@@ -120,11 +120,11 @@ public final class TransferSchedule {
   }
 
   /**
-   * A transfer to be fetched from the operators of the slots {@code sources}, one after another, as
+   * A transfer to be copied from the operators of the slots {@code sources}, one after another, as
    * {@link ShardCopy} says.
    */
-  public record Fetch(int id, ShardTransfer transfer, List<Integer> sources) {
-    public Fetch {
+  public record Attempt(int id, ShardTransfer transfer, List<Integer> sources) {
+    public Attempt {
       sources = List.copyOf(sources);
     }
 
@@ -159,7 +159,7 @@ public final class TransferSchedule {
    * What has come from an operator.
    *
    * @param shards that it has sent
-   * @param problem why its latest fetch failed, if it did
+   * @param problem why its latest copy failed, if it did
    */
   public record Sent(int shards, Optional<String> problem) {}
 
@@ -183,7 +183,7 @@ public final class TransferSchedule {
               case UNWRITTEN -> State.UNWRITTEN;
               case HOLDS_DATA -> State.HOLDS_DATA;
             });
-    judgeUnwritten();
+    markUnwritten();
     hasNews = true;
     isBlocked = false;
     if (finding == Finding.HOLDS_DATA) {
@@ -197,11 +197,11 @@ public final class TransferSchedule {
     boolean wasKnown = miss == Miss.LACKS_THEM ? source.hasLostItsData() : source.keepsRefusing();
     source.probeMissed(why, miss, nowNanos);
     hasNews |= !wasKnown && (source.hasLostItsData() || source.keepsRefusing());
-    judgeUnwritten();
+    markUnwritten();
   }
 
   /** A database that has restarted has counted no write either: data elsewhere shows that. */
-  private void judgeUnwritten() {
+  private void markUnwritten() {
     boolean isDataKnown = sources.values().stream().anyMatch(one -> one.is(State.HOLDS_DATA));
     if (isDataKnown || sources.values().stream().allMatch(TransferSource::hasAnswered)) {
       for (TransferSource source : sources.values()) {
@@ -213,20 +213,20 @@ public final class TransferSchedule {
     }
   }
 
-  /** Returns what is to be fetched now; each must be reported as fetched or missed. */
-  public List<Fetch> next(long nowNanos) {
+  /** Returns what is to be copied now; each must be reported as copied or missed. */
+  public List<Attempt> next(long nowNanos) {
     if (nowNanos - lookAgainNanos >= 0) {
       lookAgainNanos = nowNanos + SECOND;
       if (hasNews || sources.values().stream().anyMatch(one -> one.mayBeAsked(nowNanos))) {
         lookAgain();
       }
     }
-    List<Fetch> begun = new ArrayList<>();
-    while (inFlight.size() < maxFetches
+    List<Attempt> begun = new ArrayList<>();
+    while (inFlight.size() < maxCopies
         && !waiting.isEmpty()
         && shardsInVotes() < MAX_SHARDS_IN_VOTES) {
       TransferTask task = waiting.remove();
-      if (task.needsNoFetch()) {
+      if (task.needsNoCopy()) {
         complete(task);
         continue;
       }
@@ -236,14 +236,14 @@ public final class TransferSchedule {
         isBlocked = isBlocked || task.isBlocked();
         continue;
       }
-      asked.forEach(slot -> source(slot).beginFetch());
-      inFlight.put(++fetches, new Running(task, asked));
-      begun.add(new Fetch(fetches, task.transfer, asked));
+      asked.forEach(slot -> source(slot).beginCopy());
+      inFlight.put(++attempts, new Running(task, asked));
+      begun.add(new Attempt(attempts, task.transfer, asked));
     }
     return begun;
   }
 
-  /** Returns how many shards are being fetched from more than one operator. */
+  /** Returns how many shards are being copied from more than one operator. */
   private int shardsInVotes() {
     return inFlight.values().stream()
         .filter(running -> running.sources.size() > 1)
@@ -268,12 +268,12 @@ public final class TransferSchedule {
 
   private Optional<Running> end(int id) {
     Optional<Running> ended = Optional.ofNullable(inFlight.remove(id));
-    ended.ifPresent(running -> running.sources.forEach(slot -> source(slot).endFetch()));
+    ended.ifPresent(running -> running.sources.forEach(slot -> source(slot).endCopy()));
     return ended;
   }
 
-  /** All passes of a fetch are complete, and what they stored is on our disk. */
-  public void fetched(int id) {
+  /** All passes of a copy are complete, and what they stored is on our disk. */
+  public void copied(int id) {
     end(id)
         .ifPresent(running -> {
           if (running.sources.stream().anyMatch(slot -> source(slot).hasFailed())) {
@@ -285,14 +285,14 @@ public final class TransferSchedule {
         });
   }
 
-  /** A fetch failed because of the operator of slot {@code failed}; those before it answered. */
+  /** A copy failed because of the operator of slot {@code failed}; those before it answered. */
   public void missed(int id, int failed, String why, Miss miss, long nowNanos) {
     end(id)
         .ifPresent(running -> {
           running.sources.stream()
               .takeWhile(slot -> slot != failed)
               .forEach(slot -> source(slot).recover());
-          source(failed).fetchMissed(why, miss, nowNanos);
+          source(failed).copyMissed(why, miss, nowNanos);
           if (miss == Miss.UNUSABLE) {
             running.task.markUnusable(failed);
           }
@@ -301,7 +301,7 @@ public final class TransferSchedule {
         });
   }
 
-  /** A fetch failed through no fault of the operators that were asked. */
+  /** A copy failed through no fault of the operators that were asked. */
   public void postponed(int id) {
     end(id).map(Running::task).ifPresent(held::add);
   }

@@ -18,7 +18,7 @@ import network.wcn.domain.transfer.TransferSchedule.Miss;
  * </pre>
  */
 final class TransferSource {
-  private static final Backoff FETCH_BACKOFF =
+  private static final Backoff COPY_BACKOFF =
       new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   /** Short, because the operators of a new network wait for each other. */
@@ -38,13 +38,13 @@ final class TransferSource {
     EMPTY,
     /** It is taken for empty, but sends nothing, and so has no vote on old values. */
     PRESUMED_EMPTY,
-    /** Its shards have to be fetched. */
+    /** Its shards have to be copied. */
     HOLDS_DATA
   }
 
   private State state;
   private int sentShards;
-  private int fetchesInFlight;
+  private int copiesInFlight;
   private int failures;
   private long retryNanos = Long.MIN_VALUE / 2;
   private Optional<String> problem = Optional.empty();
@@ -88,10 +88,10 @@ final class TransferSource {
     retryNanos = nowNanos + PROBE_BACKOFF.after(++failures).toNanos();
   }
 
-  /** After a failure one fetch finds out whether it answers again. */
+  /** After a failure one copy finds out whether it answers again. */
   boolean mayBeAsked(long nowNanos) {
     return (state == State.HOLDS_DATA || state == State.EMPTY)
-        && (failures == 0 || (fetchesInFlight == 0 && nowNanos - retryNanos >= 0));
+        && (failures == 0 || (copiesInFlight == 0 && nowNanos - retryNanos >= 0));
   }
 
   /** Returns whether it cannot be asked now, but may soon add its vote on old values. */
@@ -103,12 +103,12 @@ final class TransferSource {
     return failures > 0;
   }
 
-  void beginFetch() {
-    fetchesInFlight++;
+  void beginCopy() {
+    copiesInFlight++;
   }
 
-  void endFetch() {
-    fetchesInFlight--;
+  void endCopy() {
+    copiesInFlight--;
   }
 
   /** Notes shards that have come. */
@@ -124,11 +124,11 @@ final class TransferSource {
     latestMiss = Optional.empty();
   }
 
-  void fetchMissed(String why, Miss miss, long nowNanos) {
+  void copyMissed(String why, Miss miss, long nowNanos) {
     problem = Optional.of(why);
     latestMiss = Optional.of(miss);
     if (miss != Miss.UNUSABLE && nowNanos - retryNanos >= 0) {
-      retryNanos = nowNanos + FETCH_BACKOFF.after(++failures).toNanos();
+      retryNanos = nowNanos + COPY_BACKOFF.after(++failures).toNanos();
     }
   }
 

@@ -100,9 +100,9 @@ final class TransferState {
   }
 
   /** Notes shards that have come. */
-  void fetched(ShardSet come) {
+  void copied(ShardSet come) {
     if (!come.isEmpty()) {
-      record = record.map(known -> known.with(known.fetched().with(come)));
+      record = record.map(known -> known.with(known.copied().with(come)));
       missing = missing.map(known -> known.without(come));
     }
   }
@@ -167,7 +167,7 @@ final class TransferState {
         begun.isRunning()
             ? record
                 .filter(known -> known.stage().migration() == begun.migration())
-                .map(TransferRecord::fetched)
+                .map(TransferRecord::copied)
                 .orElse(ShardSet.EMPTY)
             : shards.scope().filter(shards::isHeld);
     ShardSet toForget = shards.toForget().filter(shard -> !there.contains(shard));

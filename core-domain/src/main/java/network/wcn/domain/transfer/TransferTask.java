@@ -21,12 +21,12 @@ final class TransferTask {
     this.sources = sources;
   }
 
-  /** Returns whether so many operators hold nothing that there is nothing to fetch. */
-  boolean needsNoFetch() {
+  /** Returns whether so many operators hold nothing that there is nothing to copy. */
+  boolean needsNoCopy() {
     return areEnough(List.of());
   }
 
-  /** Returns the operators to fetch from now; none if the transfer has to wait. */
+  /** Returns the operators to copy from now; none if the transfer has to wait. */
   List<Integer> sourcesToAsk(long nowNanos) {
     if (transfer.replaced().isPresent() && !unusable.contains(transfer.replaced().getAsInt())) {
       int slot = transfer.replaced().getAsInt();
@@ -46,7 +46,7 @@ final class TransferTask {
     if (usable.stream().anyMatch(slot -> sources.apply(slot).isWorthWaitingFor(nowNanos))) {
       return List.of();
     }
-    // A failure ends the whole fetch, so who may fail again comes first.
+    // A failure ends the whole copy, so who may fail again comes first.
     List<Integer> available =
         usable.stream()
             .filter(slot -> sources.apply(slot).mayBeAsked(nowNanos))

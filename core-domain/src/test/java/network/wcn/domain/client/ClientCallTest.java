@@ -187,7 +187,7 @@ class ClientCallTest {
   void aBusyNodeThatAnswersOthersIsGivenMoreTime() {
     ClientCall<String> call = begin();
     for (int millis = 50; millis <= 2_400; millis += 50) {
-      choice.heard("a1", now);
+      choice.onAnswer("a1", now);
       passUntil(call, millis);
     }
     assertEquals(List.of("a1"), asked);

@@ -14,42 +14,42 @@ class CorrectedClockTest {
   private final CorrectedClock<String> clock = new CorrectedClock<>();
 
   /** The answer comes when the machine shows noon, and the monotonic clock 0. */
-  private void hear(String operator, long aheadMicros, long roundTripMicros) {
-    clock.heard(operator, NOON + aheadMicros, -roundTripMicros * 1_000, 0, NOON);
+  private void sample(String operator, long aheadMicros, long roundTripMicros) {
+    clock.onTime(operator, NOON + aheadMicros, -roundTripMicros * 1_000, 0, NOON);
   }
 
   @Test
   void theMedianOfMostOperatorsOverridesTheMachine() {
-    hear("B", 100 * SECOND, 0);
-    hear("C", 0, 0);
+    sample("B", 100 * SECOND, 0);
+    sample("C", 0, 0);
     assertEquals(0, clock.correctionMicros(NOON, 0));
 
-    hear("A", 101 * SECOND, 0);
+    sample("A", 101 * SECOND, 0);
     assertEquals(100 * SECOND, clock.correctionMicros(NOON, 0));
   }
 
   @Test
   void halfASecondAndTheRoundTripProveNothing() {
-    hear("A", -3 * SECOND, 2_500_000);
+    sample("A", -3 * SECOND, 2_500_000);
     assertEquals(0, clock.correctionMicros(NOON, 0));
   }
 
   @Test
   void aSlowAnswerDoesNotSpoilAFastOne() {
-    hear("A", 100 * SECOND, 2);
-    hear("A", 100 * SECOND, SECOND);
+    sample("A", 100 * SECOND, 2);
+    sample("A", 100 * SECOND, SECOND);
     assertEquals(100 * SECOND + 1, clock.correctionMicros(NOON, 0));
   }
 
   @Test
   void afterAJumpNothingIsCorrectedUntilNodesHaveAnsweredAgain() {
-    hear("A", 0, 0);
-    hear("B", 0, 0);
+    sample("A", 0, 0);
+    sample("B", 0, 0);
     long later = NOON + 3_600 * SECOND;
     assertTrue(clock.hasStepped(later, 0));
     assertEquals(0, clock.correctionMicros(later, 0));
 
-    clock.heard("A", later, 0, 0, later);
+    clock.onTime("A", later, 0, 0, later);
 
     assertFalse(clock.hasStepped(later, 0));
     assertEquals(0, clock.correctionMicros(later, 0));

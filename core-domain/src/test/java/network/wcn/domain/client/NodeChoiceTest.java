@@ -101,7 +101,7 @@ class NodeChoiceTest {
     assertEquals(Optional.of("a1"), next());
     assertEquals(Optional.of("b1"), next());
     assertEquals(Optional.of("b1"), next());
-    choice.heard("a1", SECOND);
+    choice.onAnswer("a1", SECOND);
     assertEquals(Optional.of("a1"), next());
   }
 
@@ -127,7 +127,7 @@ class NodeChoiceTest {
   @Test
   void anAnswerEndsTheAvoidance() {
     choice.failed("a1", 0);
-    choice.heard("a1", 1);
+    choice.onAnswer("a1", 1);
     assertEquals(Optional.of("a1"), next());
   }
 

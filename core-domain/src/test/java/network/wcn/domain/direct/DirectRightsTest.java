@@ -27,12 +27,12 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.domain.replication.RequestLimits;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a replica does for a client only what a coordinator would do on its word. */
@@ -71,9 +71,9 @@ class DirectRightsTest {
     return new StorageRequest(operation, keyspaceVersion, Stream.of(trailer).findFirst());
   }
 
-  private Verdict judge(Operation operation, RequestTrailer... trailer) {
+  private Verdict check(Operation operation, RequestTrailer... trailer) {
     DirectRequest direct = new DirectRequest(replica, migrationId, request(operation, trailer));
-    return DirectRights.judge(view, direct, OWN::equals, isClockWrong, NOW * 1_000_000_000);
+    return DirectRights.check(view, direct, OWN::equals, isClockWrong, NOW * 1_000_000_000);
   }
 
   private static void assertRefused(DirectRefusal reason, Verdict verdict) {
@@ -102,9 +102,9 @@ class DirectRightsTest {
     Operation del = new Operation.Del(KEY, version(NOW));
     RequestTrailer now = at(NOW, Scope.LIVE);
 
-    assertEquals(new Verdict.Serve(2, request(SET)), judge(SET));
-    assertEquals(new Verdict.Serve(2, request(del)), judge(del));
-    assertEquals(new Verdict.Serve(2, request(GET, now)), judge(GET, now));
+    assertEquals(new Verdict.Serve(2, request(SET)), check(SET));
+    assertEquals(new Verdict.Serve(2, request(del)), check(del));
+    assertEquals(new Verdict.Serve(2, request(GET, now)), check(GET, now));
   }
 
   @Test
@@ -112,19 +112,19 @@ class DirectRightsTest {
     Namespace other = new Namespace(OWN.operator(), 2);
     Operation.Del del = new Operation.Del(other, KEY.key(), version(NOW - 48 * HOUR));
 
-    assertRefused(DirectRefusal.NAMESPACE, judge(del, repairOf(del)));
+    assertRefused(DirectRefusal.NAMESPACE, check(del, repairOf(del)));
     assertRefused(
-        DirectRefusal.NAMESPACE, judge(new Operation.Get(other, KEY.key()), at(NOW, Scope.LIVE)));
+        DirectRefusal.NAMESPACE, check(new Operation.Get(other, KEY.key()), at(NOW, Scope.LIVE)));
     assertEquals(Optional.empty(), DirectRights.repairAfter(DirectRefusal.NAMESPACE, del));
   }
 
   @Test
   void versionsAndLifetimesHaveTheLimitsOfACoordinator() {
-    assertInstanceOf(Verdict.Serve.class, judge(set(NOW + 120, NOW + HOUR)));
-    assertRefused(DirectRefusal.LIMITS, judge(set(NOW + 121, NOW + HOUR)));
-    assertInstanceOf(Verdict.Serve.class, judge(set(NOW - 22 * HOUR, NOW + HOUR)));
-    assertRefused(DirectRefusal.LIMITS, judge(set(NOW - 22 * HOUR - 1, NOW + HOUR)));
-    assertRefused(DirectRefusal.LIMITS, judge(set(NOW, NOW + 31 * 24 * HOUR)));
+    assertInstanceOf(Verdict.Serve.class, check(set(NOW + 120, NOW + HOUR)));
+    assertRefused(DirectRefusal.LIMITS, check(set(NOW + 121, NOW + HOUR)));
+    assertInstanceOf(Verdict.Serve.class, check(set(NOW - 22 * HOUR, NOW + HOUR)));
+    assertRefused(DirectRefusal.LIMITS, check(set(NOW - 22 * HOUR - 1, NOW + HOUR)));
+    assertRefused(DirectRefusal.LIMITS, check(set(NOW, NOW + 31 * 24 * HOUR)));
   }
 
   @Test
@@ -133,21 +133,21 @@ class DirectRightsTest {
 
     assertRefused(
         DirectRefusal.LIMITS,
-        judge(new Operation.Set(KEY, large, SET.expiration(), SET.version())));
-    assertRefused(DirectRefusal.LIMITS, judge(new Operation.Get(OWN, large), at(NOW, Scope.LIVE)));
+        check(new Operation.Set(KEY, large, SET.expiration(), SET.version())));
+    assertRefused(DirectRefusal.LIMITS, check(new Operation.Get(OWN, large), at(NOW, Scope.LIVE)));
   }
 
   @Test
   void anExpirationIsNeverChangedSinceThatCouldReviveARecord() {
     Operation.SetExp change = new Operation.SetExp(KEY, SET.expiration(), SET.version());
 
-    assertRefused(DirectRefusal.SET_EXP, judge(change));
-    assertRefused(DirectRefusal.REPAIR, judge(change, repairOf(change)));
+    assertRefused(DirectRefusal.SET_EXP, check(change));
+    assertRefused(DirectRefusal.REPAIR, check(change, repairOf(change)));
   }
 
   @Test
   void aRepairThatEqualsAnOrdinaryWriteIsPassedOnAsOne() {
-    assertEquals(new Verdict.Serve(2, request(SET)), judge(SET, repairOf(SET)));
+    assertEquals(new Verdict.Serve(2, request(SET)), check(SET, repairOf(SET)));
   }
 
   @Test
@@ -155,8 +155,8 @@ class DirectRightsTest {
     Operation.Set old = set(NOW - 48 * HOUR, NOW + HOUR);
     Operation.Set early = set(NOW + 170, NOW + HOUR);
 
-    assertRefused(DirectRefusal.REPAIR, judge(old, repairOf(old)));
-    assertRefused(DirectRefusal.REPAIR, judge(early, repairOf(early)));
+    assertRefused(DirectRefusal.REPAIR, check(old, repairOf(old)));
+    assertRefused(DirectRefusal.REPAIR, check(early, repairOf(early)));
     assertEquals(
         Optional.of(new Operation.Get(KEY)), DirectRights.repairAfter(DirectRefusal.REPAIR, old));
   }
@@ -167,7 +167,7 @@ class DirectRightsTest {
         new RecordHeader(
             PayloadKind.VALUE, version(NOW - 48 * HOUR), SET.expiration(), SET.version());
 
-    assertRefused(DirectRefusal.REPAIR, judge(SET, new RequestTrailer.Repair(header)));
+    assertRefused(DirectRefusal.REPAIR, check(SET, new RequestTrailer.Repair(header)));
   }
 
   @Test
@@ -178,16 +178,16 @@ class DirectRightsTest {
 
     assertRefused(
         DirectRefusal.REPAIR,
-        judge(new Operation.Del(KEY, version(NOW)), new RequestTrailer.Repair(header)));
+        check(new Operation.Del(KEY, version(NOW)), new RequestTrailer.Repair(header)));
   }
 
   @Test
   void aReadCannotLookIntoThePastOrTheFuture() {
-    assertInstanceOf(Verdict.Serve.class, judge(GET, at(NOW - 5, Scope.LIVE)));
-    assertRefused(DirectRefusal.READ_TIME, judge(GET, at(NOW - 6, Scope.LIVE)));
-    assertRefused(DirectRefusal.READ_TIME, judge(GET, at(NOW + 6, Scope.LIVE)));
-    assertRefused(DirectRefusal.READ_TIME, judge(GET, at(Long.MIN_VALUE + NOW, Scope.LIVE)));
-    assertRefused(DirectRefusal.READ_TIME, judge(GET));
+    assertInstanceOf(Verdict.Serve.class, check(GET, at(NOW - 5, Scope.LIVE)));
+    assertRefused(DirectRefusal.READ_TIME, check(GET, at(NOW - 6, Scope.LIVE)));
+    assertRefused(DirectRefusal.READ_TIME, check(GET, at(NOW + 6, Scope.LIVE)));
+    assertRefused(DirectRefusal.READ_TIME, check(GET, at(Long.MIN_VALUE + NOW, Scope.LIVE)));
+    assertRefused(DirectRefusal.READ_TIME, check(GET));
   }
 
   @Test
@@ -195,10 +195,10 @@ class DirectRightsTest {
     Operation count = new Operation.HCard(OWN, KEY.key());
     Operation scan = new Operation.HScan(OWN, KEY.key(), 10, Optional.empty());
 
-    assertInstanceOf(Verdict.Serve.class, judge(count, at(NOW, Scope.COUNT)));
-    assertInstanceOf(Verdict.Serve.class, judge(scan, at(NOW, Scope.LIVE)));
-    assertRefused(DirectRefusal.SCOPE, judge(count, at(NOW, Scope.LIVE)));
-    assertRefused(DirectRefusal.SCOPE, judge(scan, at(NOW, Scope.ALL)));
+    assertInstanceOf(Verdict.Serve.class, check(count, at(NOW, Scope.COUNT)));
+    assertInstanceOf(Verdict.Serve.class, check(scan, at(NOW, Scope.LIVE)));
+    assertRefused(DirectRefusal.SCOPE, check(count, at(NOW, Scope.LIVE)));
+    assertRefused(DirectRefusal.SCOPE, check(scan, at(NOW, Scope.ALL)));
   }
 
   @Test
@@ -221,10 +221,10 @@ class DirectRightsTest {
   @Test
   void anOperatorThatDoesNotHoldTheKeyStoresNothing() {
     replica = ViewFixture.id(6);
-    assertRefused(DirectRefusal.NOT_A_REPLICA, judge(SET));
+    assertRefused(DirectRefusal.NOT_A_REPLICA, check(SET));
 
     replica = ViewFixture.id(99);
-    assertRefused(DirectRefusal.NOT_A_REPLICA, judge(SET));
+    assertRefused(DirectRefusal.NOT_A_REPLICA, check(SET));
   }
 
   @Test
@@ -232,13 +232,13 @@ class DirectRightsTest {
     migrate(1);
     migrationId = 1;
     replica = ViewFixture.id(6);
-    assertRefused(DirectRefusal.KEYSPACE, judge(SET));
+    assertRefused(DirectRefusal.KEYSPACE, check(SET));
 
     keyspaceVersion = OptionalLong.empty();
-    assertRefused(DirectRefusal.KEYSPACE, judge(SET));
+    assertRefused(DirectRefusal.KEYSPACE, check(SET));
 
     keyspaceVersion = OptionalLong.of(1);
-    assertEquals(new Verdict.Serve(5, request(SET)), judge(SET));
+    assertEquals(new Verdict.Serve(5, request(SET)), check(SET));
   }
 
   @Test
@@ -247,13 +247,13 @@ class DirectRightsTest {
     migrationId = 1;
     keyspaceVersion = OptionalLong.of(1);
 
-    assertRefused(DirectRefusal.KEYSPACE, judge(SET));
+    assertRefused(DirectRefusal.KEYSPACE, check(SET));
   }
 
   @Test
   void aNodeWhoseClockIsWrongJudgesNothing() {
     isClockWrong = true;
 
-    assertRefused(DirectRefusal.CLOCK, judge(SET));
+    assertRefused(DirectRefusal.CLOCK, check(SET));
   }
 }

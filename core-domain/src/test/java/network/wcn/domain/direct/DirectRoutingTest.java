@@ -20,10 +20,10 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.CoordinationContext;
-import network.wcn.domain.replication.ReadPlan;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.quorum.ReadPlan;
 import network.wcn.domain.routing.FakeRoutes;
 import network.wcn.domain.routing.OperatorRoute;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
   @Override
   public void end() {}
 
-  private boolean hear(int operator, long unixSeconds, long roundTripNanos) {
+  private boolean sample(int operator, long unixSeconds, long roundTripNanos) {
     return routing.heardTime(
         ViewFixture.id(operator), unixSeconds * SECOND, -roundTripNanos / 2, roundTripNanos / 2);
   }
@@ -77,7 +77,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void aReadAsksTheNearestMajorityThatIsReached() {
-    hear(1, UNIX_SECONDS, MILLI);
+    sample(1, UNIX_SECONDS, MILLI);
     assertEquals(Set.of(1, 2, 4), askedFirst());
 
     routes.disconnect("B1", "B2", "D1", "D2");
@@ -86,23 +86,23 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void theTimeIsTheMedianOfTheNodesClocks() {
-    hear(1, UNIX_SECONDS + 50, MILLI);
-    hear(2, UNIX_SECONDS, 200 * MILLI);
-    hear(3, UNIX_SECONDS - 50, MILLI);
+    sample(1, UNIX_SECONDS + 50, MILLI);
+    sample(2, UNIX_SECONDS, 200 * MILLI);
+    sample(3, UNIX_SECONDS - 50, MILLI);
 
     assertEquals(UNIX_SECONDS + 7, plan(GET, 7 * SECOND).orElseThrow().nowUnixSeconds());
   }
 
   @Test
   void withoutATimelyAnswerOfANodeTheTimeIsUnknown() {
-    assertFalse(hear(1, UNIX_SECONDS, 2 * SECOND));
+    assertFalse(sample(1, UNIX_SECONDS, 2 * SECOND));
 
     assertEquals(Optional.empty(), plan(GET, 0));
   }
 
   @Test
   void oneReplicaOfTheReferenceLeavesItsKeysToCoordinators() {
-    hear(1, UNIX_SECONDS, MILLI);
+    sample(1, UNIX_SECONDS, MILLI);
     reaches.put(5, Reach.UNSUPPORTED);
     assertTrue(plan(GET, 0).isPresent());
 
@@ -112,7 +112,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void withoutAQuorumInReachACoordinatorIsAsked() {
-    hear(1, UNIX_SECONDS, MILLI);
+    sample(1, UNIX_SECONDS, MILLI);
     List.of(0, 1, 2).forEach(slot -> reaches.put(slot, Reach.UNREACHABLE));
 
     assertEquals(Optional.empty(), plan(GET, 0));
@@ -120,7 +120,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void whatReplicasWouldRefuseGoesToACoordinatorAtOnce() {
-    hear(1, UNIX_SECONDS, MILLI);
+    sample(1, UNIX_SECONDS, MILLI);
 
     assertTrue(plan(new Operation.Del(KEY, VERSION), 0).isPresent());
     assertEquals(Optional.empty(), plan(new Operation.Del(KEY, new RecordVersion(1)), 0));
@@ -131,7 +131,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void sixteenFailuresInARowPauseDirectCallsForASecond() {
-    hear(1, UNIX_SECONDS, MILLI);
+    sample(1, UNIX_SECONDS, MILLI);
     StorageResponse refused = StorageResponse.of(Refusal.keyspaceVersionMismatch());
     for (int i = 0; i < 16; i++) {
       assertTrue(plan(GET, 0).isPresent());

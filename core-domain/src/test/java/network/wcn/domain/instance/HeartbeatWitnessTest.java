@@ -35,8 +35,8 @@ class HeartbeatWitnessTest {
 
   @Test
   void aHeartbeatThatIsToldAgainDoesNotGetYounger() {
-    witness.heard(OWN, List.of(new Heartbeat(7, 3, 0)), 0);
-    witness.heard(OWN, List.of(new Heartbeat(7, 3, 0)), 9_000);
+    witness.record(OWN, List.of(new Heartbeat(7, 3, 0)), 0);
+    witness.record(OWN, List.of(new Heartbeat(7, 3, 0)), 9_000);
 
     assertEquals(List.of(new Heartbeat(7, 3, 9_000)), witness.of(OWN, 9_000));
   }
@@ -44,7 +44,7 @@ class HeartbeatWitnessTest {
   @Test
   void theOldestRunsAreForgotten() {
     for (int run = 1; run <= 6; run++) {
-      witness.heard(OWN, List.of(new Heartbeat(run, 1, 0)), run);
+      witness.record(OWN, List.of(new Heartbeat(run, 1, 0)), run);
     }
 
     assertEquals(List.of(3L, 4L, 5L, 6L), witness.of(OWN, 6).stream().map(Heartbeat::run).toList());

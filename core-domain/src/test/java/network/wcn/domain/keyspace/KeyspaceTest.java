@@ -72,12 +72,12 @@ class KeyspaceTest {
   }
 
   @Test
-  void whatOperatorsPullIsWhatTheyHoldMore() {
+  void whatOperatorsCopyIsWhatTheyHoldMore() {
     Keyspace from = Keyspace.of(SEVEN);
     Keyspace to = Keyspace.of(List.of(3, 9, 10, 50, 128, 7, 8));
     MigrationPlan plan = new MigrationPlan(from, to);
-    SortedMap<Integer, Integer> pulledBySeven = plan.pullCounts().getOrDefault(7, new TreeMap<>());
-    assertEquals(to.shardCounts().get(7), pulledBySeven.values().stream().mapToInt(n -> n).sum());
-    assertEquals(new TreeMap<>(), new MigrationPlan(from, from).pullCounts());
+    SortedMap<Integer, Integer> copiedBySeven = plan.copyCounts().getOrDefault(7, new TreeMap<>());
+    assertEquals(to.shardCounts().get(7), copiedBySeven.values().stream().mapToInt(n -> n).sum());
+    assertEquals(new TreeMap<>(), new MigrationPlan(from, from).copyCounts());
   }
 }

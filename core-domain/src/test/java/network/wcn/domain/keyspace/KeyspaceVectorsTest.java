@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Vectors;
-import network.wcn.domain.keyspace.MigrationPlan.Pull;
+import network.wcn.domain.keyspace.MigrationPlan.Copy;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -90,7 +90,7 @@ class KeyspaceVectorsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> pulls() {
+  Stream<DynamicTest> copies() {
     return Vectors.each(vectors.get("migrations"))
         .map(vector ->
             DynamicTest.dynamicTest(vector.get("name").textValue(), () -> checkMigration(vector)));
@@ -105,25 +105,25 @@ class KeyspaceVectorsTest {
           ShardId shard = new ShardId(sample.get("shard").intValue());
           assertEquals(Vectors.integers(sample.get("old")), plan.from().replicas(shard).slots());
           assertEquals(Vectors.integers(sample.get("new")), plan.to().replicas(shard).slots());
-          List<Pull> expected =
+          List<Copy> expected =
               sample
                   .get("pulls")
                   .valueStream()
-                  .map(pull ->
-                      new Pull(shard, pull.get("joiner").intValue(), pull.get("source").intValue()))
+                  .map(copy ->
+                      new Copy(shard, copy.get("joiner").intValue(), copy.get("source").intValue()))
                   .toList();
-          assertEquals(expected, plan.pulls(shard));
+          assertEquals(expected, plan.copies(shard));
         });
 
     MessageDigest digest = sha256();
     Map<String, Integer> counts = new TreeMap<>();
     for (int index = 0; index < ShardId.COUNT; index++) {
-      for (Pull pull : plan.pulls(new ShardId(index))) {
+      for (Copy copy : plan.copies(new ShardId(index))) {
         digest.update((byte) (index >>> 8));
         digest.update((byte) index);
-        digest.update((byte) pull.puller());
-        digest.update((byte) pull.source());
-        counts.merge(Integer.toString(pull.puller()), 1, Integer::sum);
+        digest.update((byte) copy.receiver());
+        digest.update((byte) copy.source());
+        counts.merge(Integer.toString(copy.receiver()), 1, Integer::sum);
       }
     }
     assertEquals(vector.get("pulls_sha256").textValue(), HexFormat.of().formatHex(digest.digest()));

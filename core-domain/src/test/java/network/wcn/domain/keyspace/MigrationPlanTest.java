@@ -29,9 +29,9 @@ class MigrationPlanTest {
         for (int holders = 0; holders < 1 << before; holders++) {
           boolean isOnMajority = holdersAfter(plan, shard, holders).size() > after / 2;
           if (Integer.bitCount(holders) > before / 2) {
-            assertTrue(isOnMajority, plan.pulls(shard) + " loses a write on " + holders);
+            assertTrue(isOnMajority, plan.copies(shard) + " loses a write on " + holders);
           } else if (Integer.bitCount(holders) == 1 || before <= after) {
-            assertFalse(isOnMajority, plan.pulls(shard) + " spreads a stale value on " + holders);
+            assertFalse(isOnMajority, plan.copies(shard) + " spreads a stale value on " + holders);
           }
         }
       }
@@ -41,11 +41,11 @@ class MigrationPlanTest {
   private static Set<Integer> holdersAfter(MigrationPlan plan, ShardId shard, int holders) {
     Set<Integer> after = new HashSet<>(plan.to().replicas(shard).slots());
     after.removeIf(slot -> (holders >> slot & 1) == 0);
-    for (MigrationPlan.Pull pull : plan.pulls(shard)) {
-      assertTrue(plan.to().replicas(shard).contains(pull.puller()));
-      assertTrue(plan.from().replicas(shard).contains(pull.source()));
-      if ((holders >> pull.source() & 1) == 1) {
-        after.add(pull.puller());
+    for (MigrationPlan.Copy copy : plan.copies(shard)) {
+      assertTrue(plan.to().replicas(shard).contains(copy.receiver()));
+      assertTrue(plan.from().replicas(shard).contains(copy.source()));
+      if ((holders >> copy.source() & 1) == 1) {
+        after.add(copy.receiver());
       }
     }
     return after;
@@ -56,6 +56,6 @@ class MigrationPlanTest {
   void aChangeOfTheCountCopiesEachShardTwice(int before, int after) {
     MigrationPlan plan = new MigrationPlan(keyspace(before, 0), keyspace(after, 0));
 
-    SOME.stream().forEach(shard -> assertEquals(2, plan.pulls(shard).size()));
+    SOME.stream().forEach(shard -> assertEquals(2, plan.copies(shard).size()));
   }
 }

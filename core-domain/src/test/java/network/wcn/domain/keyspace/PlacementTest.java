@@ -70,10 +70,10 @@ class PlacementTest {
   void aNewMemberIsTheOnlyOneThatCopies() {
     Keyspace seven = Keyspace.of(Placements.of(3, "eu", "us", "ap", "eu", "us", "ap", "eu"));
 
-    var pulls = new MigrationPlan(Keyspace.of(Placements.of(3, SIX)), seven).pullCounts();
+    var copies = new MigrationPlan(Keyspace.of(Placements.of(3, SIX)), seven).copyCounts();
 
-    assertEquals(Set.of(6), pulls.keySet());
-    assertEquals(Set.of(0, 3), pulls.firstEntry().getValue().keySet());
+    assertEquals(Set.of(6), copies.keySet());
+    assertEquals(Set.of(0, 3), copies.firstEntry().getValue().keySet());
     assertEquals(1 / 3.0, (double) seven.shardCounts().getOrDefault(6, 0) / ShardId.COUNT, 0.01);
   }
 
@@ -81,9 +81,9 @@ class PlacementTest {
   void aGreaterWeightMovesShardsOnlyToItsOperator() {
     Keyspace heavier = Keyspace.of(Placements.of(3, "eu", "us//150", "ap", "eu", "us", "ap"));
 
-    var pulls = new MigrationPlan(Keyspace.of(Placements.of(3, SIX)), heavier).pullCounts();
+    var copies = new MigrationPlan(Keyspace.of(Placements.of(3, SIX)), heavier).copyCounts();
 
-    assertEquals(Set.of(1), pulls.keySet());
+    assertEquals(Set.of(1), copies.keySet());
   }
 
   @Test
@@ -91,7 +91,7 @@ class PlacementTest {
     List<Integer> slots = List.of(3, 9, 10, 50, 128, 200, 255);
     Keyspace placed = Keyspace.of(Placements.unlabelled(5, slots));
 
-    assertEquals(Map.of(), new MigrationPlan(Keyspace.of(slots), placed).pullCounts());
+    assertEquals(Map.of(), new MigrationPlan(Keyspace.of(slots), placed).copyCounts());
     assertNotEquals(Keyspace.of(slots), placed);
   }
 

@@ -22,7 +22,7 @@ class IsolationTest {
   private final Isolation isolation = new Isolation(Duration.ofSeconds(10));
 
   private Isolation.State reaching(int operators, long nanos) {
-    return isolation.judge(Isolation.Reach.ofOperators(8, operators), true, false, nanos);
+    return isolation.update(Isolation.Reach.ofOperators(8, operators), true, false, nanos);
   }
 
   @Test
@@ -38,7 +38,7 @@ class IsolationTest {
 
   @Test
   void aStaleViewDegrades() {
-    assertEquals(DEGRADED, isolation.judge(Isolation.Reach.ofOperators(8, 8), true, true, 0));
+    assertEquals(DEGRADED, isolation.update(Isolation.Reach.ofOperators(8, 8), true, true, 0));
   }
 
   @Test
@@ -65,9 +65,9 @@ class IsolationTest {
   @Tag("database-required")
   @Test
   void aLostDatabaseIsolatesOnceTheGraceIsOver() {
-    assertEquals(DEGRADED, isolation.judge(Isolation.Reach.ofOperators(8, 7), false, false, 0));
+    assertEquals(DEGRADED, isolation.update(Isolation.Reach.ofOperators(8, 7), false, false, 0));
     assertEquals(
-        ISOLATED, isolation.judge(Isolation.Reach.ofOperators(8, 7), false, false, 10 * SECOND));
+        ISOLATED, isolation.update(Isolation.Reach.ofOperators(8, 7), false, false, 10 * SECOND));
   }
 
   @Test

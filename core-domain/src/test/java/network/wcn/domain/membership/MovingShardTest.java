@@ -20,7 +20,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.Quorum;
+import network.wcn.domain.replication.quorum.Quorum;
 import org.junit.jupiter.api.Test;
 
 /** Checks which operators take part in an operation while a shard moves, and after that. */

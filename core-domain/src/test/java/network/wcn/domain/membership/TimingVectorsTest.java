@@ -49,12 +49,12 @@ class TimingVectorsTest {
     KeyspaceSchedule schedule = ViewFixture.view(contract).schedule();
 
     long changedNanos = changedAt * 1_000_000_000L;
-    JsonNode pullAfter = table.get("data_pull_scheduled_after_ns");
+    JsonNode copyAfter = table.get("data_pull_scheduled_after_ns");
     assertEquals(
-        pullAfter.isNull()
+        copyAfter.isNull()
             ? OptionalLong.empty()
-            : OptionalLong.of(changedNanos + Long.parseLong(pullAfter.textValue())),
-        schedule.pullStartUnixNanos());
+            : OptionalLong.of(changedNanos + Long.parseLong(copyAfter.textValue())),
+        schedule.copyStartUnixNanos());
     Vectors.each(table.get("rows"))
         .forEach(row ->
             check(
@@ -67,14 +67,14 @@ class TimingVectorsTest {
   private static void check(JsonNode row, KeyspaceSchedule schedule, long version, long now) {
     String at = "at offset " + row.get("offset_ns");
     assertEquals(row.get("effective_version").longValue(), schedule.effectiveVersion(now), at);
-    assertEquals(row.get("writes_shadowed").booleanValue(), schedule.shadowsWrites(now), at);
+    assertEquals(row.get("writes_shadowed").booleanValue(), schedule.needsJointQuorum(now), at);
     assertEquals(
         Vectors.integers(row.get("operations_accepted")),
         accepted(version, v -> schedule.acceptsOperation(v, now)),
         at);
     assertEquals(
         Vectors.integers(row.get("data_pull_accepted")),
-        accepted(version, v -> schedule.acceptsDataPull(v, now)),
+        accepted(version, v -> schedule.acceptsMigrationCopy(v, now)),
         at);
   }
 

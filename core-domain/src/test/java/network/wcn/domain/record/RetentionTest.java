@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Retention.Verdict;
-import network.wcn.domain.replication.RequestLimits;
+import network.wcn.domain.replication.admission.RequestLimits;
 import org.junit.jupiter.api.Test;
 
 /** Checks when a database may forget expired and deleted records. */
@@ -20,8 +20,8 @@ final class RetentionTest {
   private static final long DAY = 86_400;
   private static final RecordVersion WRITTEN_NOW = new RecordVersion(NOW * 1_000_000);
 
-  private static Verdict judge(StoredRecord row, long now) {
-    return Retention.STANDARD.judge(row.header(), now);
+  private static Verdict verdictOn(StoredRecord row, long now) {
+    return Retention.STANDARD.verdictOn(row.header(), now);
   }
 
   private static StoredRecord value(long expiresAt, RecordVersion version) {
@@ -30,43 +30,43 @@ final class RetentionTest {
 
   @Test
   void aLiveValueIsKeptHoweverOldItIs() {
-    assertEquals(KEEP, judge(value(NOW + 1, new RecordVersion(1)), NOW));
+    assertEquals(KEEP, verdictOn(value(NOW + 1, new RecordVersion(1)), NOW));
   }
 
   @Test
   void anExpiredValueKeepsItsPayloadForAnHour() {
     StoredRecord expired = value(NOW, WRITTEN_NOW);
-    assertEquals(KEEP, judge(expired, NOW));
-    assertEquals(KEEP, judge(expired, NOW + HOUR - 1));
-    assertEquals(DROP_PAYLOAD, judge(expired, NOW + HOUR));
+    assertEquals(KEEP, verdictOn(expired, NOW));
+    assertEquals(KEEP, verdictOn(expired, NOW + HOUR - 1));
+    assertEquals(DROP_PAYLOAD, verdictOn(expired, NOW + HOUR));
   }
 
   @Test
   void anExpiredValueIsRememberedForADayAfterItsVersion() {
     StoredRecord expired = value(NOW, WRITTEN_NOW);
-    assertEquals(DROP_PAYLOAD, judge(expired, NOW + DAY - 1));
-    assertEquals(REMOVE, judge(expired, NOW + DAY));
+    assertEquals(DROP_PAYLOAD, verdictOn(expired, NOW + DAY - 1));
+    assertEquals(REMOVE, verdictOn(expired, NOW + DAY));
   }
 
   @Test
   void anExpiredValueOfAnOldVersionGoesAfterTheHour() {
     StoredRecord expired = value(NOW, new RecordVersion((NOW - 10 * DAY) * 1_000_000));
-    assertEquals(KEEP, judge(expired, NOW + HOUR - 1));
-    assertEquals(REMOVE, judge(expired, NOW + HOUR));
+    assertEquals(KEEP, verdictOn(expired, NOW + HOUR - 1));
+    assertEquals(REMOVE, verdictOn(expired, NOW + HOUR));
   }
 
   @Test
   void aTombstoneIsRememberedForADay() {
     StoredRecord deleted = StoredRecord.tombstone(WRITTEN_NOW);
-    assertEquals(KEEP, judge(deleted, NOW + DAY - 1));
-    assertEquals(REMOVE, judge(deleted, NOW + DAY));
+    assertEquals(KEEP, verdictOn(deleted, NOW + DAY - 1));
+    assertEquals(REMOVE, verdictOn(deleted, NOW + DAY));
   }
 
   @Test
   void aBareExpirationIsRememberedForADayHoweverFarItPoints() {
     StoredRecord bare = StoredRecord.bareExpiration(new Expiration(NOW + 30 * DAY), WRITTEN_NOW);
-    assertEquals(KEEP, judge(bare, NOW + DAY - 1));
-    assertEquals(REMOVE, judge(bare, NOW + DAY));
+    assertEquals(KEEP, verdictOn(bare, NOW + DAY - 1));
+    assertEquals(REMOVE, verdictOn(bare, NOW + DAY));
   }
 
   private static StoredRecord dropped(StoredRecord expired) {
@@ -99,25 +99,25 @@ final class RetentionTest {
   @Test
   void aValueMayExpireThirtyDaysAheadAndSixMinutes() {
     long latest = NOW + 30 * DAY + 360;
-    assertEquals(KEEP, judge(value(latest, WRITTEN_NOW), NOW));
-    assertEquals(REMOVE, judge(value(latest + 1, WRITTEN_NOW), NOW));
-    assertEquals(REMOVE, judge(value(-1L, WRITTEN_NOW), NOW));
+    assertEquals(KEEP, verdictOn(value(latest, WRITTEN_NOW), NOW));
+    assertEquals(REMOVE, verdictOn(value(latest + 1, WRITTEN_NOW), NOW));
+    assertEquals(REMOVE, verdictOn(value(-1L, WRITTEN_NOW), NOW));
   }
 
   @Test
   void aTombstoneWhoseExpirationWasMovedFarAheadStillBlocks() {
     StoredRecord far = StoredRecord.bareExpiration(new Expiration(-1L), WRITTEN_NOW);
     StoredRecord deleted = StoredRecord.tombstone(new RecordVersion(5)).merge(far);
-    assertEquals(KEEP, judge(deleted, NOW));
+    assertEquals(KEEP, verdictOn(deleted, NOW));
   }
 
   @Test
   void aVersionMayBeSixMinutesAhead() {
     RecordVersion latest = new RecordVersion((NOW + 360) * 1_000_000);
     RecordVersion tooLate = new RecordVersion(latest.micros() + 1);
-    assertEquals(KEEP, judge(value(NOW + DAY, latest), NOW));
-    assertEquals(REMOVE, judge(value(NOW + DAY, tooLate), NOW));
-    assertEquals(REMOVE, judge(StoredRecord.tombstone(new RecordVersion(-1L)), NOW));
+    assertEquals(KEEP, verdictOn(value(NOW + DAY, latest), NOW));
+    assertEquals(REMOVE, verdictOn(value(NOW + DAY, tooLate), NOW));
+    assertEquals(REMOVE, verdictOn(StoredRecord.tombstone(new RecordVersion(-1L)), NOW));
   }
 
   @Test
@@ -125,13 +125,13 @@ final class RetentionTest {
     RequestLimits door = RequestLimits.DEFAULT;
     RecordVersion furthest = new RecordVersion((NOW + door.maxVersionAheadSeconds()) * 1_000_000);
     long latest = NOW + door.maxTtlSeconds() + door.ttlLeewaySeconds();
-    assertEquals(KEEP, judge(value(latest, furthest), NOW - Retention.LEEWAY_SECONDS));
+    assertEquals(KEEP, verdictOn(value(latest, furthest), NOW - Retention.LEEWAY_SECONDS));
   }
 
   @Test
   void aClockBefore1970IsRefused() {
     StoredRecord deleted = StoredRecord.tombstone(WRITTEN_NOW);
-    assertThrows(IllegalArgumentException.class, () -> judge(deleted, -1));
+    assertThrows(IllegalArgumentException.class, () -> verdictOn(deleted, -1));
   }
 
   @Test

@@ -28,10 +28,10 @@ class CompletenessTest {
 
   @Test
   void aJoinerBehindNodesOfTheReferenceIsFilledByItsMigration() {
-    Completeness shadowed = CREATED.afterRequest(8).afterRequest(8);
-    assertFalse(shadowed.votes());
+    Completeness written = CREATED.afterRequest(8).afterRequest(8);
+    assertFalse(written.votes());
 
-    assertTrue(shadowed.afterReferenceTransfer().votes());
+    assertTrue(written.afterReferenceTransfer().votes());
   }
 
   @Test

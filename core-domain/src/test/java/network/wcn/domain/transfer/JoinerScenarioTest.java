@@ -26,7 +26,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.transfer.TransferSchedule.Fetch;
+import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,8 +47,8 @@ class JoinerScenarioTest {
       new MigrationDriver(
           ViewFixture.peer(JOINER, 0), true, view -> view.slotOf(id(JOINER)), SCOPE);
 
-  /** The fetches that the driver has begun; none ends. */
-  private final List<Fetch> fetches = new ArrayList<>();
+  /** The copies that the driver has begun; none ends. */
+  private final List<Attempt> attempts = new ArrayList<>();
 
   private Ledger ledger = fiveOperators();
   private Optional<TransferRecord> disk = Optional.empty();
@@ -66,7 +66,7 @@ class JoinerScenarioTest {
   void aJoinerThatCleansUpInTimeCopiesOneOperator() {
     run(30);
 
-    assertEquals(1, fetches.getFirst().sources().size());
+    assertEquals(1, attempts.getFirst().sources().size());
   }
 
   /**
@@ -106,12 +106,12 @@ class JoinerScenarioTest {
     assertEquals(SCOPE, database.missing().shards());
   }
 
-  /** Returns whether the first fetch stores a value of this age that only these replicas have. */
+  /** Returns whether the first copy stores a value of this age that only these replicas have. */
   private boolean isCopied(Duration age, List<Integer> holders) {
     RecordVersion version = new RecordVersion((nowSeconds - age.toSeconds()) * 1_000_000);
     StoredRecord value =
         StoredRecord.value(Bytes.utf8("value"), new Expiration(nowSeconds + 3_600), version);
-    ShardCopy copy = new ShardCopy(fetches.getFirst(), nowSeconds);
+    ShardCopy copy = new ShardCopy(attempts.getFirst(), nowSeconds);
     return copy.passes().stream()
         .filter(pass -> holders.contains(pass.source().orElse(JOINER)))
         .anyMatch(pass -> copy.toStore(pass, KEY, value).isPresent());
@@ -139,9 +139,9 @@ class JoinerScenarioTest {
         driver.saved(now);
       }
       case MigrationEffect.Forget _ -> driver.forgotten(now);
-      case MigrationEffect.Pull pull -> fetches.add(pull.fetch());
+      case MigrationEffect.Copy copy -> attempts.add(copy.attempt());
       case MigrationEffect.Probe _ -> {}
-      case MigrationEffect.Complete _ -> throw new AssertionError("no fetch has ended");
+      case MigrationEffect.Complete _ -> throw new AssertionError("no copy has ended");
     }
   }
 

@@ -45,7 +45,7 @@ class MigrationDriverTest {
 
   private final ClusterViewReader reader = ViewFixture.reader();
   private final List<String> log = new ArrayList<>();
-  private final List<MigrationEffect.Pull> pulls = new ArrayList<>();
+  private final List<MigrationEffect.Copy> copies = new ArrayList<>();
   private Ledger ledger = newLedger();
   private Optional<TransferRecord> disk = Optional.empty();
   private MissingShards missing = MissingShards.NONE;
@@ -56,8 +56,8 @@ class MigrationDriverTest {
   private long forgettingNanos;
   private long readingNanos;
   private boolean mayBeNewNetwork;
-  private int pulled;
-  private int mostPulls = Integer.MAX_VALUE;
+  private int copied;
+  private int mostCopies = Integer.MAX_VALUE;
   private long now = 1_000 * SECOND;
 
   private static Ledger newLedger() {
@@ -79,7 +79,7 @@ class MigrationDriverTest {
     call(OWNER, new ContractCall.StartMigration(target));
   }
 
-  /** Lets every operator that pulls complete, but for some. */
+  /** Lets every operator that copies complete, but for some. */
   private void completeAllBut(Integer... slots) {
     for (int slot : ledger.view().migration().pulling().slots()) {
       if (!List.of(slots).contains(slot)) {
@@ -111,7 +111,7 @@ class MigrationDriverTest {
   }
 
   private void carryOut(MigrationDriver driver, MigrationEffect effect) {
-    if (!isDatabaseUp && !(effect instanceof MigrationEffect.Pull)) {
+    if (!isDatabaseUp && !(effect instanceof MigrationEffect.Copy)) {
       log.add("fail");
       driver.failed("the database is down", now);
       return;
@@ -151,11 +151,11 @@ class MigrationDriverTest {
         mayBeNewNetwork = probe.mayBeNewNetwork();
         driver.probed(probe, TransferSchedule.Finding.HOLDS_DATA);
       }
-      case MigrationEffect.Pull pull -> {
-        pulls.add(pull);
-        if (pulled < mostPulls) {
-          pulled += pull.fetch().shards().count();
-          driver.pulled(pull);
+      case MigrationEffect.Copy copy -> {
+        copies.add(copy);
+        if (copied < mostCopies) {
+          copied += copy.attempt().shards().count();
+          driver.copied(copy);
         }
       }
     }
@@ -167,17 +167,17 @@ class MigrationDriverTest {
   }
 
   @Test
-  void aJoinerForgetsWhatItHadThenPullsWhenEveryWriteReachesIt() {
+  void aJoinerForgetsWhatItHadThenCopiesWhenEveryWriteReachesIt() {
     startMigration(SIX);
     MigrationDriver driver = driver(JOINER, NODE);
 
     assertEquals(List.of("load", "save", "load", "forget " + newShards(), "save"), run(driver, 7));
-    assertEquals(0, pulled);
+    assertEquals(0, copied);
     assertEquals(Phase.PREPARING, driver.status(now).phase());
 
     assertEquals(List.of(), run(driver, 1).stream().filter("complete 1"::equals).toList());
     assertEquals("complete 1", run(driver, 1).getLast());
-    assertEquals(newShards(), pulled);
+    assertEquals(newShards(), copied);
     assertEquals(Phase.DONE, driver.status(now).phase());
   }
 
@@ -188,23 +188,23 @@ class MigrationDriverTest {
 
     assertEquals(List.of("load", "save", "load"), run(driver, 5));
     assertTrue(run(driver, 10).contains("complete 1"));
-    assertEquals(0, pulled);
+    assertEquals(0, copied);
   }
 
   @Tag("migration-resumes")
   @Test
   void aNodeThatStartsAnewGoesOnWhereItWas() {
     startMigration(SIX);
-    mostPulls = 20_000;
+    mostCopies = 20_000;
     run(driver(JOINER, NODE), 20);
-    int before = disk.orElseThrow().fetched().count();
+    int before = disk.orElseThrow().copied().count();
     assertTrue(before >= 20_000, "20,000 were fetched, saved are " + before);
-    mostPulls = Integer.MAX_VALUE;
-    pulled = 0;
+    mostCopies = Integer.MAX_VALUE;
+    copied = 0;
 
     List<String> steps = run(driver(JOINER, NODE), 5);
 
-    assertEquals(newShards() - before, pulled);
+    assertEquals(newShards() - before, copied);
     assertFalse(steps.stream().anyMatch(step -> step.startsWith("forget")), steps::toString);
     assertTrue(steps.contains("complete 1"), steps::toString);
   }
@@ -212,9 +212,9 @@ class MigrationDriverTest {
   @Test
   void anotherNodeOfTheOperatorTakesOverFromOneThatIsSilent() {
     startMigration(SIX);
-    mostPulls = 20_000;
+    mostCopies = 20_000;
     run(driver(JOINER, NODE), 20);
-    mostPulls = Integer.MAX_VALUE;
+    mostCopies = Integer.MAX_VALUE;
     MigrationDriver other = driver(JOINER, OTHER_NODE);
 
     run(other, 10);
@@ -248,37 +248,37 @@ class MigrationDriverTest {
   }
 
   @Test
-  void whatAnotherNodeHasForgottenSinceIsPulledAgain() {
+  void whatAnotherNodeHasForgottenSinceIsCopiedAgain() {
     startMigration(SIX);
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 1);
     isSaving = false;
-    mostPulls = 10_000;
+    mostCopies = 10_000;
     run(driver, 40);
-    assertTrue(pulled >= mostPulls, "pulled " + pulled);
+    assertTrue(copied >= mostCopies, "pulled " + copied);
     isSaving = true;
-    pulled = 0;
+    copied = 0;
     assertTrue(run(driver(JOINER, OTHER_NODE), 6).contains("forget " + newShards()));
 
     run(driver, 20);
     assertEquals(Phase.STANDING_BY, driver.status(now).phase());
-    mostPulls = Integer.MAX_VALUE;
+    mostCopies = Integer.MAX_VALUE;
 
     assertTrue(run(driver, 30).contains("complete 1"));
-    assertEquals(newShards(), pulled);
+    assertEquals(newShards(), copied);
   }
 
   @Test
-  void anAbortEndsThePullsAndTheNextMigrationBeginsAnew() {
+  void anAbortEndsTheCopiesAndTheNextMigrationBeginsAnew() {
     startMigration(SIX);
-    mostPulls = 20_000;
+    mostCopies = 20_000;
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 20);
     call(OWNER, new ContractCall.AbortMigration(1));
-    mostPulls = Integer.MAX_VALUE;
-    pulled = 0;
+    mostCopies = Integer.MAX_VALUE;
+    copied = 0;
     run(driver, 20);
-    assertEquals(0, pulled);
+    assertEquals(0, copied);
     assertEquals(Phase.IDLE, driver.status(now).phase());
 
     startMigration(SIX);
@@ -286,7 +286,7 @@ class MigrationDriverTest {
 
     assertTrue(steps.contains("forget " + newShards()), steps::toString);
     assertTrue(steps.contains("complete 2"), steps::toString);
-    assertEquals(newShards(), pulled);
+    assertEquals(newShards(), copied);
   }
 
   @Test
@@ -297,13 +297,13 @@ class MigrationDriverTest {
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 30);
     assertEquals(Phase.IDLE, driver.status(now).phase());
-    pulled = 0;
+    copied = 0;
 
     ledger = before;
     List<String> steps = run(driver, 30);
 
     assertFalse(steps.stream().anyMatch(step -> step.startsWith("forget")), steps::toString);
-    assertEquals(0, pulled);
+    assertEquals(0, copied);
     assertTrue(steps.contains("complete 1"), steps::toString);
   }
 
@@ -311,18 +311,18 @@ class MigrationDriverTest {
   void anOperatorCopiesAnewIfTheChainTakesAnAbortBack() {
     startMigration(SIX);
     MigrationDriver driver = driver(JOINER, NODE);
-    mostPulls = 20_000;
+    mostCopies = 20_000;
     run(driver, 20);
     Ledger before = ledger;
     call(OWNER, new ContractCall.AbortMigration(1));
     run(driver, 20);
-    mostPulls = Integer.MAX_VALUE;
-    pulled = 0;
+    mostCopies = Integer.MAX_VALUE;
+    copied = 0;
 
     ledger = before;
 
     assertTrue(run(driver, 30).contains("complete 1"));
-    assertEquals(newShards(), pulled);
+    assertEquals(newShards(), copied);
   }
 
   @Test
@@ -370,7 +370,7 @@ class MigrationDriverTest {
   @Test
   void aNodeThatRefillsKeepsWhatAnotherOneNotedOfALaterMigration() {
     missing = MissingShards.all(now);
-    mostPulls = 100;
+    mostCopies = 100;
     MigrationDriver late = driver(2, ViewFixture.peer(2, 0));
     run(late, 10);
     Optional<TransferRecord> later =
@@ -407,10 +407,10 @@ class MigrationDriverTest {
   @Test
   void copiesGoOnIfTheDatabaseAnswersTooLateThatItHasSavedTheRecord() {
     startMigration(SIX);
-    mostPulls = 0;
+    mostCopies = 0;
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 20);
-    MigrationEffect.Pull inFlight = pulls.getLast();
+    MigrationEffect.Copy inFlight = copies.getLast();
 
     isSavingInTime = false;
     run(driver, 20);
@@ -421,21 +421,21 @@ class MigrationDriverTest {
   }
 
   @Test
-  void aPullOfAnAbortedMigrationDoesNotCountForTheNextOne() {
+  void aCopyOfAnAbortedMigrationDoesNotCountForTheNextOne() {
     startMigration(SIX);
-    mostPulls = 0;
+    mostCopies = 0;
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 20);
-    MigrationEffect.Pull old = pulls.getFirst();
+    MigrationEffect.Copy old = copies.getFirst();
     call(OWNER, new ContractCall.AbortMigration(1));
     run(driver, 20);
     startMigration(SIX);
     run(driver, 30);
 
-    driver.pulled(old);
+    driver.copied(old);
 
     assertEquals(Phase.PULLING, driver.status(now).phase());
-    assertEquals(0, driver.status(now).fetched());
+    assertEquals(0, driver.status(now).copied());
   }
 
   @Test
@@ -471,18 +471,18 @@ class MigrationDriverTest {
   }
 
   @Test
-  void aDatabaseThatLostItsDataFetchesWhatItHasToHold() {
+  void aDatabaseThatLostItsDataCopiesWhatItHasToHold() {
     MigrationDriver driver = driver(2, ViewFixture.peer(2, 0));
     run(driver, 20);
     assertEquals(Phase.IDLE, driver.status(now).phase());
 
     missing = MissingShards.all(now);
-    mostPulls = 20_000;
+    mostCopies = 20_000;
     run(driver, 20);
     assertEquals(Phase.REFILLING, driver.status(now).phase());
     assertEquals(missing.shards().count(), driver.status(now).missing());
 
-    mostPulls = Integer.MAX_VALUE;
+    mostCopies = Integer.MAX_VALUE;
     run(driver(2, ViewFixture.peer(2, 0)), 10);
     assertEquals(ShardSet.EMPTY, missing.shards());
   }
@@ -491,12 +491,12 @@ class MigrationDriverTest {
   void aNodeWhoseClockIsWrongCopiesNothingButAsksWhatTheDatabaseHasLost() {
     missing = MissingShards.all(7);
     MigrationDriver driver = driver(0, ViewFixture.peer(0, 0));
-    driver.judgeClock(true);
+    driver.onClockChecked(true);
 
     assertEquals(List.of(), run(driver, 60));
     assertEquals(Phase.REFILLING, driver.status(now).phase());
 
-    driver.judgeClock(false);
+    driver.onClockChecked(false);
     run(driver, 60);
     assertEquals(ShardSet.EMPTY, missing.shards());
   }
@@ -509,7 +509,7 @@ class MigrationDriverTest {
     run(driver, 550);
     isDatabaseUp = true;
     missing = MissingShards.all(now);
-    mostPulls = 0;
+    mostCopies = 0;
 
     run(driver, 15);
 
@@ -518,7 +518,7 @@ class MigrationDriverTest {
 
   /** Who asks earlier is refused, and would take that for the answer of the reference's nodes. */
   @Test
-  void afterAnAbortShardsAreFetchedOnceTheOthersKnowOfIt() {
+  void afterAnAbortShardsAreCopiedOnceTheOthersKnowOfIt() {
     missing = MissingShards.all(now);
     startMigration(SIX);
     MigrationDriver driver = driver(2, ViewFixture.peer(2, 0));
@@ -526,7 +526,7 @@ class MigrationDriverTest {
     call(OWNER, new ContractCall.AbortMigration(1));
 
     run(driver, 4);
-    assertEquals(0, pulled);
+    assertEquals(0, copied);
 
     run(driver, 20);
     assertEquals(ShardSet.EMPTY, missing.shards());
@@ -537,22 +537,22 @@ class MigrationDriverTest {
     missing = MissingShards.all(now);
     run(driver(JOINER, NODE), 5);
     assertEquals(ShardSet.EMPTY, missing.shards());
-    assertEquals(0, pulled);
+    assertEquals(0, copied);
   }
 
   @Test
-  void aJoinerWhoseDatabaseIsLostOnTheWayFetchesItsShardsAnew() {
+  void aJoinerWhoseDatabaseIsLostOnTheWayCopiesItsShardsAnew() {
     startMigration(SIX);
-    mostPulls = 20_000;
+    mostCopies = 20_000;
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 20);
     disk = Optional.empty();
     missing = MissingShards.all(now);
-    pulled = 0;
-    mostPulls = Integer.MAX_VALUE;
+    copied = 0;
+    mostCopies = Integer.MAX_VALUE;
 
     assertTrue(run(driver, 30).contains("complete 1"));
-    assertEquals(newShards(), pulled);
+    assertEquals(newShards(), copied);
   }
 
   @Tag("signer-migrates")

@@ -16,7 +16,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
-import network.wcn.domain.transfer.TransferSchedule.Fetch;
+import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +51,7 @@ class ShardCopyTest {
     List<Integer> others = purpose == Purpose.JOIN ? List.of(1, 2, 3, 4, 5) : List.of(1, 2, 3, 4);
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), others, purpose);
-    return new ShardCopy(new Fetch(1, transfer, others.subList(0, sources)), NOW);
+    return new ShardCopy(new Attempt(1, transfer, others.subList(0, sources)), NOW);
   }
 
   /** Returns the live record that our database ends with. */

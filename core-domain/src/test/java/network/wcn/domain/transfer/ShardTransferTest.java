@@ -27,27 +27,27 @@ class ShardTransferTest {
   }
 
   @Test
-  void everyShardOfTheOperatorIsFetchedOnceFromTheOtherFour() {
+  void everyShardOfTheOperatorIsCopiedOnceFromTheOtherFour() {
     for (Keyspace keyspace : List.of(FIVE, TWELVE)) {
-      BitSet fetched = new BitSet();
-      for (ShardTransfer range : ShardTransfer.ofResync(keyspace, OPERATOR, held(keyspace))) {
+      BitSet copied = new BitSet();
+      for (ShardTransfer range : ShardTransfer.ofRefill(keyspace, OPERATOR, held(keyspace))) {
         for (ShardId shard : range.shards().stream().toList()) {
           int index = shard.index();
-          assertFalse(fetched.get(index), "shard " + index + " comes twice");
-          fetched.set(index);
+          assertFalse(copied.get(index), "shard " + index + " comes twice");
+          copied.set(index);
           Set<Integer> others = Set.copyOf(range.others());
           assertEquals(4, others.size());
           assertFalse(others.contains(OPERATOR));
           assertTrue(keyspace.replicas(shard).slots().containsAll(others));
         }
       }
-      assertEquals(keyspace.shardCounts().get(OPERATOR), fetched.cardinality());
+      assertEquals(keyspace.shardCounts().get(OPERATOR), copied.cardinality());
     }
   }
 
   @Test
   void neighboursOfTheSameOperatorsComeTogetherButNotTooMany() {
-    List<ShardTransfer> transfers = ShardTransfer.ofResync(FIVE, OPERATOR, held(FIVE));
+    List<ShardTransfer> transfers = ShardTransfer.ofRefill(FIVE, OPERATOR, held(FIVE));
     assertEquals(ShardId.COUNT / ShardTransfer.NEIGHBOURS, transfers.size());
     assertTrue(
         transfers.stream().allMatch(one -> one.shards().count() == ShardTransfer.NEIGHBOURS));
@@ -56,7 +56,7 @@ class ShardTransferTest {
   @Test
   void theFirstToBeAskedIsNotAlwaysTheSame() {
     long first =
-        ShardTransfer.ofResync(FIVE, OPERATOR, held(FIVE)).stream()
+        ShardTransfer.ofRefill(FIVE, OPERATOR, held(FIVE)).stream()
             .map(range -> range.others().getFirst())
             .distinct()
             .count();
@@ -66,7 +66,7 @@ class ShardTransferTest {
   /** Three of five hold what was acknowledged, whoever they are. */
   @Test
   void whatThreeOfTheOthersSentHasEveryAcknowledgedWrite() {
-    ShardTransfer transfer = ShardTransfer.ofResync(FIVE, OPERATOR, held(FIVE)).getFirst();
+    ShardTransfer transfer = ShardTransfer.ofRefill(FIVE, OPERATOR, held(FIVE)).getFirst();
     List<Integer> others = transfer.others();
     List<Integer> all = FIVE.members();
     for (int asked = 0; asked < 1 << others.size(); asked++) {
@@ -91,7 +91,7 @@ class ShardTransferTest {
   void ofThreeReplicasALostOneIsFilledByBothOthers() {
     Keyspace three = Keyspace.of(Placements.unlabelled(3, List.of(1, 2, 3)));
 
-    ShardTransfer transfer = ShardTransfer.ofResync(three, 1, ShardSet.ALL).getFirst();
+    ShardTransfer transfer = ShardTransfer.ofRefill(three, 1, ShardSet.ALL).getFirst();
 
     assertEquals(Set.of(2, 3), Set.copyOf(transfer.others()));
     assertEquals(2, transfer.sourcesNeeded());
@@ -119,38 +119,38 @@ class ShardTransferTest {
     assertTrue(FIVE.holdsAll(OPERATOR, ShardSet.ALL));
     assertFalse(FIVE.holdsAll(3, ShardSet.ALL.filter(shard -> shard.index() == 0)));
     assertFalse(TWELVE.holdsAll(OPERATOR, ShardSet.ALL));
-    for (ShardTransfer transfer : ShardTransfer.ofResync(TWELVE, OPERATOR, held(TWELVE))) {
+    for (ShardTransfer transfer : ShardTransfer.ofRefill(TWELVE, OPERATOR, held(TWELVE))) {
       assertTrue(TWELVE.holdsAll(OPERATOR, transfer.shards()));
     }
   }
 
   @Test
-  void aJoinerPullsEachNewShardFromTheOperatorThatItReplaces() {
+  void aJoinerCopiesEachNewShardFromTheOperatorThatItReplaces() {
     Keyspace six = Keyspace.of(List.of(2, 3, 4, 6, 8, OPERATOR));
     MigrationPlan plan = new MigrationPlan(FIVE, six);
-    BitSet pulled = new BitSet();
+    BitSet copied = new BitSet();
     for (ShardTransfer transfer : ShardTransfer.ofMigration(plan, 3, ShardSet.ALL)) {
       for (ShardId shard : transfer.shards().stream().toList()) {
         assertEquals(
-            List.of(new MigrationPlan.Pull(shard, 3, transfer.replaced().orElseThrow())),
-            plan.pulls(shard));
+            List.of(new MigrationPlan.Copy(shard, 3, transfer.replaced().orElseThrow())),
+            plan.copies(shard));
         assertEquals(4, transfer.others().size());
-        pulled.set(shard.index());
+        copied.set(shard.index());
       }
     }
-    assertEquals(six.shardCounts().get(3), pulled.cardinality());
+    assertEquals(six.shardCounts().get(3), copied.cardinality());
     assertEquals(List.of(), ShardTransfer.ofMigration(plan, 2, ShardSet.ALL));
   }
 
   @Test
-  void aLateJoinerPullsFromAQuorumWhereAnotherOperatorJoinsToo() {
+  void aLateJoinerCopiesFromAQuorumWhereAnotherOperatorJoinsToo() {
     MigrationPlan plan = new MigrationPlan(FIVE, Keyspace.of(List.of(2, 3, 4, 5, 6, 8, OPERATOR)));
     Set<Integer> joinerCounts = new HashSet<>();
     int shards = 0;
 
     for (ShardTransfer transfer : ShardTransfer.ofLateJoiner(plan, 3, ShardSet.ALL)) {
       for (ShardId shard : transfer.shards().stream().toList()) {
-        int joiners = plan.pulls(shard).size();
+        int joiners = plan.copies(shard).size();
         assertEquals(joiners == 1, transfer.replaced().isPresent());
         assertEquals(3, transfer.sourcesNeeded());
         joinerCounts.add(joiners);

@@ -17,7 +17,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.transfer.TransferSchedule.Fetch;
+import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.domain.transfer.TransferSchedule.Miss;
 import network.wcn.domain.transfer.TransferSchedule.Sent;
@@ -49,11 +49,11 @@ class TransferScheduleTest {
         .toList();
   }
 
-  private static List<Integer> sources(List<Fetch> fetches) {
-    return fetches.stream().flatMap(fetch -> fetch.sources().stream()).toList();
+  private static List<Integer> sources(List<Attempt> attempts) {
+    return attempts.stream().flatMap(attempt -> attempt.sources().stream()).toList();
   }
 
-  /** Lets every fetch of {@code failing} operators fail and all others succeed, for a while. */
+  /** Lets every copy of {@code failing} operators fail and all others succeed, for a while. */
   private List<Integer> run(TransferSchedule schedule, int seconds, Integer... failing) {
     return run(
         schedule, seconds, Stream.of(failing).collect(toMap(slot -> slot, _ -> Miss.FAILED)));
@@ -63,8 +63,8 @@ class TransferScheduleTest {
   private List<Integer> run(TransferSchedule schedule, int seconds, Map<Integer, Miss> misses) {
     List<Integer> asked = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
-      for (List<Fetch> next = schedule.next(now); !next.isEmpty(); next = schedule.next(now)) {
-        next.forEach(fetch -> carryOut(schedule, fetch, misses, asked));
+      for (List<Attempt> next = schedule.next(now); !next.isEmpty(); next = schedule.next(now)) {
+        next.forEach(attempt -> carryOut(schedule, attempt, misses, asked));
       }
       now += SECOND;
     }
@@ -72,15 +72,15 @@ class TransferScheduleTest {
   }
 
   private void carryOut(
-      TransferSchedule schedule, Fetch fetch, Map<Integer, Miss> misses, List<Integer> asked) {
-    for (int source : fetch.sources()) {
+      TransferSchedule schedule, Attempt attempt, Map<Integer, Miss> misses, List<Integer> asked) {
+    for (int source : attempt.sources()) {
       asked.add(source);
       if (misses.containsKey(source)) {
-        schedule.missed(fetch.id(), source, "away", misses.get(source), now);
+        schedule.missed(attempt.id(), source, "away", misses.get(source), now);
         return;
       }
     }
-    schedule.fetched(fetch.id());
+    schedule.copied(attempt.id());
   }
 
   @Test
@@ -93,29 +93,31 @@ class TransferScheduleTest {
   }
 
   @Test
-  void noMoreThanAllowedAreFetchedAtOnce() {
+  void noMoreThanAllowedAreCopiedAtOnce() {
     TransferSchedule schedule = new TransferSchedule(moving(5), 2);
-    List<Fetch> first = schedule.next(now);
+    List<Attempt> first = schedule.next(now);
     assertEquals(2, first.size());
     assertEquals(List.of(), schedule.next(now));
-    schedule.fetched(first.getFirst().id());
+    schedule.copied(first.getFirst().id());
     assertEquals(1, schedule.next(now).size());
   }
 
   @Test
   void anOperatorThatFailsIsLeftAloneForLongerAndLonger() {
     TransferSchedule schedule = new TransferSchedule(moving(8), 4);
-    schedule.next(now).forEach(fetch -> schedule.missed(fetch.id(), 9, "away", Miss.FAILED, now));
+    schedule
+        .next(now)
+        .forEach(attempt -> schedule.missed(attempt.id(), 9, "away", Miss.FAILED, now));
     assertEquals(List.of(), schedule.next(now));
     now += SECOND;
-    List<Fetch> trial = schedule.next(now);
-    assertEquals(List.of(9), sources(trial), "one fetch tries whether it answers again");
+    List<Attempt> trial = schedule.next(now);
+    assertEquals(List.of(9), sources(trial), "one copy tries whether it answers again");
     schedule.missed(trial.getFirst().id(), 9, "away", Miss.FAILED, now);
     now += SECOND;
     assertEquals(List.of(), schedule.next(now));
     now += SECOND;
-    List<Fetch> second = schedule.next(now);
-    schedule.fetched(second.getFirst().id());
+    List<Attempt> second = schedule.next(now);
+    schedule.copied(second.getFirst().id());
     assertEquals(4, schedule.next(now).size(), "it answers, so all may ask it");
   }
 
@@ -144,14 +146,14 @@ class TransferScheduleTest {
   @Test
   void whatAnOperatorCanNeverSendComesFromTheOthers() {
     TransferSchedule schedule = new TransferSchedule(moving(2), 1);
-    Fetch damaged = schedule.next(now).getFirst();
+    Attempt damaged = schedule.next(now).getFirst();
     schedule.missed(damaged.id(), 9, "a record cannot be read", Miss.UNUSABLE, now);
     assertEquals(List.of(1, 2, 3, 4, 9), run(schedule, 1));
     assertTrue(schedule.isComplete());
   }
 
   @Test
-  void aFetchThatWasPostponedBlamesNobody() {
+  void aCopyThatWasPostponedBlamesNobody() {
     TransferSchedule schedule = new TransferSchedule(moving(1), 1);
     schedule.postponed(schedule.next(now).getFirst().id());
     assertEquals(List.of(), schedule.next(now));
@@ -182,10 +184,10 @@ class TransferScheduleTest {
   void onlySomeThousandShardsAreVotedOnAtATime() {
     Keyspace keyspace = Keyspace.of(List.of(0, 1, 2, 3, 4));
     TransferSchedule schedule =
-        new TransferSchedule(ShardTransfer.ofResync(keyspace, 0, ShardSet.ALL), 64);
+        new TransferSchedule(ShardTransfer.ofRefill(keyspace, 0, ShardSet.ALL), 64);
 
     assertEquals(
-        2_048, schedule.next(now).stream().mapToInt(fetch -> fetch.shards().count()).sum());
+        2_048, schedule.next(now).stream().mapToInt(attempt -> attempt.shards().count()).sum());
   }
 
   @Test
@@ -249,7 +251,7 @@ class TransferScheduleTest {
   }
 
   @Test
-  void nothingIsFetchedFromOperatorsThatAreEmpty() {
+  void nothingIsCopiedFromOperatorsThatAreEmpty() {
     TransferSchedule schedule = TransferSchedule.ofRefill(lost(1_000), 10);
     schedule.nextProbes(now).forEach(probe -> schedule.probed(probe, Finding.EMPTY));
 
@@ -269,11 +271,11 @@ class TransferScheduleTest {
   }
 
   @Test
-  void aNewNetworkOfSixteenOperatorsNeedsOneProbeOfEachAndNoFetch() {
+  void aNewNetworkOfSixteenOperatorsNeedsOneProbeOfEachAndNoCopy() {
     Keyspace keyspace = Keyspace.of(IntStream.range(0, 16).boxed().toList());
     ShardSet held = ShardSet.ALL.filter(shard -> keyspace.replicas(shard).contains(0));
     TransferSchedule schedule =
-        TransferSchedule.ofRefill(ShardTransfer.ofResync(keyspace, 0, held), 8);
+        TransferSchedule.ofRefill(ShardTransfer.ofRefill(keyspace, 0, held), 8);
 
     List<TransferSchedule.Probe> probes = schedule.nextProbes(now);
     probes.forEach(probe -> schedule.probed(probe, Finding.EMPTY));

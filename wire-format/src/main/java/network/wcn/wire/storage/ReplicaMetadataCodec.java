@@ -47,7 +47,7 @@ final class ReplicaMetadataCodec {
         out.variant(OF_RECORD);
         if (header.isEmpty()) {
           out.variant(ABSENT);
-        } else if (hiddenPayload.isEmpty() && tells(answered(answer), header.get())) {
+        } else if (hiddenPayload.isEmpty() && describes(answered(answer), header.get())) {
           out.variant(ANSWERED);
           RecordCodec.writePayloadVersion(out, header.get());
         } else {
@@ -172,12 +172,12 @@ final class ReplicaMetadataCodec {
 
   private static boolean answers(MapEntry entry, ReplicaMetadata.FieldHeader field) {
     return field.hiddenPayload().isEmpty()
-        && tells(Optional.of(entry.record()), field.header())
+        && describes(Optional.of(entry.record()), field.header())
         && entry.field().equals(field.field());
   }
 
   /** Returns whether {@code record} shows all of {@code header} but the payload's version. */
-  private static boolean tells(Optional<LiveRecord> record, RecordHeader header) {
+  private static boolean describes(Optional<LiveRecord> record, RecordHeader header) {
     return header.kind() == PayloadKind.VALUE
         && record.isPresent()
         && record.get().version().equals(header.version())

@@ -5,7 +5,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 

@@ -88,13 +88,13 @@ class ClusterKeyCheckTest {
     return view(nodes, _ -> Optional.empty());
   }
 
-  private static Verdict judge(ContractView view, ClusterKey key, Location... expected) {
-    return ClusterKeyCheck.judge(view, new OnChainData(key), Set.of(expected), Set.of());
+  private static Verdict verdictOn(ContractView view, ClusterKey key, Location... expected) {
+    return ClusterKeyCheck.verdictOn(view, new OnChainData(key), Set.of(expected), Set.of());
   }
 
   private static Set<Verdict> ofWrongKeys(ContractView view, Location... expected) {
     return IntStream.rangeClosed(1, WRONG_KEYS)
-        .mapToObj(number -> judge(view, key(number), expected))
+        .mapToObj(number -> verdictOn(view, key(number), expected))
         .collect(Collectors.toSet());
   }
 
@@ -102,7 +102,7 @@ class ClusterKeyCheckTest {
   void checkValuesDecide() {
     ContractView view = view(ClusterKeyCheckTest::scattered, _ -> Optional.of(KEY));
 
-    assertEquals(Verdict.RIGHT, judge(view, KEY));
+    assertEquals(Verdict.RIGHT, verdictOn(view, KEY));
     assertEquals(Set.of(Verdict.WRONG), ofWrongKeys(view));
   }
 
@@ -111,7 +111,7 @@ class ClusterKeyCheckTest {
     ContractView view = withoutCheckValues(ClusterKeyCheckTest::scattered);
     Location known = new Location(peer(3), scattered(3).address());
 
-    assertEquals(Verdict.RIGHT, judge(view, KEY, known));
+    assertEquals(Verdict.RIGHT, verdictOn(view, KEY, known));
     assertEquals(Set.of(Verdict.WRONG), ofWrongKeys(view, known));
   }
 
@@ -121,7 +121,7 @@ class ClusterKeyCheckTest {
         withoutCheckValues(
             number -> node(number, (20 + number) + ".1.2.3", Optional.of("10." + number + ".0.1")));
 
-    assertEquals(Verdict.RIGHT, judge(view, KEY));
+    assertEquals(Verdict.RIGHT, verdictOn(view, KEY));
     assertEquals(Set.of(Verdict.WRONG), ofWrongKeys(view));
   }
 
@@ -131,7 +131,7 @@ class ClusterKeyCheckTest {
         withoutCheckValues(number -> node(number, "203.0.113." + number, Optional.empty()));
 
     assertEquals(
-        Verdict.RIGHT, judge(view, KEY, new Location(peer(0), Ipv4Address.parse("127.0.0.1"))));
+        Verdict.RIGHT, verdictOn(view, KEY, new Location(peer(0), Ipv4Address.parse("127.0.0.1"))));
     assertFalse(ofWrongKeys(view).contains(Verdict.RIGHT));
   }
 
@@ -139,7 +139,7 @@ class ClusterKeyCheckTest {
   void nodesThatShareAPeerIdAndAnAddressConfirmNothing() {
     ContractView view = withoutCheckValues(number -> scattered(number / 2));
 
-    assertEquals(Verdict.UNKNOWN, judge(view, KEY));
+    assertEquals(Verdict.UNKNOWN, verdictOn(view, KEY));
   }
 
   @Test
@@ -147,7 +147,7 @@ class ClusterKeyCheckTest {
     ContractView view =
         view(ClusterKeyCheckTest::scattered, slot -> Optional.of(key(9)).filter(_ -> slot == 0));
 
-    assertEquals(Verdict.UNKNOWN, judge(view, KEY));
+    assertEquals(Verdict.UNKNOWN, verdictOn(view, KEY));
   }
 
   @Test

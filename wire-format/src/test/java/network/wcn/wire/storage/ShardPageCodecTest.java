@@ -10,7 +10,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
 

@@ -21,12 +21,12 @@ import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.PageLimits;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.wire.Arbitraries;
 import org.junit.jupiter.api.Test;
 

@@ -147,7 +147,7 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
     if (state == State.CLOSED) {
       return;
     }
-    listener.heard();
+    listener.onPacket();
     openIfProven();
     if (state == State.OPEN) {
       for (long number : engine.readable()) {

@@ -117,7 +117,7 @@ public class Output {
   }
 
   /** Writes one line for people, unless JSON is wanted. */
-  public final void tell(String text) {
+  public final void printText(String text) {
     if (!json) {
       line(text);
     }

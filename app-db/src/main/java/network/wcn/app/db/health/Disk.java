@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import network.wcn.port.storage.engine.FileTree;
 import org.jspecify.annotations.Nullable;
 
-/** Tells {@link StoreWatch} how much of the disk is free, and whether it can be written to. */
+/** Tells {@link StoreHealth} how much of the disk is free, and whether it can be written to. */
 interface Disk {
   long usableBytes() throws IOException;
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Troubles {
   /** Operators know these lines by the name of the watch. */
-  private static final Logger log = LoggerFactory.getLogger(StoreWatch.class);
+  private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
 
   private static final long TEST_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 

@@ -17,7 +17,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkException;

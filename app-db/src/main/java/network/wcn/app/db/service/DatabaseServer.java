@@ -23,15 +23,15 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
 import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.db.admin.Administration;
-import network.wcn.app.db.health.StoreWatch;
+import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.CopyException;
 import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.RemoteDatabase;
 import network.wcn.app.db.switching.SwitchService;
-import network.wcn.domain.replication.PageLimits;
-import network.wcn.domain.replication.StorageReads;
+import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcTransport;
@@ -84,8 +84,8 @@ public final class DatabaseServer {
         HealthRoutes.of(metrics, readiness, () -> areResponsive.get().getAsBoolean());
     ports.openHttp(settings.common().metricsPort(), health, Set.of());
 
-    StoreWatch watch =
-        new StoreWatch(
+    StoreHealth watch =
+        new StoreHealth(
             settings.storage().directory(),
             settings.storage().freeReserve(),
             readiness,
@@ -99,7 +99,7 @@ public final class DatabaseServer {
     lifecycle.onClose("store", store);
     lifecycle.onClose("store watch", watch);
     InstanceGuard guard = guard(store, readiness);
-    FillWatch fill = new FillWatch(store.missing(), readiness, ticker);
+    CompletenessTracker fill = new CompletenessTracker(store.missing(), readiness, ticker);
     watch.start(store);
     fill.show();
     watch.alsoRun(fill::show);
@@ -173,7 +173,7 @@ public final class DatabaseServer {
     }
   }
 
-  private RestorableStore openStore(StoreWatch watch) {
+  private RestorableStore openStore(StoreHealth watch) {
     try {
       return new RestorableStore(engine, settings.storage().directory(), clock, watch);
     } catch (StoreException fault) {

@@ -65,10 +65,10 @@ final class GroupCommitter implements AutoCloseable {
       Consumer<Optional<Refusal>> outcome) {
 
     void refuse(Refusal why) {
-      tell(Optional.of(why));
+      answer(Optional.of(why));
     }
 
-    void tell(Optional<Refusal> why) {
+    void answer(Optional<Refusal> why) {
       try {
         outcome.accept(why);
       } catch (RuntimeException bug) {
@@ -259,7 +259,7 @@ final class GroupCommitter implements AutoCloseable {
     int first = 0;
     for (Pending caller : callers) {
       int end = first + caller.merges.size();
-      caller.tell(refusalIn(results.subList(first, end)));
+      caller.answer(refusalIn(results.subList(first, end)));
       first = end;
     }
   }

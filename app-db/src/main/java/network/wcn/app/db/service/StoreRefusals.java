@@ -14,7 +14,7 @@ final class StoreRefusals {
   /** Logs why {@code what} failed, and returns the refusal for its callers. */
   static Refusal log(String what, RuntimeException failure) {
     if (failure instanceof StoreException fault) {
-      // StoreWatch reports it to operators, once.
+      // StoreHealth reports it to operators, once.
       log.atDebug().addKeyValue("kind", fault.kind()).setCause(fault).log("{} failed", what);
       return of(fault);
     }

@@ -115,7 +115,7 @@ final class BackupCommand extends CommandGroup {
                 scratch == null
                     ? verify(database, file)
                     : database.restoration().verify(file, scratch));
-    output.tell("The dump is sound.");
+    output.printText("The dump is sound.");
     output.answer(
         new JsonObject()
             .put(PATH, dump)

@@ -131,7 +131,7 @@ abstract class CopyCommand implements Runnable {
     CopyCounts counts =
         output.progress().during(_ -> progress.text(), isFinal ? copy::finish : copy::copyBulk);
     output.answer(new JsonObject().put("complete", isFinal).putAll(json(counts)));
-    output.tell(
+    output.printText(
         isFinal
             ? "All records were compared. Start the new database in place of the old one."
             : "The copy cannot serve yet. Take the maintenance permit, stop the operator's nodes,"

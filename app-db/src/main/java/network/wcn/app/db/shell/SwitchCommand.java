@@ -41,7 +41,7 @@ final class SwitchCommand extends CommandGroup {
       @Mixin DatabaseOptions options,
       @Mixin Output output) {
     prepare(Action.FROM, address, options, output);
-    output.tell(
+    output.printText(
         "Point your nodes at our database, one at a time. Then run \"wcn db switch copy\".");
   }
 
@@ -53,7 +53,7 @@ final class SwitchCommand extends CommandGroup {
       @Mixin DatabaseOptions options,
       @Mixin Output output) {
     prepare(Action.TO, address, options, output);
-    output.tell("Leave your nodes as they are, and run \"wcn db switch copy\".");
+    output.printText("Leave your nodes as they are, and run \"wcn db switch copy\".");
   }
 
   private static void prepare(Action action, String text, DatabaseOptions options, Output output) {
@@ -93,7 +93,7 @@ final class SwitchCommand extends CommandGroup {
       throw new CommandException("the copy was cancelled; the old database serves on");
     }
     output.answer(json(end));
-    output.tell(
+    output.printText(
         state.direction() == SwitchState.Direction.FROM_REFERENCE
             ? "Our database has taken over. Stop the old one."
             : "The reference's database has taken over. Point your nodes at it, one at a time."

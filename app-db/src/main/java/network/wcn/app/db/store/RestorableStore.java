@@ -207,7 +207,7 @@ public final class RestorableStore implements CopyableStore {
     }
     lock.readLock().lock();
     try {
-      return heard(call);
+      return reportingFailure(call);
     } finally {
       lock.readLock().unlock();
     }
@@ -218,7 +218,7 @@ public final class RestorableStore implements CopyableStore {
   }
 
   /** Tells the listener if {@code call} fails. */
-  private <T> T heard(Supplier<T> call) {
+  private <T> T reportingFailure(Supplier<T> call) {
     try {
       return call.get();
     } catch (StoreException fault) {
@@ -286,7 +286,7 @@ public final class RestorableStore implements CopyableStore {
     return new ExportCursor() {
       @Override
       public Optional<ExportedRecord> next() {
-        return heard(() -> listener.timed("an export", cursor::next));
+        return reportingFailure(() -> listener.timed("an export", cursor::next));
       }
 
       @Override
@@ -321,7 +321,7 @@ public final class RestorableStore implements CopyableStore {
   /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
   @Override
   public void purge() {
-    heard(() -> {
+    reportingFailure(() -> {
       current.purge();
       return this;
     });
@@ -330,7 +330,7 @@ public final class RestorableStore implements CopyableStore {
   /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
   @Override
   public void reclaim() {
-    heard(() -> {
+    reportingFailure(() -> {
       current.reclaim();
       return this;
     });

@@ -5,7 +5,7 @@ import network.wcn.app.base.disk.DiskCalls;
 import network.wcn.port.storage.StoreException;
 
 /**
- * Lets {@code StoreWatch} refuse writes to a full disk, time calls, and learn of failures and
+ * Lets {@code StoreHealth} refuse writes to a full disk, time calls, and learn of failures and
  * restores.
  */
 public interface StoreListener extends DiskCalls {

@@ -48,8 +48,8 @@ class ExpiredDataTest {
   private final WallClock clock = () -> seconds.get() * 1_000_000;
   private final Readiness readiness = new Readiness();
   private final Random random = new Random(1);
-  private final StoreWatch watch =
-      new StoreWatch(
+  private final StoreHealth watch =
+      new StoreHealth(
           new SmallDisk(),
           RESERVE_BYTES,
           readiness,
@@ -93,7 +93,7 @@ class ExpiredDataTest {
 
   private List<Unready> reasonsAfterAMinute(RestorableStore store) {
     seconds.addAndGet(60);
-    watch.look(Watched.of(store));
+    watch.look(CheckedStore.of(store));
     return readiness.reasons();
   }
 

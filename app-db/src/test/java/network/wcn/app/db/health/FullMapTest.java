@@ -46,7 +46,7 @@ class FullMapTest {
     Readiness readiness = new Readiness();
     readiness.set(Unready.STARTING, false);
     LmdbStoreEngine engine = new LmdbStoreEngine(SMALL, WallClock.system());
-    StoreWatch watch = new StoreWatch(directory, 0, readiness, Metrics.none(), Ticker.system());
+    StoreHealth watch = new StoreHealth(directory, 0, readiness, Metrics.none(), Ticker.system());
     try (RestorableStore store =
             new RestorableStore(engine, directory.resolve("db"), WallClock.system(), watch);
         watch) {
@@ -60,7 +60,7 @@ class FullMapTest {
           });
       assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
 
-      watch.look(Watched.of(store));
+      watch.look(CheckedStore.of(store));
 
       assertEquals(List.of(), readiness.reasons());
       store.apply(List.of(merge(written[0])));

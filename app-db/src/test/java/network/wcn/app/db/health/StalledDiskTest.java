@@ -81,7 +81,7 @@ class StalledDiskTest {
   @ValueSource(strings = {"apply", "read", "export"})
   void itIsNeitherReadyNorLiveUntilTheCallReturns(String name) throws InterruptedException {
     readiness.set(Unready.STARTING, false);
-    StoreWatch watch = new StoreWatch(directory, 0, readiness, Metrics.none(), nanos::get);
+    StoreHealth watch = new StoreHealth(directory, 0, readiness, Metrics.none(), nanos::get);
     try (RestorableStore store =
             new RestorableStore(
                 hangingIn(name), directory.resolve("db"), WallClock.system(), watch);

@@ -45,7 +45,7 @@ class UnreadDamageTest {
   void aRowThatNobodyReadsMakesUnreadyOnceTheSweepHasMetIt() throws IOException {
     readiness.set(Unready.STARTING, false);
     LmdbStoreEngine engine = new LmdbStoreEngine(LmdbSettings.DEFAULT, WallClock.system());
-    StoreWatch watch = new StoreWatch(directory, 0, readiness, metrics, Ticker.system());
+    StoreHealth watch = new StoreHealth(directory, 0, readiness, metrics, Ticker.system());
     try (RestorableStore store =
             new RestorableStore(engine, directory.resolve("db"), WallClock.system(), watch);
         watch) {

@@ -20,7 +20,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;

@@ -20,7 +20,7 @@ class EngineMetricsTest {
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final FakeRecordStore store = new FakeRecordStore(new FakeDisk(), Samples.CLOCK);
 
-  private void tell(double median, double most) {
+  private void report(double median, double most) {
     store.setMetrics(
         List.of(
             new StoreMetric("micros", List.of("p", "50"), median),
@@ -37,16 +37,16 @@ class EngineMetricsTest {
 
   @Test
   void whatDiffersOnlyInALabelHasAValueOfItsOwn() {
-    tell(3, 70);
+    report(3, 70);
     EngineMetrics.export(store, metrics, nanos::get);
     assertEquals(List.of("micros{p=\"100\"} 70", "micros{p=\"50\"} 3"), lines());
   }
 
   @Test
   void allGaugesOfAnExportShareOneReading() {
-    tell(3, 70);
+    report(3, 70);
     EngineMetrics.export(store, metrics, nanos::get);
-    tell(4, 71);
+    report(4, 71);
     assertEquals(List.of("micros{p=\"100\"} 70", "micros{p=\"50\"} 3"), lines());
     aSecondPasses();
     assertEquals(List.of("micros{p=\"100\"} 71", "micros{p=\"50\"} 4"), lines());
@@ -54,7 +54,7 @@ class EngineMetricsTest {
 
   @Test
   void metricsAreNanWhileTheStoreIsClosed() {
-    tell(3, 70);
+    report(3, 70);
     EngineMetrics.export(store, metrics, nanos::get);
     aSecondPasses();
     store.failNext(AWAY);

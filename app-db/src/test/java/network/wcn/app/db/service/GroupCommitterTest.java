@@ -101,7 +101,7 @@ class GroupCommitterTest {
 
     assertEquals(
         Retention.Verdict.KEEP,
-        Retention.STANDARD.judge(copied.incoming().header(), retention.unixSeconds()));
+        Retention.STANDARD.verdictOn(copied.incoming().header(), retention.unixSeconds()));
   }
 
   @Test

@@ -27,9 +27,9 @@ import network.wcn.app.node.service.coordination.ReplicaService;
 import network.wcn.app.node.service.coordination.WarmUp;
 import network.wcn.app.node.service.instance.DatabaseClaims;
 import network.wcn.app.node.service.instance.DatabaseGate;
-import network.wcn.app.node.service.instance.DatabaseWatch;
+import network.wcn.app.node.service.instance.DatabaseGateKeeper;
 import network.wcn.app.node.service.instance.HeartbeatExchange;
-import network.wcn.app.node.service.membership.ClockWatch;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterService;
 import network.wcn.app.node.service.membership.ClusterTracker;
@@ -39,20 +39,20 @@ import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.OwnOperator;
-import network.wcn.app.node.service.rewards.RewardsWatch;
+import network.wcn.app.node.service.rewards.RewardsPoller;
 import network.wcn.app.node.service.status.ClusterMetricsPage;
 import network.wcn.app.node.service.status.ClusterStatusPage;
-import network.wcn.app.node.service.status.HealthWatch;
 import network.wcn.app.node.service.status.HttpPages;
-import network.wcn.app.node.service.status.MaintenanceWatch;
+import network.wcn.app.node.service.status.MaintenanceReminder;
+import network.wcn.app.node.service.status.NodeHealth;
 import network.wcn.app.node.service.status.NodeMetricsService;
-import network.wcn.app.node.service.status.RegionWatch;
-import network.wcn.app.node.service.status.SignerWatch;
+import network.wcn.app.node.service.status.RegionGauges;
+import network.wcn.app.node.service.status.SharedSignerWarning;
 import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.DataRelay;
 import network.wcn.app.node.service.transfer.MigrationProgress;
 import network.wcn.app.node.service.transfer.MigrationService;
-import network.wcn.app.node.service.transfer.StallWatch;
+import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
@@ -154,13 +154,14 @@ public final class NodeServer {
         new HeartbeatExchange(tracker, links, transport, settings, ticker);
     lifecycle.onClose("heartbeats", heartbeats);
     DatabaseClaims claims = new DatabaseClaims(unguarded, settings, ticker);
-    DatabaseWatch watch =
-        new DatabaseWatch(tracker, operator, claims, heartbeats, gate, readiness, metrics);
+    DatabaseGateKeeper watch =
+        new DatabaseGateKeeper(tracker, operator, claims, heartbeats, gate, readiness, metrics);
     lifecycle.onClose("database watch", watch);
     watch.start();
     ForwardingLinks replicas = new ForwardingLinks(links, tracker, clock, ticker, metrics);
     timer.every(FORWARDER_PROBE, replicas::probe);
-    RewardsWatch rewards = new RewardsWatch(settings.rewards(), adapters.incentives()::get, ticker);
+    RewardsPoller rewards =
+        new RewardsPoller(settings.rewards(), adapters.incentives()::get, ticker);
     lifecycle.onClose("rewards", rewards);
     rewards.start(operator::id, metrics);
     links.preferBy(rewards::stakeWeight);
@@ -169,7 +170,7 @@ public final class NodeServer {
         new ClusterMetricsPage(
             self, settings.common().primaryPort(), tracker, metrics, inspector, ticker);
 
-    ClockWatch clockWatch = new ClockWatch(clock, ticker, readiness, metrics);
+    ClockCheck clockCheck = new ClockCheck(clock, ticker, readiness, metrics);
     RpcLink bulk =
         gate.guard(transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK));
     Supplier<MigrationProgress> progress =
@@ -183,9 +184,9 @@ public final class NodeServer {
                 contract,
                 operator,
                 disputes,
-                clockWatch,
-                stallWatch(timer, STREAM_TIMEOUT)));
-    MaintenanceWatch maintenance = new MaintenanceWatch(tracker, ticker, metrics);
+                clockCheck,
+                transferTimeouts(timer, STREAM_TIMEOUT)));
+    MaintenanceReminder maintenance = new MaintenanceReminder(tracker, ticker, metrics);
     maintenance.start(timer);
     StatusPage status = new StatusPage(self, operator::slotIn, tracker, progress, maintenance);
     pages.show(
@@ -203,20 +204,21 @@ public final class NodeServer {
             database,
             bulk,
             timer,
-            clockWatch,
+            clockCheck,
             inspector,
             status));
     if (contract.signer().isPresent()) {
-      SignerWatch others = new SignerWatch(self, tracker, operator::slotIn, inspector);
+      SharedSignerWarning others =
+          new SharedSignerWarning(self, tracker, operator::slotIn, inspector);
       timer.every(SIGNER_CHECK, others::start);
     }
-    new RegionWatch(
+    new RegionGauges(
             tracker,
             operator::slotIn,
             slot -> links.operator(slot).isReachable() || links.isReachedByForwarder(slot),
             metrics)
         .start(timer);
-    new HealthWatch(
+    new NodeHealth(
             self,
             tracker,
             replicas,
@@ -241,7 +243,7 @@ public final class NodeServer {
       OperatorLink database,
       RpcLink bulk,
       Timer timer,
-      ClockWatch clockWatch,
+      ClockCheck clockCheck,
       NodeInspector inspector,
       StatusPage status) {}
 
@@ -262,7 +264,7 @@ public final class NodeServer {
             parts.links,
             parts.timer,
             clock,
-            parts.clockWatch,
+            parts.clockCheck,
             ticker,
             metrics);
     DataRelay relay =
@@ -277,8 +279,8 @@ public final class NodeServer {
                 LockSupport::parkNanos,
                 metrics),
             clock,
-            parts.clockWatch,
-            stallWatch(parts.timer, STREAM_TIMEOUT),
+            parts.clockCheck,
+            transferTimeouts(parts.timer, STREAM_TIMEOUT),
             ticker);
     Forwarder forwarder = new Forwarder(parts.tracker, parts.links, clock, metrics);
     ReplicaService replica =
@@ -297,7 +299,7 @@ public final class NodeServer {
             parts.links,
             coordinator::repair,
             clock,
-            parts.clockWatch,
+            parts.clockCheck,
             ticker,
             metrics);
     compareReplicas(lifecycle, parts, coordinator);
@@ -342,7 +344,7 @@ public final class NodeServer {
             clock,
             ticker,
             LockSupport::parkNanos,
-            stallWatch(parts.timer, AntiEntropy.TIMEOUT),
+            transferTimeouts(parts.timer, AntiEntropy.TIMEOUT),
             metrics);
     lifecycle.onClose("anti-entropy", service);
     service.start();
@@ -360,15 +362,15 @@ public final class NodeServer {
                 ShardSet.ALL),
             copying);
     metrics.gauge("wcn_node_migration_shards", () -> service.progress().status().shards());
-    metrics.gauge("wcn_node_migration_shards_done", () -> service.progress().status().fetched());
+    metrics.gauge("wcn_node_migration_shards_done", () -> service.progress().status().copied());
     lifecycle.onClose("migration", service);
     service.start();
     return service::progress;
   }
 
   /** Returns a watch that ends stalled streams by itself. */
-  private StallWatch stallWatch(Timer timer, Duration timeout) {
-    StallWatch watch = new StallWatch(timeout, ticker);
+  private TransferTimeouts transferTimeouts(Timer timer, Duration timeout) {
+    TransferTimeouts watch = new TransferTimeouts(timeout, ticker);
     timer.every(Duration.ofSeconds(1), watch::breakStalled);
     return watch;
   }

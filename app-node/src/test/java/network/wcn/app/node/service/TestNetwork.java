@@ -8,10 +8,10 @@ import java.util.OptionalInt;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.node.service.auth.ClientAccess;
 import network.wcn.app.node.service.auth.ClientList;
-import network.wcn.app.node.service.membership.ClockWatch;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.NodeAddresses;
 import network.wcn.app.node.service.membership.NodeInspector;
-import network.wcn.app.node.service.status.MaintenanceWatch;
+import network.wcn.app.node.service.status.MaintenanceReminder;
 import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.MigrationProgress;
 import network.wcn.domain.Bytes;
@@ -51,8 +51,8 @@ import network.wcn.wire.onchain.SettingsCodec;
 public final class TestNetwork {
   public static final long NOW_SECONDS = 1_800_000_000L;
   public static final WallClock CLOCK = () -> NOW_SECONDS * 1_000_000;
-  public static final ClockWatch CLOCKS =
-      new ClockWatch(CLOCK, () -> 0, new Readiness(), Metrics.none());
+  public static final ClockCheck CLOCKS =
+      new ClockCheck(CLOCK, () -> 0, new Readiness(), Metrics.none());
   public static final PeerId CLIENT = peer(99, 0);
   public static final OperatorId OWNER = operator(200);
   public static final Namespace NAMESPACE = new Namespace(operator(0), 0);
@@ -149,7 +149,7 @@ public final class TestNetwork {
         _ -> OptionalInt.of(slot),
         this::view,
         () -> MigrationProgress.NONE,
-        new MaintenanceWatch(this::view, Ticker.system(), Metrics.none()));
+        new MaintenanceReminder(this::view, Ticker.system(), Metrics.none()));
   }
 
   /** Returns what a node of an operator asks others with; it stands for its database, too. */

@@ -14,8 +14,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
-import network.wcn.app.node.service.transfer.StallWatch;
 import network.wcn.app.node.service.transfer.TransferRecords;
+import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ReplicaSet;
@@ -24,9 +24,9 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.ComparisonSchedule;
-import network.wcn.domain.replication.ShardComparison;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ComparisonSchedule;
+import network.wcn.domain.replication.comparison.ShardComparison;
+import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
@@ -74,7 +74,7 @@ public final class AntiEntropy implements AutoCloseable {
   private final WallClock clock;
   private final Ticker ticker;
   private final LongConsumer pause;
-  private final StallWatch watch;
+  private final TransferTimeouts watch;
   private final Metrics.Counter comparedShards;
   private final Metrics.Counter differingRecords;
   private final long begunNanos;
@@ -95,7 +95,7 @@ public final class AntiEntropy implements AutoCloseable {
       WallClock clock,
       Ticker ticker,
       LongConsumer pause,
-      StallWatch watch,
+      TransferTimeouts watch,
       Metrics metrics) {
     this.self = self;
     this.views = views;

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.auth.ClientAccess;
-import network.wcn.app.node.service.membership.ClockWatch;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.api.Api;
@@ -19,12 +19,12 @@ import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
-import network.wcn.domain.replication.Coordination;
-import network.wcn.domain.replication.CoordinationContext;
-import network.wcn.domain.replication.CoordinatorAdmission;
-import network.wcn.domain.replication.Quorum;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.CoordinatorAdmission;
+import network.wcn.domain.replication.coordination.Coordination;
+import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.routing.ReadPlanner;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
@@ -53,7 +53,7 @@ public final class CoordinatorService implements RpcService {
   private final OperatorLinks replicas;
   private final Timer timer;
   private final WallClock clock;
-  private final ClockWatch clockWatch;
+  private final ClockCheck clockCheck;
   private final Ticker ticker;
   private final RunningOperation.Counters counters;
   private final RepairBudget repairs = new RepairPermits(MAX_BACKGROUND_REPAIRS);
@@ -67,7 +67,7 @@ public final class CoordinatorService implements RpcService {
       OperatorLinks replicas,
       Timer timer,
       WallClock clock,
-      ClockWatch clockWatch,
+      ClockCheck clockCheck,
       Ticker ticker,
       Metrics metrics) {
     this.views = views;
@@ -75,7 +75,7 @@ public final class CoordinatorService implements RpcService {
     this.replicas = replicas;
     this.timer = timer;
     this.clock = clock;
-    this.clockWatch = clockWatch;
+    this.clockCheck = clockCheck;
     this.ticker = ticker;
     this.counters = RunningOperation.Counters.in(metrics);
     this.cheap = new AdmissionControl(OperationCost.CHEAP, timer, ticker, metrics);
@@ -106,13 +106,13 @@ public final class CoordinatorService implements RpcService {
 
   /** Returns the time to tell clients: none while this node's clock is wrong. */
   OptionalLong unixMicros() {
-    return clockWatch.isWrong() ? OptionalLong.empty() : OptionalLong.of(clock.unixMicros());
+    return clockCheck.isWrong() ? OptionalLong.empty() : OptionalLong.of(clock.unixMicros());
   }
 
   /** Runs an operation that its client may make. */
   public void serve(InboundCall call, Operation operation, ClusterView view) {
     Optional<Refusal> refusal =
-        CoordinatorAdmission.refusal(operation, clockWatch.isWrong(), clock.unixSeconds());
+        CoordinatorAdmission.refusal(operation, clockCheck.isWrong(), clock.unixSeconds());
     if (refusal.isPresent()) {
       call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
       return;
@@ -134,7 +134,7 @@ public final class CoordinatorService implements RpcService {
    * there; blocks, for use by virtual threads.
    */
   public void repair(Operation.Read read) {
-    if (clockWatch.isWrong()) {
+    if (clockCheck.isWrong()) {
       return; // It would take young records for old ones.
     }
     CompletableFuture<StorageResponse> answer = new CompletableFuture<>();

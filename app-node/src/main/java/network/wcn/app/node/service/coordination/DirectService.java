@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import network.wcn.app.node.service.auth.ClientAccess;
-import network.wcn.app.node.service.membership.ClockWatch;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
@@ -56,7 +56,7 @@ public final class DirectService implements RpcService {
   private final OperatorLinks replicas;
   private final Consumer<Operation.RecordRead> repair;
   private final WallClock clock;
-  private final ClockWatch clockWatch;
+  private final ClockCheck clockCheck;
   private final Ticker ticker;
   private final Map<DirectRefusal, Metrics.Counter> refusals = new EnumMap<>(DirectRefusal.class);
   private final Metrics.Counter forwarded;
@@ -71,7 +71,7 @@ public final class DirectService implements RpcService {
       OperatorLinks replicas,
       Consumer<Operation.RecordRead> repair,
       WallClock clock,
-      ClockWatch clockWatch,
+      ClockCheck clockCheck,
       Ticker ticker,
       Metrics metrics) {
     this.views = views;
@@ -79,7 +79,7 @@ public final class DirectService implements RpcService {
     this.replicas = replicas;
     this.repair = repair;
     this.clock = clock;
-    this.clockWatch = clockWatch;
+    this.clockCheck = clockCheck;
     this.ticker = ticker;
     for (DirectRefusal reason : DirectRefusal.values()) {
       refusals.put(reason, metrics.counter("wcn_node_direct_refusals", "reason", reason.name()));
@@ -128,18 +128,18 @@ public final class DirectService implements RpcService {
   }
 
   private OptionalLong time() {
-    return clockWatch.isWrong() ? OptionalLong.empty() : OptionalLong.of(clock.unixMicros());
+    return clockCheck.isWrong() ? OptionalLong.empty() : OptionalLong.of(clock.unixMicros());
   }
 
   private void operate(InboundCall call, DirectSession session) {
     DirectRequest direct = DirectCodec.decodeRequest(call.method(), call.request());
     ClusterView view = views.view();
     DirectRights.Verdict verdict =
-        DirectRights.judge(
+        DirectRights.check(
             view,
             direct,
             namespace -> session.mayUse(view, namespace),
-            clockWatch.isWrong(),
+            clockCheck.isWrong(),
             KeyspaceSchedule.unixNanos(clock.unixMicros()));
     switch (verdict) {
       case DirectRights.Verdict.Serve(int slot, StorageRequest request) ->

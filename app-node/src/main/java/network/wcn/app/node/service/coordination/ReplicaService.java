@@ -130,7 +130,7 @@ public final class ReplicaService implements RpcService {
     call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal)));
   }
 
-  /** Lets operators pull and compare shards; nobody may write in bulk. */
+  /** Lets operators copy and compare shards; nobody may write in bulk. */
   @Override
   public void serveStream(InboundStream stream) {
     if (!stream.method().equals(StorageMethod.WRITE_DATA)) {

@@ -117,8 +117,8 @@ public final class HeartbeatExchange implements AutoCloseable {
     return witness.of(operator, nowMillis());
   }
 
-  synchronized void heardFromDatabase(OperatorId operator, Heartbeat heartbeat) {
-    witness.heard(operator, List.of(heartbeat), nowMillis());
+  synchronized void recordFromDatabase(OperatorId operator, Heartbeat heartbeat) {
+    witness.record(operator, List.of(heartbeat), nowMillis());
   }
 
   /** Calls all whose turn it is, for the operator of {@code ownSlot}. Never blocks. */

@@ -37,8 +37,8 @@ public record OwnClusterKey(ContractDataReader reader, PeerId self, Optional<Hos
 
   private static final Logger log = LoggerFactory.getLogger(OwnClusterKey.class);
 
-  public ClusterKeyCheck.Verdict judge(ContractView view) {
-    return ClusterKeyCheck.judge(
+  public ClusterKeyCheck.Verdict check(ContractView view) {
+    return ClusterKeyCheck.verdictOn(
         view,
         reader,
         locations(publicAddress.stream().flatMap(host -> host.lookUp().stream())),
@@ -52,7 +52,7 @@ public record OwnClusterKey(ContractDataReader reader, PeerId self, Optional<Hos
    * @throws StartException if the key is wrong, or unconfirmed and the server not listed
    */
   public void require(ClusterView view) {
-    switch (judge(view.contract())) {
+    switch (check(view.contract())) {
       case RIGHT -> {}
       case WRONG -> throw new StartException("The cluster key is wrong: " + ADVICE);
       case UNKNOWN -> {

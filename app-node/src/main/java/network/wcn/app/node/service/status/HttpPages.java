@@ -13,7 +13,7 @@ import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.service.Timer;
-import network.wcn.app.node.service.rewards.RewardsWatch;
+import network.wcn.app.node.service.rewards.RewardsPoller;
 
 /** Serves the HTTP pages on which operators see a node's health, metrics and status. */
 public final class HttpPages {
@@ -53,7 +53,7 @@ public final class HttpPages {
   }
 
   /** Shows stake and rewards from now on. */
-  public void show(RewardsWatch rewards) {
+  public void show(RewardsPoller rewards) {
     ofCluster.put("/status/rewards", rewards::reply);
   }
 

@@ -28,7 +28,7 @@ import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.replication.PeerClocks;
+import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.RpcTransport;
@@ -93,7 +93,7 @@ public final class NodeDoctor {
 
   /** Returns whether the listed addresses may be dialled. */
   private boolean tryClusterKey(Checkup checkup, ClusterView view) {
-    ClusterKeyCheck.Verdict verdict = adapters.ownClusterKey().judge(view.contract());
+    ClusterKeyCheck.Verdict verdict = adapters.ownClusterKey().check(view.contract());
     switch (verdict) {
       case RIGHT -> checkup.require("cluster key", true, "fits the contract's data", "");
       case WRONG ->
@@ -195,7 +195,7 @@ public final class NodeDoctor {
     List<JsonNode> told = new ArrayList<>();
     answers.forEach((slot, answer) -> {
       if (answer.has("unix_seconds")) {
-        clocks.heard(slot, answer.get("unix_seconds").asLong(), 0);
+        clocks.onTime(slot, answer.get("unix_seconds").asLong(), 0);
         told.add(answer);
       }
     });

@@ -27,7 +27,7 @@ public final class StatusPage {
   private final Function<ClusterView, OptionalInt> ownSlot;
   private final ViewSource views;
   private final Supplier<MigrationProgress> progress;
-  private final MaintenanceWatch maintenance;
+  private final MaintenanceReminder maintenance;
 
   /**
    * Connects it to its parts.
@@ -40,7 +40,7 @@ public final class StatusPage {
       Function<ClusterView, OptionalInt> ownSlot,
       ViewSource views,
       Supplier<MigrationProgress> progress,
-      MaintenanceWatch maintenance) {
+      MaintenanceReminder maintenance) {
     this.self = self;
     this.ownSlot = ownSlot;
     this.views = views;
@@ -128,7 +128,7 @@ public final class StatusPage {
             .objectNode()
             .put("phase", status.phase().name().toLowerCase(Locale.ROOT))
             .put("shards", status.shards())
-            .put("shards_done", status.fetched())
+            .put("shards_done", status.copied())
             .put("records", progress.records())
             .put("bytes", progress.bytes())
             .put("bytes_per_second", progress.bytesPerSecond());

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import network.wcn.app.base.limit.TransferPace;
-import network.wcn.app.node.service.membership.ClockWatch;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
@@ -19,7 +19,7 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.transfer.ShardTransfer;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundStream;
@@ -53,10 +53,10 @@ public final class DataRelay {
   private final RpcLink database;
   private final TransferPace pace;
   private final WallClock clock;
-  private final ClockWatch clockWatch;
+  private final ClockCheck clockCheck;
   private final Ticker ticker;
-  private final StallWatch watch;
-  private final Map<List<Integer>, Semaphore> resyncs = new ConcurrentHashMap<>();
+  private final TransferTimeouts watch;
+  private final Map<List<Integer>, Semaphore> refills = new ConcurrentHashMap<>();
 
   public DataRelay(
       ViewSource views,
@@ -64,15 +64,15 @@ public final class DataRelay {
       RpcLink database,
       TransferPace pace,
       WallClock clock,
-      ClockWatch clockWatch,
-      StallWatch watch,
+      ClockCheck clockCheck,
+      TransferTimeouts watch,
       Ticker ticker) {
     this.views = views;
     this.ownSlot = ownSlot;
     this.database = database;
     this.pace = pace;
     this.clock = clock;
-    this.clockWatch = clockWatch;
+    this.clockCheck = clockCheck;
     this.ticker = ticker;
     this.watch = watch;
   }
@@ -110,14 +110,14 @@ public final class DataRelay {
       pass(caller, frame);
     } else {
       Semaphore permits =
-          resyncs.computeIfAbsent(
+          refills.computeIfAbsent(
               view.slotsOfNode(stream.peer()),
-              _ -> new Semaphore(ShardTransfer.MAX_CONCURRENT_RESYNCS));
+              _ -> new Semaphore(ShardTransfer.MAX_CONCURRENT_REFILLS));
       if (!permits.tryAcquire()) {
         refuse(
             caller,
             Refusal.network(
-                ShardTransfer.MAX_CONCURRENT_RESYNCS + " transfers to this operator run already"));
+                ShardTransfer.MAX_CONCURRENT_REFILLS + " transfers to this operator run already"));
         return;
       }
       try {
@@ -153,7 +153,7 @@ public final class DataRelay {
     boolean isReplica = NodeRights.mayCompare(view, peer, decoded.shard());
     if (isReplica && decoded.after().isEmpty() && !decoded.listed()) {
       // Only the first request of a comparison tells the time of now.
-      clockWatch.heard(view.slotsOfNode(peer).getFirst(), decoded.nowUnixSeconds());
+      clockCheck.onTime(view.slotsOfNode(peer).getFirst(), decoded.nowUnixSeconds());
     }
     return isReplica;
   }

@@ -23,13 +23,13 @@ final class DatabaseWriter implements AutoCloseable {
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(10);
 
   private final RpcLink database;
-  private final StallWatch watch;
+  private final TransferTimeouts watch;
   private final Ticker ticker;
   private Optional<FrameStream> out = Optional.empty();
   private long count;
 
   /** Makes a writer that connects with the first record. */
-  DatabaseWriter(RpcLink database, StallWatch watch, Ticker ticker) {
+  DatabaseWriter(RpcLink database, TransferTimeouts watch, Ticker ticker) {
     this.database = database;
     this.watch = watch;
     this.ticker = ticker;
@@ -52,7 +52,7 @@ final class DatabaseWriter implements AutoCloseable {
   void end() {
     if (out.isPresent()) {
       send(out.get(), new DataItem.Done(count));
-      hear(out.get());
+      readAnswers(out.get());
     }
   }
 
@@ -66,13 +66,13 @@ final class DatabaseWriter implements AutoCloseable {
       }
     } catch (LinkException _) {
       // A database that refuses says why before it ends the call.
-      hear(to);
+      readAnswers(to);
       throw new TransferException("the operator's database ended a transfer before it was over");
     }
   }
 
   /** Reads the answer and returns if all is stored. */
-  private static void hear(FrameStream from) {
+  private static void readAnswers(FrameStream from) {
     Optional<Refusal> refusal;
     try {
       Bytes answer =

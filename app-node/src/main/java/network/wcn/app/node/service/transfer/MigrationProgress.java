@@ -7,18 +7,18 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.transfer.MigrationStatus;
 
 /**
- * Tells the status page and {@code wcn node resync} how far our operator is in copying shards.
+ * Tells the status page and {@code wcn node refill} how far our operator is in copying shards.
  *
  * @param records copied so far, or by the last copy if none is under way
  * @param bytes of their keys and values
- * @param pulling how long the copy has taken
+ * @param copying how long the copy has taken
  * @param databaseProblem why our own database fails, if it does
  */
 public record MigrationProgress(
     MigrationStatus status,
     long records,
     long bytes,
-    Duration pulling,
+    Duration copying,
     Optional<String> databaseProblem) {
   /** Of a node that has just started, and does not know yet what its database lacks. */
   public static final MigrationProgress NONE =
@@ -37,9 +37,9 @@ public record MigrationProgress(
           Duration.ZERO,
           Optional.empty());
 
-  /** Returns the progress of an operator that pulls nothing now. */
+  /** Returns the progress of an operator that copies nothing now. */
   MigrationProgress with(MigrationStatus now) {
-    return new MigrationProgress(now, records, bytes, pulling, Optional.empty());
+    return new MigrationProgress(now, records, bytes, copying, Optional.empty());
   }
 
   /** Returns why our own database or the contract fails, if one does. */
@@ -48,14 +48,14 @@ public record MigrationProgress(
   }
 
   public long bytesPerSecond() {
-    return pulling.isZero() ? 0 : Math.round(bytes / (pulling.toNanos() / 1e9));
+    return copying.isZero() ? 0 : Math.round(bytes / (copying.toNanos() / 1e9));
   }
 
   /** Returns how long the rest takes at the pace so far, once there is one. */
   public Optional<Duration> left() {
-    int left = status.shards() - status.fetched();
-    return status.fetchedNow() == 0
+    int left = status.shards() - status.copied();
+    return status.copiedNow() == 0
         ? Optional.empty()
-        : Optional.of(pulling.multipliedBy(left).dividedBy(status.fetchedNow()));
+        : Optional.of(copying.multipliedBy(left).dividedBy(status.copiedNow()));
   }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.service.NodeAdapters;
-import network.wcn.app.node.service.membership.ClockWatch;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
@@ -68,7 +68,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   private Optional<PeerId> otherDriver = Optional.empty();
   private OptionalLong migration = OptionalLong.empty();
   private Optional<ClusterView> newest = Optional.empty();
-  private long pullingSinceNanos;
+  private long copyingSinceNanos;
   private long progressLoggedNanos;
   private volatile MigrationProgress progress = MigrationProgress.NONE;
 
@@ -85,8 +85,8 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
       ClusterContract contract,
       OwnOperator operator,
       DisputedNodes disputes,
-      ClockWatch clockWatch,
-      StallWatch streams) {}
+      ClockCheck clockCheck,
+      TransferTimeouts streams) {}
 
   public MigrationService(MigrationDriver driver, Parts parts) {
     NodeAdapters adapters = parts.adapters;
@@ -152,8 +152,8 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
           Optional.of(
               new ShardCopier(linksToSources(), parts.database, pace, parts.streams, ticker));
       copier.get().follow(newest.orElseThrow());
-      pullingSinceNanos = ticker.nanos();
-      progressLoggedNanos = pullingSinceNanos;
+      copyingSinceNanos = ticker.nanos();
+      progressLoggedNanos = copyingSinceNanos;
       databaseProblem = Optional.empty();
     }
     return copier.get();
@@ -182,10 +182,10 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     try {
       while (true) {
         long now = now();
-        driver.judgeClock(parts.clockWatch.isWrong());
+        driver.onClockChecked(parts.clockCheck.isWrong());
         driver.next(now).forEach(this::carryOut);
         MigrationStatus status = driver.status(now);
-        tell(status);
+        publish(status);
         if (status.phase() == MigrationStatus.Phase.IDLE) {
           closeCopier();
         }
@@ -227,7 +227,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             complete(migration);
             return () -> driver.completed(now());
           });
-      case MigrationEffect.Pull pull -> pull(pull);
+      case MigrationEffect.Copy copy -> copy(copy);
       case MigrationEffect.Probe probe -> probe(probe);
     }
   }
@@ -257,8 +257,8 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         });
   }
 
-  private void pull(MigrationEffect.Pull effect) {
-    TransferSchedule.Fetch wanted = effect.fetch();
+  private void copy(MigrationEffect.Copy effect) {
+    TransferSchedule.Attempt wanted = effect.attempt();
     ShardCopier open = copier();
     ShardCopy copy = new ShardCopy(wanted, parts.adapters.clock().unixSeconds());
     threads.start(
@@ -266,24 +266,24 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         () -> {
           try {
             Optional<ShardCopier.Failure> failure =
-                open.fetch(wanted.shards(), copy, effect.keyspaceVersion());
+                open.copy(wanted.shards(), copy, effect.keyspaceVersion());
             return () -> ended(effect, failure);
           } catch (TransferException e) {
             return () -> {
               databaseProblem = Optional.ofNullable(e.getMessage());
-              driver.pullPostponed(effect);
+              driver.copyPostponed(effect);
             };
           }
         });
   }
 
-  private void ended(MigrationEffect.Pull pull, Optional<ShardCopier.Failure> failure) {
+  private void ended(MigrationEffect.Copy copy, Optional<ShardCopier.Failure> failure) {
     databaseProblem = Optional.empty();
     failure.ifPresentOrElse(
         failed ->
-            driver.pullMissed(
-                pull, failed.source(), failed.miss().why(), failed.miss().kind(), now()),
-        () -> driver.pulled(pull));
+            driver.copyMissed(
+                copy, failed.source(), failed.miss().why(), failed.miss().kind(), now()),
+        () -> driver.copied(copy));
   }
 
   /** What blocks and may fail; returns how to report that it did not. */
@@ -329,7 +329,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     }
   }
 
-  private void tell(MigrationStatus status) {
+  private void publish(MigrationStatus status) {
     if (status.phase() == MigrationStatus.Phase.STANDING_BY
         && !status.otherDriver().equals(otherDriver)) {
       log.atWarn()
@@ -346,7 +346,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
                     status,
                     open.records(),
                     open.bytes(),
-                    Duration.ofNanos(ticker.nanos() - pullingSinceNanos),
+                    Duration.ofNanos(ticker.nanos() - copyingSinceNanos),
                     databaseProblem))
             .orElseGet(() -> progress.with(status));
     copier.ifPresent(open -> logProgress(status, open));
@@ -354,10 +354,10 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
 
   private void logProgress(MigrationStatus status, ShardCopier open) {
     boolean isDue = ticker.nanos() - progressLoggedNanos >= PROGRESS_LOG_INTERVAL.toNanos();
-    if (isDue && status.fetched() < status.shards()) {
+    if (isDue && status.copied() < status.shards()) {
       progressLoggedNanos = ticker.nanos();
       log.atInfo()
-          .addKeyValue("shards", status.fetched())
+          .addKeyValue("shards", status.copied())
           .addKeyValue("of", status.shards())
           .addKeyValue("records", open.records())
           .addKeyValue("bytes", open.bytes())

@@ -39,17 +39,21 @@ final class ShardCopier implements AutoCloseable {
   private final ClusterLinks sources;
   private final RpcLink database;
   private final TransferPace pace;
-  private final StallWatch watch;
+  private final TransferTimeouts watch;
   private final LongAdder records = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final Ticker ticker;
   private final AtomicBoolean hasWarnedOfSweep = new AtomicBoolean();
 
-  /** Why the operator of slot {@code source} did not send its part of a fetch. */
+  /** Why the operator of slot {@code source} did not send its part of a copy. */
   record Failure(int source, Miss miss) {}
 
   ShardCopier(
-      ClusterLinks sources, RpcLink database, TransferPace pace, StallWatch watch, Ticker ticker) {
+      ClusterLinks sources,
+      RpcLink database,
+      TransferPace pace,
+      TransferTimeouts watch,
+      Ticker ticker) {
     this.sources = sources;
     this.database = database;
     this.pace = pace;
@@ -90,7 +94,7 @@ final class ShardCopier implements AutoCloseable {
    *
    * @throws TransferException if our own database fails
    */
-  Optional<Failure> fetch(ShardSet shards, ShardCopy copy, long keyspaceVersion) {
+  Optional<Failure> copy(ShardSet shards, ShardCopy copy, long keyspaceVersion) {
     for (Pass pass : copy.passes()) {
       try {
         RpcLink link = pass instanceof Pass.Copy(int slot) ? anyNodeOf(slot) : database;

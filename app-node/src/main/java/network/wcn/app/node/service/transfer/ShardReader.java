@@ -44,7 +44,7 @@ final class ShardReader {
   private final RpcLink source;
   private final long keyspaceVersion;
   private final boolean allowsIncomplete;
-  private final StallWatch watch;
+  private final TransferTimeouts watch;
   private final Ticker ticker;
 
   /** Why a source did not send a range. */
@@ -89,7 +89,7 @@ final class ShardReader {
       RpcLink source,
       long keyspaceVersion,
       boolean allowsIncomplete,
-      StallWatch watch,
+      TransferTimeouts watch,
       Ticker ticker) {
     this.source = source;
     this.keyspaceVersion = keyspaceVersion;
@@ -123,7 +123,7 @@ final class ShardReader {
     } catch (LinkException e) {
       throw new MissedException(broken(e), FAILED);
     } catch (MalformedMessageException _) {
-      return true; // The fetches will tell which shard is damaged.
+      return true; // The copies will tell which shard is damaged.
     }
   }
 

@@ -126,7 +126,7 @@ public final class TransferRecords {
       out.bool(record.stage().isRunning());
       out.bool(record.isClean());
       out.u64(record.since());
-      out.bytes(record.fetched().toBytes());
+      out.bytes(record.copied().toBytes());
     });
   }
 

@@ -16,7 +16,7 @@ import network.wcn.app.node.service.FakeReplicas;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
-import network.wcn.app.node.service.transfer.StallWatch;
+import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardId;
@@ -25,7 +25,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ComparisonSchedule;
+import network.wcn.domain.replication.comparison.ComparisonSchedule;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class AntiEntropyTest {
         () -> nowSeconds.get() * 1_000_000,
         nowNanos::get,
         pauses::add,
-        new StallWatch(AntiEntropy.TIMEOUT, nowNanos::get),
+        new TransferTimeouts(AntiEntropy.TIMEOUT, nowNanos::get),
         Metrics.none());
   }
 

@@ -33,7 +33,7 @@ import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.transfer.OwnShards;
-import network.wcn.app.node.service.transfer.StallWatch;
+import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
@@ -233,7 +233,7 @@ class ComparedDatabasesTest {
         clock,
         ticker,
         _ -> {},
-        new StallWatch(AntiEntropy.TIMEOUT, ticker),
+        new TransferTimeouts(AntiEntropy.TIMEOUT, ticker),
         metrics);
   }
 

@@ -20,7 +20,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.FakeReplicas;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.Timer;
-import network.wcn.app.node.service.membership.ClockWatch;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
@@ -55,8 +55,8 @@ class CoordinatorServiceTest {
   private final FakeReplicas replicas = new FakeReplicas();
   private final Timer timer = new Timer();
   private final Readiness readiness = new Readiness();
-  private final ClockWatch clocks =
-      new ClockWatch(TestNetwork.CLOCK, () -> 0, readiness, Metrics.none());
+  private final ClockCheck clocks =
+      new ClockCheck(TestNetwork.CLOCK, () -> 0, readiness, Metrics.none());
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final CoordinatorService service = serviceOf(replicas);
 
@@ -274,8 +274,8 @@ class CoordinatorServiceTest {
 
   @Test
   void aNodeWhoseClockIsWrongSendsClientsToOthers() {
-    clocks.heard(1, TestNetwork.NOW_SECONDS + 150);
-    clocks.heard(2, TestNetwork.NOW_SECONDS + 150);
+    clocks.onTime(1, TestNetwork.NOW_SECONDS + 150);
+    clocks.onTime(2, TestNetwork.NOW_SECONDS + 150);
 
     Refusal refusal = refusalOf(SET);
 

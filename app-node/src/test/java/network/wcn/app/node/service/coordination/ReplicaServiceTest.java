@@ -21,7 +21,7 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.app.node.service.transfer.DataRelay;
-import network.wcn.app.node.service.transfer.StallWatch;
+import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
@@ -78,7 +78,7 @@ class ReplicaServiceTest {
               new TransferPace("tx", () -> 0, Ticker.system(), _ -> {}, Metrics.none()),
               TestNetwork.CLOCK,
               TestNetwork.CLOCKS,
-              new StallWatch(Duration.ofMinutes(1), Ticker.system()),
+              new TransferTimeouts(Duration.ofMinutes(1), Ticker.system()),
               Ticker.system()),
           new Forwarder(views, new FakeReplicas(), TestNetwork.CLOCK, Metrics.none()),
           InboundCall::fail,

@@ -28,8 +28,8 @@ class StatusPageTest {
 
   private final TestNetwork network = new TestNetwork();
   private final AtomicLong nanos = new AtomicLong();
-  private final MaintenanceWatch maintenance =
-      new MaintenanceWatch(network::view, nanos::get, Metrics.none());
+  private final MaintenanceReminder maintenance =
+      new MaintenanceReminder(network::view, nanos::get, Metrics.none());
 
   private JsonNode page(MigrationProgress progress) throws IOException {
     StatusPage page =

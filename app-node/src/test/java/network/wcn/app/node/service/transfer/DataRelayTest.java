@@ -24,7 +24,7 @@ import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.ShardPage;
+import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.tck.rpc.QueuedFrames;
@@ -62,7 +62,7 @@ class DataRelayTest {
               Metrics.none()),
           () -> TestNetwork.CLOCK.unixMicros() + HOUR_MICROS,
           TestNetwork.CLOCKS,
-          new StallWatch(Duration.ofMinutes(1), nowNanos::get),
+          new TransferTimeouts(Duration.ofMinutes(1), nowNanos::get),
           nowNanos::get);
 
   private void limit(long bytesPerSecond) {
@@ -127,7 +127,7 @@ class DataRelayTest {
   }
 
   @Test
-  void operatorsFetchAgainWhatTheyHoldWhileNoMigrationRuns() {
+  void operatorsCopyAgainWhatTheyHoldWhileNoMigrationRuns() {
     assertRefused(Refusal.keyspaceVersionMismatch(), serve(NODE, 1));
     assertRefused(Refusal.unauthorized(), serve(TestNetwork.CLIENT, 0));
     add(5);
@@ -147,7 +147,7 @@ class DataRelayTest {
   }
 
   @Test
-  void onlyNodesPullAndOnlyForTheVersionThatComes() {
+  void onlyNodesCopyAndOnlyForTheVersionThatComes() {
     startMigration();
     assertRefused(Refusal.keyspaceVersionMismatch(), serve(NODE, 0));
     assertRefused(Refusal.unauthorized(), serve(TestNetwork.CLIENT, 1));

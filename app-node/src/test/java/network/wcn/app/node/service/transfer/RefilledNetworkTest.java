@@ -279,8 +279,8 @@ class RefilledNetworkTest {
     return ask(databaseKey(slot), databasePort(slot), Api.DATABASE, GET);
   }
 
-  private Resync resync(int slot, WallClock time, Ticker speed) {
-    return new Resync(
+  private Refill resync(int slot, WallClock time, Ticker speed) {
+    return new Refill(
         new TestAdapters(
             nodeSettings(slot),
             () -> rpc.transport(key(slot + 1).peerId()),
@@ -309,14 +309,14 @@ class RefilledNetworkTest {
   }
 
   @Test
-  void aResyncRefillsADatabaseWithoutANodeAndShowsWhoSentWhat()
+  void aRefillRefillsADatabaseWithoutANodeAndShowsWhoSentWhat()
       throws InterruptedException, IOException {
     startNetwork();
     StorageResponse found = StorageResponse.of(new Answer.Found(Optional.of(store())));
     nodes.get(3).shutDown();
     loseDatabase(3);
 
-    ResyncReport report = resync(3, clock, ticker).run(Duration.ofMinutes(1), _ -> {});
+    RefillReport report = resync(3, clock, ticker).run(Duration.ofMinutes(1), _ -> {});
 
     assertTrue(report.isComplete());
     assertEquals(found, get(3));
@@ -324,12 +324,12 @@ class RefilledNetworkTest {
     assertEquals(4, report.records(), "the record comes from all other operators");
     assertEquals(
         List.of("operator 0", "operator 1", "operator 2", "operator 4"),
-        report.sources().stream().map(ResyncReport.Source::name).toList());
-    int sent = report.sources().stream().mapToInt(ResyncReport.Source::shards).sum();
+        report.sources().stream().map(RefillReport.Source::name).toList());
+    int sent = report.sources().stream().mapToInt(RefillReport.Source::shards).sum();
     assertEquals(4 * ShardId.COUNT, sent);
 
     WallClock behind = () -> clock.unixMicros() - Duration.ofHours(1).toMillis() * 1_000;
-    ResyncReport again = resync(3, behind, ticker).run(Duration.ofMinutes(1), _ -> {});
+    RefillReport again = resync(3, behind, ticker).run(Duration.ofMinutes(1), _ -> {});
 
     assertEquals(4, again.records(), "a clock that is behind changes nothing");
   }
@@ -364,7 +364,7 @@ class RefilledNetworkTest {
                 target(databaseKey(slot), databasePort(slot) + 1, Api.DATABASE),
                 ClusterLinks.BULK);
         DatabaseWriter writer =
-            new DatabaseWriter(link, new StallWatch(Duration.ofMinutes(1), ticker), ticker)) {
+            new DatabaseWriter(link, new TransferTimeouts(Duration.ofMinutes(1), ticker), ticker)) {
       assertTrue(link.awaitOpen(Deadline.after(ticker, Duration.ofSeconds(20))));
       writer.take(DataItem.Frame.of(key, value));
       writer.end();
@@ -379,16 +379,16 @@ class RefilledNetworkTest {
   }
 
   @Test
-  void aResyncGoesOnWhileRecordsOfALargeShardCome() {
+  void aRefillGoesOnWhileRecordsOfALargeShardCome() {
     AtomicLong minutes = new AtomicLong();
-    Resync resync = resync(0, clock, () -> TimeUnit.MINUTES.toNanos(minutes.get()));
+    Refill resync = resync(0, clock, () -> TimeUnit.MINUTES.toNanos(minutes.get()));
 
-    ResyncReport report =
+    RefillReport report =
         resync.await(
             () -> {
               long passed = minutes.addAndGet(2);
               int missing = passed < 10 ? 1 : 0;
-              return new ResyncReport(1, missing, passed, passed, List.of(), Optional.empty());
+              return new RefillReport(1, missing, passed, passed, List.of(), Optional.empty());
             },
             Duration.ofMinutes(1),
             _ -> {});
@@ -397,14 +397,14 @@ class RefilledNetworkTest {
   }
 
   @Test
-  void aResyncEndsWhenNothingComesForAMinute() {
+  void aRefillEndsWhenNothingComesForAMinute() {
     databases.add(startDatabase(0));
     AtomicLong passed = new AtomicLong();
-    Resync resync = resync(0, clock, () -> ticker.nanos() + passed.get());
+    Refill resync = resync(0, clock, () -> ticker.nanos() + passed.get());
     List<Optional<String>> problems =
         Collections.nCopies(4, Optional.of("none of its nodes can be reached"));
 
-    ResyncReport report =
+    RefillReport report =
         resync.run(
             Duration.ZERO,
             soFar -> {
@@ -417,7 +417,7 @@ class RefilledNetworkTest {
     assertEquals(problems, problems(report));
   }
 
-  private static List<Optional<String>> problems(ResyncReport report) {
-    return report.sources().stream().map(ResyncReport.Source::problem).toList();
+  private static List<Optional<String>> problems(RefillReport report) {
+    return report.sources().stream().map(RefillReport.Source::problem).toList();
   }
 }

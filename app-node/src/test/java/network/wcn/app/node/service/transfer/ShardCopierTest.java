@@ -32,7 +32,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardTransfer;
-import network.wcn.domain.transfer.TransferSchedule.Fetch;
+import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.Miss;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.FrameStream;
@@ -100,7 +100,7 @@ class ShardCopierTest {
   private ShardCopier copier(RpcLink database) {
     Ticker ticker = Ticker.system();
     TransferPace pace = new TransferPace("rx", () -> 0, ticker, _ -> {}, Metrics.none());
-    StallWatch watch = new StallWatch(Duration.ofMinutes(1), ticker);
+    TransferTimeouts watch = new TransferTimeouts(Duration.ofMinutes(1), ticker);
     ClusterLinks nobody =
         new ClusterLinks(
             new PeerConnectionPolicy(1),
@@ -118,15 +118,15 @@ class ShardCopierTest {
   private static ShardCopy copy(ShardSet shards, OptionalInt replaced, Integer... sources) {
     ShardTransfer transfer = new ShardTransfer(shards.ranges(), replaced, List.of(1, 2, 3, 4));
     long twoDaysLater = TestNetwork.NOW_SECONDS + 2 * 86_400;
-    return new ShardCopy(new Fetch(1, transfer, List.of(sources)), twoDaysLater);
+    return new ShardCopy(new Attempt(1, transfer, List.of(sources)), twoDaysLater);
   }
 
-  private Optional<ShardReader.Miss> fetch(FrameStream source, FrameStream database) {
-    return fetch(FakeLink.streaming(source), database, SHARDS);
+  private Optional<ShardReader.Miss> copy(FrameStream source, FrameStream database) {
+    return copy(FakeLink.streaming(source), database, SHARDS);
   }
 
   /** Copies from the one operator that is enough. */
-  private Optional<ShardReader.Miss> fetch(RpcLink source, FrameStream database, ShardSet shards) {
+  private Optional<ShardReader.Miss> copy(RpcLink source, FrameStream database, ShardSet shards) {
     ShardCopy copy = copy(shards, OptionalInt.of(0), 0);
     try {
       copier(FakeLink.streaming(database))
@@ -137,9 +137,9 @@ class ShardCopierTest {
     }
   }
 
-  private void assertNotFetched(String why, QueuedFrames source) {
+  private void assertNotCopied(String why, QueuedFrames source) {
     QueuedFrames database = sending(STORED);
-    String problem = fetch(source, database).orElseThrow().why();
+    String problem = copy(source, database).orElseThrow().why();
     assertTrue(problem.contains(why), problem);
     assertFalse(database.isFinished(), "the database was told that this is all");
     assertTrue(source.isClosed());
@@ -180,7 +180,7 @@ class ShardCopierTest {
   void recordsGoIntoTheDatabaseAsTheyCameAndTheEndIsHeard() {
     QueuedFrames source = sendingAllAnd(item(new DataItem.Done(3)));
     QueuedFrames database = sending(STORED);
-    assertEquals(Optional.empty(), fetch(source, database));
+    assertEquals(Optional.empty(), copy(source, database));
     assertEquals(
         List.of(
             DataTransferCodec.encodeRequest(
@@ -199,7 +199,7 @@ class ShardCopierTest {
         fetcher.orElseThrow().bytes());
   }
 
-  /** Fetches shards 3 and 5 from a source that cannot select them, and holds {@code records}. */
+  /** Copies shards 3 and 5 from a source that cannot select them, and holds {@code records}. */
   private List<ReadDataRequest> requestsForOddShards(
       QueuedFrames database, DataItem.Frame... records) {
     List<QueuedFrames> calls = new ArrayList<>();
@@ -214,7 +214,7 @@ class ShardCopierTest {
           return calls.getLast();
         });
 
-    assertEquals(Optional.empty(), fetch(source, database, ODD));
+    assertEquals(Optional.empty(), copy(source, database, ODD));
 
     return calls.stream()
         .map(call -> DataTransferCodec.decodeRequest(call.sent().getFirst()))
@@ -257,26 +257,26 @@ class ShardCopierTest {
         DataTransferCodec.encodeMessage(
             new ReadDataMessage.Refused(Refusal.keyspaceVersionMismatch()));
     QueuedFrames database = sending(STORED);
-    String problem = fetch(sending(refusal), database).orElseThrow().why();
+    String problem = copy(sending(refusal), database).orElseThrow().why();
     assertTrue(problem.contains("only while a migration runs"), problem);
     assertFalse(database.isClosed(), "the database was asked for nothing");
   }
 
   @Test
-  void whatEndsBeforeItSaysSoIsNotFetched() {
-    assertNotFetched("ended too early", sendingAllAnd());
-    assertNotFetched("ended too early", sending());
-    assertNotFetched("the connection broke", sendingAllAnd().breaking());
+  void whatEndsBeforeItSaysSoIsNotCopied() {
+    assertNotCopied("ended too early", sendingAllAnd());
+    assertNotCopied("ended too early", sending());
+    assertNotCopied("the connection broke", sendingAllAnd().breaking());
   }
 
   @Test
-  void whatMissesRecordsIsNotFetched() {
-    assertNotFetched("announced 4 records and sent 3", sendingAllAnd(item(new DataItem.Done(4))));
+  void whatMissesRecordsIsNotCopied() {
+    assertNotCopied("announced 4 records and sent 3", sendingAllAnd(item(new DataItem.Done(4))));
   }
 
   @Test
-  void aSourceWhoseDatabaseFailsIsNotFetched() {
-    assertNotFetched(
+  void aSourceWhoseDatabaseFailsIsNotCopied() {
+    assertNotCopied(
         "the disk fails",
         sendingAllAnd(
             DataTransferCodec.encodeMessage(
@@ -284,9 +284,9 @@ class ShardCopierTest {
   }
 
   @Test
-  void nonsenseIsNotFetched() {
-    assertNotFetched("cannot be read", sendingAllAnd(Bytes.fromHex("0909")));
-    assertNotFetched("before it said", sending(item(new DataItem.Done(0))));
+  void nonsenseIsNotCopied() {
+    assertNotCopied("cannot be read", sendingAllAnd(Bytes.fromHex("0909")));
+    assertNotCopied("before it said", sending(item(new DataItem.Done(0))));
     DataItem.Frame record = RECORDS.getFirst();
     Bytes cut = record.value().slice(0, 3);
     for (DataItem.Frame damaged :
@@ -294,7 +294,7 @@ class ShardCopierTest {
             new DataItem.Frame(record.table(), record.key(), cut),
             new DataItem.Frame(record.table(), cut, record.value()))) {
       QueuedFrames database = sending(STORED);
-      String problem = fetch(sending(accepted(), item(damaged)), database).orElseThrow().why();
+      String problem = copy(sending(accepted(), item(damaged)), database).orElseThrow().why();
       assertTrue(problem.contains("cannot be read"), problem);
       assertEquals(List.of(), database.sent());
     }
@@ -304,7 +304,7 @@ class ShardCopierTest {
   void recordsOfOtherShardsAreNotHandedOn() {
     QueuedFrames database = sending(STORED);
     String problem =
-        fetch(sending(accepted(), item(OF_ANOTHER_SHARD)), database).orElseThrow().why();
+        copy(sending(accepted(), item(OF_ANOTHER_SHARD)), database).orElseThrow().why();
     assertTrue(problem.contains("of another shard"), problem);
     assertEquals(List.of(), database.sent());
   }
@@ -324,16 +324,15 @@ class ShardCopierTest {
     QueuedFrames atOnce = sending(refusal).takingOnly(1);
     TransferException early =
         assertThrows(
-            TransferException.class,
-            () -> fetch(sendingAllAnd(item(new DataItem.Done(3))), atOnce));
+            TransferException.class, () -> copy(sendingAllAnd(item(new DataItem.Done(3))), atOnce));
     assertTrue(early.toString().contains("the disk is full"), early::toString);
     TransferException late =
         assertThrows(
             TransferException.class,
-            () -> fetch(sendingAllAnd(item(new DataItem.Done(3))), sending(refusal)));
+            () -> copy(sendingAllAnd(item(new DataItem.Done(3))), sending(refusal)));
     assertTrue(late.toString().contains("the disk is full"), late::toString);
     assertThrows(
         TransferException.class,
-        () -> fetch(sendingAllAnd(item(new DataItem.Done(3))), sending().breaking()));
+        () -> copy(sendingAllAnd(item(new DataItem.Done(3))), sending().breaking()));
   }
 }

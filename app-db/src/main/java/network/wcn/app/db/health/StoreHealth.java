@@ -1,0 +1,251 @@
+package network.wcn.app.db.health;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import network.wcn.app.base.disk.DiskWatchdog;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.StoreListener;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.SpaceUse;
+import network.wcn.port.storage.StoreException;
+import network.wcn.port.thread.FatalErrors;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches a database's disk, and refuses writes while it is full or failing. Meanwhile the server
+ * is not ready and says why, but still answers reads if it can.
+ *
+ * <p>Writes are refused before the disk is full, because engines need some space to clean up and to
+ * open. A thread checks the free space once a second, with the engine's {@link SpaceUse}. While the
+ * disk is full, the {@link Reclaimer} frees what has expired. While there is a problem, it tests
+ * every five seconds whether it is gone: it writes a file, then a {@linkplain CheckedStore#probe
+ * probe} through the engine. If only the engine fails, it is opened again. The thread also asks the
+ * engine for errors of its background work, so that damage is reported before a client reads it.
+ * Damage lasts until the store is replaced, because no test can show that it is gone. Calls that do
+ * not return are reported by a {@link DiskWatchdog}.
+ */
+public final class StoreHealth implements StoreListener, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
+  private static final long POLL_INTERVAL_SECONDS = 1;
+
+  /** With less free space the disk would be full again at once. */
+  private static final long MIN_FREE_BYTES_TO_RESUME = 8L << 20;
+
+  private static final long UNKNOWN_FREE_BYTES = Long.MAX_VALUE / 2;
+
+  private final Disk disk;
+  private final long reserveBytes;
+  private final Readiness readiness;
+  private final DiskWatchdog watchdog;
+  private final Reclaimer reclaimer;
+  private final Troubles troubles;
+  private final Metrics.Counter reopenings;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("store-watch").daemon().factory());
+  private volatile boolean isReserveTouched;
+
+  /** Makes a watch; writes leave {@code reserveBytes} of the disk alone. */
+  public StoreHealth(
+      Path directory, long reserveBytes, Readiness readiness, Metrics metrics, Ticker ticker) {
+    this(
+        Disk.of(directory),
+        reserveBytes,
+        readiness,
+        metrics,
+        ticker,
+        run -> Thread.ofPlatform().name("store-reclaim").daemon().start(run));
+  }
+
+  StoreHealth(
+      Disk disk,
+      long reserveBytes,
+      Readiness readiness,
+      Metrics metrics,
+      Ticker ticker,
+      Executor reclaiming) {
+    this.disk = disk;
+    this.reclaimer = new Reclaimer(reclaiming, ticker, metrics);
+    this.reserveBytes = reserveBytes;
+    this.readiness = readiness;
+    this.troubles = new Troubles(readiness, metrics, ticker);
+    this.watchdog = new DiskWatchdog(readiness, metrics, ticker);
+    this.reopenings = metrics.counter("wcn_db_store_reopenings");
+  }
+
+  /** Returns what times the calls to the disk; the caller starts and closes it. */
+  public DiskWatchdog watchdog() {
+    return watchdog;
+  }
+
+  /** Begins to watch {@code store}. Problems from its opening are known when this returns. */
+  public void start(RestorableStore store) {
+    CheckedStore watched = CheckedStore.of(store);
+    checkBackground(watched);
+    Future<?> _ =
+        thread.scheduleWithFixedDelay(
+            FatalErrors.reporting(() -> lookOnce(watched)),
+            0,
+            POLL_INTERVAL_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  /** Runs another check every second, until this watch is closed. */
+  public void alsoRun(Runnable check) {
+    Future<?> _ =
+        thread.scheduleWithFixedDelay(
+            FatalErrors.reporting(check),
+            POLL_INTERVAL_SECONDS,
+            POLL_INTERVAL_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  private void lookOnce(CheckedStore store) {
+    try {
+      look(store);
+    } catch (RuntimeException bug) {
+      log.error("The watch over the store failed for no known reason", bug);
+    }
+  }
+
+  /** Checks the disk and the store once, and runs a test if one is due. */
+  void look(CheckedStore store) {
+    checkBackground(store);
+    long usable = usableBytes().orElse(UNKNOWN_FREE_BYTES);
+    SpaceUse use = spaceUse(store);
+    long room = use.roomBytes(usable);
+    isReserveTouched = room < reserveBytes;
+    if (isReserveTouched) {
+      troubles.met(Unready.DISK_FULL, reserveTouched());
+    }
+    boolean isFull = room < Math.max(reserveBytes, MIN_FREE_BYTES_TO_RESUME);
+    if (isFull && troubles.stands(Unready.DISK_FULL) && usable > use.unflushedBytes()) {
+      reclaim(store);
+    }
+    if (troubles.beginTest(isFull)) {
+      // With all its room inside its own files, the engine can write although a test file cannot.
+      boolean isRoomInside = !isFull && usable < MIN_FREE_BYTES_TO_RESUME;
+      troubles.finishTest(
+          (isRoomInside || diskWrites()) && (works(store) || worksOnceReopened(store)));
+    }
+  }
+
+  private static SpaceUse spaceUse(CheckedStore store) {
+    try {
+      return store.spaceUse().get();
+    } catch (StoreException _) {
+      return SpaceUse.NONE; // The store is closed, or has reported the fault.
+    }
+  }
+
+  /** An engine that ran out of space may refuse all further work until it is opened again. */
+  private void reclaim(CheckedStore store) {
+    if (reclaimer.takeFailure() && diskWrites() && !works(store)) {
+      boolean _ = worksOnceReopened(store);
+    }
+    reclaimer.startIfDue(store.reclaim());
+  }
+
+  private static void checkBackground(CheckedStore store) {
+    try {
+      store.checkBackground().run();
+    } catch (StoreException fault) {
+      log.atDebug().setCause(fault).log("The store's own work has failed"); // reported already
+    }
+  }
+
+  private OptionalLong usableBytes() {
+    try {
+      return OptionalLong.of(disk.usableBytes());
+    } catch (IOException e) {
+      log.atDebug().setCause(e).log("The free space is unknown");
+      return OptionalLong.empty();
+    }
+  }
+
+  private StoreException reserveTouched() {
+    return new StoreException(
+        StoreException.Kind.DISK_FULL,
+        "less than %,d MiB of the disk are free, which writes leave alone (STORAGE_FREE_RESERVE_BYTES)"
+            .formatted(reserveBytes >> 20));
+  }
+
+  private boolean diskWrites() {
+    try {
+      disk.tryWriting();
+      return true;
+    } catch (NoSuchFileException _) {
+      return true; // Opening the store again puts its directory back.
+    } catch (IOException e) {
+      log.atDebug().setCause(e).log("The disk still fails");
+      return false;
+    }
+  }
+
+  private static boolean works(CheckedStore store) {
+    try {
+      store.probe().run();
+      return true;
+    } catch (StoreException fault) {
+      log.atDebug().setCause(fault).log("The store still fails");
+      return false;
+    }
+  }
+
+  private boolean worksOnceReopened(CheckedStore store) {
+    try {
+      store.reopen().run();
+    } catch (StoreException | IllegalStateException failure) {
+      log.atWarn().setCause(failure).log("The store cannot be opened anew yet");
+      return false;
+    }
+    reopenings.increment();
+    troubles.restartTest();
+    return works(store);
+  }
+
+  @Override
+  public void writing() {
+    if (isReserveTouched) {
+      throw reserveTouched();
+    }
+  }
+
+  @Override
+  public <T> T timed(String what, Supplier<T> call) {
+    return watchdog.timed(what, call);
+  }
+
+  @Override
+  public void failed(StoreException fault) {
+    troubles.failed(fault);
+  }
+
+  @Override
+  public void replaced() {
+    troubles.passAll();
+  }
+
+  @Override
+  public void restoring(boolean holds) {
+    readiness.set(Unready.RESTORING, holds);
+  }
+
+  /** Ends the thread, once what it tries is over; a second call does nothing. */
+  @Override
+  public void close() {
+    thread.close();
+  }
+}

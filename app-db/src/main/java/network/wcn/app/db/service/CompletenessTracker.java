@@ -1,0 +1,98 @@
+package network.wcn.app.db.service;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.transfer.Completeness;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes on what bears on a database's {@link Completeness}, and shows that in {@code
+ * /health/ready}. Time decides only what is shown. Safe for use by several threads.
+ *
+ * <p>A database that no node has used yet is ready, so that a script can wait for it before it
+ * starts the nodes.
+ *
+ * @see "docs/runbooks.md#refilling-a-database"
+ */
+final class CompletenessTracker implements FillListener {
+  private static final Logger log = LoggerFactory.getLogger(CompletenessTracker.class);
+
+  /** If nothing comes for this long, the database is shown as unfilled. */
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
+
+  private final MissingShardsFile file;
+  private final Readiness readiness;
+  private final Ticker ticker;
+  private volatile boolean isInUse;
+  private volatile Optional<Deadline> refillingUntil = Optional.empty();
+
+  /** What the latest report of a node left missing. */
+  private MissingShards reported = MissingShards.NONE;
+
+  CompletenessTracker(MissingShardsFile file, Readiness readiness, Ticker ticker) {
+    this.file = file;
+    this.readiness = readiness;
+    this.ticker = ticker;
+  }
+
+  @Override
+  public void requested(OptionalLong keyspaceVersion) {
+    if (!file.completeness().votes()) {
+      isInUse = true;
+      keyspaceVersion.ifPresent(file::noteRequest);
+    }
+  }
+
+  @Override
+  public void imported() {
+    refillingUntil = Optional.of(Deadline.after(ticker, MAX_SILENCE));
+  }
+
+  @Override
+  public void referenceTransferEnded() {
+    file.noteReferenceTransfer();
+  }
+
+  /** Notes what a node of the operator says, and returns what is missing now. */
+  synchronized MissingShards report(MissingShards known) {
+    MissingShards missing = file.merge(known);
+    if (!missing.equals(reported)) {
+      reported = missing;
+      imported();
+    }
+    isInUse = true;
+    show();
+    return missing;
+  }
+
+  /** Brings the server's readiness up to date. */
+  synchronized void show() {
+    Completeness now = file.completeness();
+    boolean isFilling = refillingUntil.filter(end -> !end.hasPassed(ticker)).isPresent();
+    boolean refuses = isInUse && !now.votes();
+    boolean isUnfilled = refuses && !isFilling;
+    if (isUnfilled && !readiness.reasons().contains(Unready.UNFILLED)) {
+      log.atWarn()
+          .addKeyValue("shards", file.count())
+          .addKeyValue("advice", Unready.UNFILLED.advice())
+          .log("The database refuses reads, and is not being filled");
+    }
+    readiness.set(Unready.REFILLING, refuses && isFilling);
+    readiness.set(Unready.UNFILLED, isUnfilled);
+    readiness.note(
+        "data",
+        switch (now.state()) {
+          case COMPLETE -> Optional.empty();
+          case RELEASED -> Optional.of("released");
+          case NEW, UNDECIDED, INCOMPLETE -> Optional.of("incomplete");
+        });
+  }
+}

@@ -1,0 +1,160 @@
+package network.wcn.app.node.service.instance;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.ClaimAnswer.Verdict;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.thread.FatalErrors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a node's claims at its database, opens and closes the {@link DatabaseGate} by the answers,
+ * and shows them in {@code /health/ready}.
+ */
+public final class DatabaseGateKeeper implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(DatabaseGateKeeper.class);
+  private static final Duration INTERVAL =
+      Duration.ofMillis(DatabaseInstance.CLAIM_INTERVAL_MILLIS);
+  private static final Duration INTERVAL_WHILE_WAITING = Duration.ofMillis(100);
+
+  private final ClusterTracker views;
+  private final OwnOperator operator;
+  private final DatabaseClaims claims;
+  private final HeartbeatExchange exchange;
+  private final DatabaseGate gate;
+  private final Readiness readiness;
+  private final Thread thread =
+      Thread.ofVirtual().name("database-watch").unstarted(FatalErrors.reporting(this::run));
+
+  /** Whether the database has not known claims, and is not asked again while it serves. */
+  private boolean lacksClaims;
+
+  private volatile Verdict verdict = Verdict.ACCEPTED;
+
+  public DatabaseGateKeeper(
+      ClusterTracker views,
+      OwnOperator operator,
+      DatabaseClaims claims,
+      HeartbeatExchange exchange,
+      DatabaseGate gate,
+      Readiness readiness,
+      Metrics metrics) {
+    this.views = views;
+    this.operator = operator;
+    this.claims = claims;
+    this.exchange = exchange;
+    this.gate = gate;
+    this.readiness = readiness;
+    metrics.gauge(
+        "wcn_node_database_refused",
+        () -> verdict == Verdict.WRONG_OWNER ? 1 : 0,
+        "reason",
+        Unready.WRONG_DIRECTORY.text());
+    metrics.gauge(
+        "wcn_node_database_refused",
+        () -> verdict == Verdict.TWIN ? 1 : 0,
+        "reason",
+        Unready.TWIN_DATABASE.text());
+  }
+
+  public void start() {
+    readiness.set(Unready.DB_UNCONFIRMED, operator.mayServe(views.view()));
+    views.follow((_, _) -> gate.noteChange());
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        gate.awaitChange(look() ? INTERVAL : INTERVAL_WHILE_WAITING);
+      }
+    } catch (InterruptedException _) {
+      // Closed: nothing is left to do.
+    }
+  }
+
+  /** Returns false while the node waits for its database or for first answers. */
+  private boolean look() {
+    ClusterView view = views.view();
+    boolean mayServe = operator.mayServe(view);
+    if (!mayServe) {
+      gate.admit(OptionalLong.empty());
+    }
+    boolean isConnected = claims.isConnected();
+    if (isConnected && !(lacksClaims && gate.isOpen())) {
+      try {
+        claim(view, mayServe);
+      } catch (LinkException fault) {
+        log.atDebug().addKeyValue("kind", fault.kind()).log("The database did not answer a claim");
+      }
+    }
+    operator.slotIn(view).ifPresent(slot -> exchange.round(view, slot));
+    boolean isWaiting = mayServe && !gate.isOpen() && verdict == Verdict.ACCEPTED;
+    readiness.set(Unready.DB_UNCONFIRMED, isWaiting);
+    return isConnected && !isWaiting;
+  }
+
+  private void claim(ClusterView view, boolean mayServe) {
+    Optional<OperatorId> own = operator.idIn(view);
+    Claim.Purpose purpose = own.map(exchange::purposeFor).orElse(Claim.Purpose.CHECK);
+    Optional<ClaimAnswer> answered =
+        claims.make(own, purpose, own.map(exchange::known).orElse(List.of()));
+    lacksClaims = answered.isEmpty();
+    if (answered.isEmpty()) {
+      // If it does know claims, it refuses this run, and is asked again.
+      show(Verdict.ACCEPTED, Optional.empty());
+      operator.ofDatabase(Optional.empty());
+      gate.admit(mayServe ? OptionalLong.of(DatabaseInstance.NO_RUN) : OptionalLong.empty());
+      return;
+    }
+    ClaimAnswer answer = answered.get();
+    operator.ofDatabase(claims.operator(answer));
+    if (!operator.idIn(view).equals(own)) {
+      gate.admit(OptionalLong.empty());
+      return; // The directory has told whose node this is: the next claim says so.
+    }
+    own.ifPresent(
+        id -> answer.heartbeat().ifPresent(latest -> exchange.recordFromDatabase(id, latest)));
+    show(answer.verdict(), claims.problem(answer, own));
+    boolean isChecked = own.isEmpty() || purpose != Claim.Purpose.CHECK;
+    boolean opens = mayServe && isChecked && answer.verdict() == Verdict.ACCEPTED;
+    gate.admit(opens ? OptionalLong.of(answer.run()) : OptionalLong.empty());
+  }
+
+  private void show(Verdict now, Optional<String> problem) {
+    if (now != verdict) {
+      problem.ifPresent(reason ->
+          log.atError()
+              .addKeyValue("reason", reason)
+              .addKeyValue(
+                  "advice",
+                  (now == Verdict.TWIN ? Unready.TWIN_DATABASE : Unready.WRONG_DIRECTORY).advice())
+              .log("The node does not use its database"));
+    }
+    verdict = now;
+    // In this order, so that the node is never ready in between.
+    if (now == Verdict.ACCEPTED && !gate.isOpen() && operator.mayServe(views.view())) {
+      readiness.set(Unready.DB_UNCONFIRMED, true);
+    }
+    readiness.set(Unready.WRONG_DIRECTORY, now == Verdict.WRONG_OWNER);
+    readiness.set(Unready.TWIN_DATABASE, now == Verdict.TWIN);
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

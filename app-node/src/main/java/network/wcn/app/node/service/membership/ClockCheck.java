@@ -1,0 +1,82 @@
+package network.wcn.app.node.service.membership;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.domain.replication.admission.PeerClocks;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices when this node's clock is wrong, by the time that other operators' nodes tell when they
+ * compare replicas. The node then neither serves clients nor changes data by itself, since it would
+ * misjudge which records have expired. Safe for use by several threads.
+ */
+public final class ClockCheck {
+  private static final Logger log = LoggerFactory.getLogger(ClockCheck.class);
+
+  private final WallClock clock;
+  private final Ticker ticker;
+  private final Readiness readiness;
+
+  @GuardedBy("this")
+  private final PeerClocks peers = new PeerClocks();
+
+  private volatile Verdict verdict = new Verdict(0, false);
+
+  /** What was found for a clock that showed {@code startSeconds} when the ticker was at 0. */
+  private record Verdict(long startSeconds, boolean isWrong) {}
+
+  public ClockCheck(WallClock clock, Ticker ticker, Readiness readiness, Metrics metrics) {
+    this.clock = clock;
+    this.ticker = ticker;
+    this.readiness = readiness;
+    metrics.gauge("wcn_node_clock_behind_seconds", this::secondsBehind);
+  }
+
+  private synchronized long secondsBehind() {
+    return peers.secondsBehind(clock.unixSeconds(), tickerSeconds());
+  }
+
+  private long tickerSeconds() {
+    return Duration.ofNanos(ticker.nanos()).toSeconds();
+  }
+
+  /** Notes the time that a node of another operator has told just now. */
+  public synchronized void onTime(int slot, long unixSeconds) {
+    peers.onTime(slot, unixSeconds, tickerSeconds());
+    update();
+  }
+
+  /** Returns whether the clock is wrong, as far as it is known. */
+  public boolean isWrong() {
+    Verdict last = verdict;
+    return last.startSeconds == startSeconds() ? last.isWrong : update();
+  }
+
+  private long startSeconds() {
+    return clock.unixSeconds() - tickerSeconds();
+  }
+
+  private synchronized boolean update() {
+    long startSeconds = startSeconds();
+    boolean wasWrong = verdict.isWrong;
+    boolean isWrong = peers.isOwnWrong(startSeconds, 0);
+    verdict = new Verdict(startSeconds, isWrong);
+    if (isWrong != wasWrong) {
+      readiness.set(Unready.CLOCK_WRONG, isWrong);
+      if (isWrong) {
+        log.atError()
+            .addKeyValue("seconds_behind", secondsBehind())
+            .log("This machine's clock is wrong, by those of the other operators: set it right");
+      } else {
+        log.info("This machine's clock is right again");
+      }
+    }
+    return isWrong;
+  }
+}

@@ -1,0 +1,185 @@
+package network.wcn.app.node.service.rewards;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.base.incentive.OracleClient;
+import network.wcn.app.base.incentive.RewardSummary;
+import network.wcn.app.node.RewardsSettings;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Claim;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.OperatorRegistry;
+import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.RunningEpoch;
+import network.wcn.domain.incentive.Scores;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads stake and rewards now and then, for the status page, the metrics and the choice of peers.
+ * It has a thread and a connection of its own, and keeps what it last knew if they fail: nothing
+ * here can keep a node from serving.
+ */
+public final class RewardsPoller implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(RewardsPoller.class);
+
+  private final RewardsSettings settings;
+  private final Supplier<IncentiveContracts> connector;
+  private final Ticker ticker;
+  private final Thread thread = Thread.ofVirtual().name("rewards").unstarted(this::watch);
+  private volatile Supplier<Optional<OperatorId>> ownOperator = Optional::empty;
+  private volatile Optional<RewardSummary> summary = Optional.empty();
+  private volatile Map<OperatorId, Double> stakeWeights = Map.of();
+  private volatile long readNanos;
+
+  /**
+   * @param connector opens a connection, which is closed after each look
+   */
+  public RewardsPoller(
+      RewardsSettings settings, Supplier<IncentiveContracts> connector, Ticker ticker) {
+    this.settings = settings;
+    this.connector = connector;
+    this.ticker = ticker;
+    this.readNanos = ticker.nanos();
+  }
+
+  /** Begins to look, if the settings name a contract. */
+  public void start(Supplier<Optional<OperatorId>> operator, Metrics metrics) {
+    if (settings.isOn()) {
+      ownOperator = operator;
+      register(metrics);
+      thread.start();
+    }
+  }
+
+  private void register(Metrics metrics) {
+    metrics.gauge("wcn_rewards_age_seconds", () -> (ticker.nanos() - readNanos) / 1e9);
+    metrics.gauge("wcn_stake_weight", known(own -> tokens(own.lock().weightAt(own.now()))));
+    metrics.gauge("wcn_stake_min_weight", known(own -> tokens(own.minStakeWeight())));
+    metrics.gauge(
+        "wcn_stake_sufficient_seconds",
+        known(own ->
+            own.firstEpochBelowMinimum()
+                .map(epoch -> (double) (epoch.start() - own.now()))
+                .orElse(Double.POSITIVE_INFINITY)));
+    metrics.gauge(
+        "wcn_rewards_claimable_tokens",
+        known(own -> tokens(Claim.total(own.due()))),
+        "kind",
+        "performance");
+    metrics.gauge(
+        "wcn_rewards_claimable_tokens",
+        known(own -> tokens(own.stakingClaimable())),
+        "kind",
+        "staking");
+    metrics.gauge(
+        "wcn_rewards_score_ratio",
+        known(own ->
+            own.week()
+                .flatMap(RunningEpoch::scoreBps)
+                .map(bps -> (double) bps / Scores.MAX_BPS)
+                .orElse(Double.NaN)));
+    metrics.gauge(
+        "wcn_rewards_missed_seconds",
+        known(own ->
+            own.week()
+                .flatMap(RunningEpoch::uptime)
+                .map(uptime -> (double) uptime.unitsDown() * Epoch.UNIT_SECONDS)
+                .orElse(Double.NaN)));
+  }
+
+  private DoubleSupplier known(ToDoubleFunction<RewardSummary> value) {
+    return () -> summary.map(value::applyAsDouble).orElse(Double.NaN);
+  }
+
+  private static double tokens(BigInteger wei) {
+    return Tokens.decimal(wei).doubleValue();
+  }
+
+  private void watch() {
+    try {
+      while (true) {
+        look();
+        Thread.sleep(settings.interval());
+      }
+    } catch (InterruptedException _) {
+      // The node shuts down.
+    }
+  }
+
+  private void look() {
+    try (IncentiveContracts contracts = connector.get()) {
+      Optional<OracleClient> oracle = settings.oracle().map(OracleClient::new);
+      summary =
+          settings
+              .stakingAccount()
+              .or(ownOperator)
+              .map(account -> RewardSummary.read(contracts, account, oracle));
+      stakeWeights = readStakeWeights(contracts);
+      readNanos = ticker.nanos();
+    } catch (RuntimeException e) {
+      log.atWarn().addKeyValue("reason", e.getMessage()).log("Stake and rewards could not be read");
+    }
+  }
+
+  private static Map<OperatorId, Double> readStakeWeights(IncentiveContracts contracts) {
+    long now = contracts.now();
+    return contracts
+        .performance()
+        .map(PerformanceReader::registry)
+        .orElse(OperatorRegistry.EMPTY)
+        .active()
+        .stream()
+        .collect(
+            Collectors.toUnmodifiableMap(
+                RegisteredOperator::clusterAddress,
+                operator -> tokens(contracts.staking().weightAt(operator.owner(), now))));
+  }
+
+  /** Returns the stake weight of an operator of the cluster, in tokens; 0 if none is known. */
+  public double stakeWeight(OperatorId operator) {
+    return stakeWeights.getOrDefault(operator, 0.0);
+  }
+
+  /** Returns the page {@code /status/rewards}. */
+  public HttpReply reply() {
+    if (!settings.isOn()) {
+      return HttpReply.json(404, "{\"error\":\"REWARDS_CONTRACT_ADDRESS is not set\"}\n");
+    }
+    return summary
+        .map(own ->
+            HttpReply.json(
+                200,
+                Json.MAPPER.valueToTree(
+                        own.json()
+                            .put(
+                                "age_seconds",
+                                TimeUnit.NANOSECONDS.toSeconds(ticker.nanos() - readNanos)))
+                    + "\n"))
+        .orElseGet(
+            () -> HttpReply.json(503, "{\"error\":\"the contracts have not been read yet\"}\n"));
+  }
+
+  /** Loaded with the first page only, since that takes time. */
+  private static final class Json {
+    static final ObjectMapper MAPPER = new ObjectMapper();
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

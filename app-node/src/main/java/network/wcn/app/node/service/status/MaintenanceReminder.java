@@ -1,0 +1,65 @@
+package network.wcn.app.node.service.status;
+
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns once an hour while an operator keeps the maintenance permit: nobody else can maintain, and
+ * no migration can start, until it is given back.
+ */
+public final class MaintenanceReminder {
+  private static final Logger log = LoggerFactory.getLogger(MaintenanceReminder.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration REMINDER = Duration.ofHours(1);
+
+  private final ViewSource views;
+  private final Ticker ticker;
+  private volatile Optional<Permit> permit = Optional.empty();
+  private long warnings;
+
+  /** A permit that is taken, and when this node first saw it. */
+  private record Permit(OperatorId holder, long sinceNanos) {}
+
+  public MaintenanceReminder(ViewSource views, Ticker ticker, Metrics metrics) {
+    this.views = views;
+    this.ticker = ticker;
+    metrics.gauge("wcn_node_maintenance_seconds", () -> age().toSeconds());
+  }
+
+  /** Looks now, and from then on once a second. */
+  public void start(Timer timer) {
+    look();
+    timer.every(POLL_INTERVAL, this::look);
+  }
+
+  /** Returns how long the present holder has had the permit, as far as this node knows. */
+  Duration age() {
+    return permit
+        .map(taken -> Duration.ofNanos(ticker.nanos() - taken.sinceNanos()))
+        .orElse(Duration.ZERO);
+  }
+
+  void look() {
+    Optional<OperatorId> holder = views.view().maintenance();
+    if (!holder.equals(permit.map(Permit::holder))) {
+      permit = holder.map(id -> new Permit(id, ticker.nanos()));
+      warnings = 0;
+    }
+    if (age().dividedBy(REMINDER) > warnings) {
+      warnings++;
+      log.atWarn()
+          .addKeyValue("operator", holder.orElseThrow())
+          .addKeyValue("hours", warnings)
+          .log(
+              "The maintenance permit was not given back yet. If that was forgotten: wcn operator"
+                  + " maintenance finish, or as the owner wcn admin maintenance finish");
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package network.wcn.app.node.service.status;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.OperatorLink;
+import network.wcn.app.node.service.membership.OperatorLinks;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.Isolation;
+import network.wcn.domain.transfer.MigrationStatus;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks every second whether a node can serve clients, for its health page and metrics. */
+public final class NodeHealth {
+  private static final Logger log = LoggerFactory.getLogger(NodeHealth.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(50);
+
+  private final PeerId self;
+  private final ClusterTracker tracker;
+  private final OperatorLinks replicas;
+  private final OperatorLink database;
+  private final Readiness readiness;
+  private final Duration viewMaxAge;
+  private final Isolation isolation;
+  private final Supplier<MigrationStatus> copying;
+  private final Ticker ticker;
+  private volatile Isolation.State state = Isolation.State.NORMAL;
+
+  public NodeHealth(
+      PeerId self,
+      ClusterTracker tracker,
+      OperatorLinks replicas,
+      OperatorLink database,
+      Readiness readiness,
+      Duration viewMaxAge,
+      Isolation isolation,
+      Supplier<MigrationStatus> copying,
+      Ticker ticker,
+      Metrics metrics) {
+    this.self = self;
+    this.tracker = tracker;
+    this.replicas = replicas;
+    this.database = database;
+    this.readiness = readiness;
+    this.viewMaxAge = viewMaxAge;
+    this.isolation = isolation;
+    this.copying = copying;
+    this.ticker = ticker;
+    metrics.gauge("wcn_isolated", () -> state == Isolation.State.ISOLATED ? 1 : 0);
+    metrics.gauge("wcn_degraded", () -> state == Isolation.State.NORMAL ? 0 : 1);
+  }
+
+  /** Looks now, and from then on regularly. */
+  public void start(Timer timer) {
+    timer.every(POLL_INTERVAL, this::look);
+    lookUntilReady(timer);
+  }
+
+  private void lookUntilReady(Timer timer) {
+    look();
+    if (!readiness.reasons().isEmpty()) {
+      timer.after(STARTUP_POLL_INTERVAL, () -> lookUntilReady(timer));
+    }
+  }
+
+  private void look() {
+    ClusterView view = tracker.view();
+    boolean isListed = view.isNode(self);
+    // Other operators turn away a node that the contract does not list: it has nobody to reach.
+    List<Integer> members = isListed ? view.primary().members() : List.of();
+    List<Integer> reachable =
+        members.stream()
+            .filter(slot ->
+                replicas.operator(slot).isReachable() || replicas.isReachedByForwarder(slot))
+            .toList();
+    long forwarded = members.stream().filter(replicas::isReachedByForwarder).count();
+    Isolation.Reach reach =
+        isListed
+            ? Isolation.Reach.of(view.primary(), reachable)
+            : Isolation.Reach.ofOperators(0, 0);
+    boolean isDatabaseReachable = database.isReachable();
+    boolean isViewStale = tracker.age().compareTo(viewMaxAge) > 0;
+    Isolation.State now =
+        isolation.update(
+            reach,
+            isDatabaseReachable,
+            Isolation.isImpaired(isViewStale, forwarded),
+            ticker.nanos());
+    readiness.set(Unready.DB_UNREACHABLE, !isDatabaseReachable);
+    MigrationStatus status = copying.get();
+    boolean isUnfilled = status.phase() == MigrationStatus.Phase.UNFILLED;
+    readiness.set(Unready.REFILLING, status.missing() > 0 && !isUnfilled);
+    readiness.set(Unready.UNFILLED, isUnfilled);
+    readiness.note("contract", isListed ? Optional.empty() : Optional.of("not_listed"));
+    readiness.set(Unready.VIEW_STALE, isViewStale);
+    readiness.set(Unready.ISOLATED, now == Isolation.State.ISOLATED);
+    readiness.set(Unready.CONNECTING, isolation.isConnecting() && isDatabaseReachable);
+    if (now != state) {
+      log.atInfo()
+          .addKeyValue("state", now)
+          .addKeyValue("operators", members.size())
+          .addKeyValue("reachable", reachable.size())
+          .addKeyValue("database", isDatabaseReachable)
+          .log("The node's standing changed");
+      state = now;
+    }
+  }
+}

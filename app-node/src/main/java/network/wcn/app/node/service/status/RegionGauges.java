@@ -1,0 +1,80 @@
+package network.wcn.app.node.service.status;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.RegionMembers;
+import network.wcn.port.metrics.Metrics;
+
+/** Keeps the metrics that say, region by region, how many operators a node reaches. */
+public final class RegionGauges {
+  /** Operators choose the names, and a series stays until the node ends. Further ones get none. */
+  private static final int MAX_REGIONS = 64;
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+  private final ViewSource views;
+  private final Function<ClusterView, OptionalInt> ownSlot;
+  private final IntPredicate isReachable;
+  private final Metrics metrics;
+  private final Set<String> shown = new HashSet<>();
+
+  /**
+   * Connects it to its parts.
+   *
+   * @param ownSlot the slot of this node's operator
+   * @param isReachable whether this node reaches the operator in a slot
+   */
+  public RegionGauges(
+      ViewSource views,
+      Function<ClusterView, OptionalInt> ownSlot,
+      IntPredicate isReachable,
+      Metrics metrics) {
+    this.views = views;
+    this.ownSlot = ownSlot;
+    this.isReachable = isReachable;
+    this.metrics = metrics;
+    metrics.gauge("wcn_node_replicas", () -> views.view().primary().replicaCount());
+  }
+
+  /** Looks for new regions now, and from then on regularly. */
+  public void start(Timer timer) {
+    addNewRegions();
+    timer.every(POLL_INTERVAL, this::addNewRegions);
+  }
+
+  synchronized void addNewRegions() {
+    for (RegionMembers members : RegionMembers.of(views.view())) {
+      String region = members.region();
+      if (shown.size() < MAX_REGIONS && shown.add(region)) {
+        metrics.gauge("wcn_node_region", () -> isOwn(region) ? 1 : 0, "region", region);
+        metrics.gauge(
+            "wcn_node_region_operators", () -> count(region, _ -> true), "region", region);
+        metrics.gauge(
+            "wcn_node_region_reachable_operators",
+            () -> count(region, isReachable),
+            "region",
+            region);
+      }
+    }
+  }
+
+  private boolean isOwn(String region) {
+    ClusterView view = views.view();
+    return ownSlot.apply(view).stream().anyMatch(slot -> view.labels(slot).region().equals(region));
+  }
+
+  private double count(String region, IntPredicate counts) {
+    ClusterView view = views.view();
+    return (double)
+        view.primary().members().stream()
+            .filter(slot -> view.labels(slot).region().equals(region) && counts.test(slot))
+            .count();
+  }
+}

@@ -1,0 +1,88 @@
+package network.wcn.app.node.service.transfer;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import network.wcn.domain.Bytes;
+import network.wcn.port.rpc.FrameStream;
+import network.wcn.port.time.Ticker;
+
+/**
+ * Ends transfers that hang: closes streams on which the other side has sent or taken nothing for
+ * too long. Only time spent waiting for that side counts. Safe for use by many threads.
+ */
+public final class TransferTimeouts {
+  private final Duration timeout;
+  private final Ticker ticker;
+  private final Set<Watched> streams = ConcurrentHashMap.newKeySet();
+
+  public TransferTimeouts(Duration timeout, Ticker ticker) {
+    this.timeout = timeout;
+    this.ticker = ticker;
+  }
+
+  /** Returns {@code stream} under watch, until it is closed. */
+  public FrameStream watch(FrameStream stream) {
+    Watched watched = new Watched(stream);
+    streams.add(watched);
+    return watched;
+  }
+
+  /** Closes every stalled stream, which ends the waiting calls; call it regularly. */
+  public void breakStalled() {
+    long now = ticker.nanos();
+    streams.stream().filter(stream -> stream.isStalled(now)).forEach(Watched::close);
+  }
+
+  /** A stream, and since when a thread waits on it; one thread uses it. */
+  private final class Watched implements FrameStream {
+    private final FrameStream stream;
+    private volatile boolean isWaiting;
+    private volatile long sinceNanos;
+
+    Watched(FrameStream stream) {
+      this.stream = stream;
+    }
+
+    boolean isStalled(long nowNanos) {
+      return isWaiting && nowNanos - sinceNanos > timeout.toNanos();
+    }
+
+    private void begin() {
+      sinceNanos = ticker.nanos();
+      isWaiting = true;
+    }
+
+    @Override
+    public void send(Bytes frame) {
+      begin();
+      stream.send(frame);
+      isWaiting = false;
+    }
+
+    @Override
+    public Optional<Bytes> receive() {
+      begin();
+      Optional<Bytes> frame = stream.receive();
+      isWaiting = false;
+      return frame;
+    }
+
+    @Override
+    public boolean canSend() {
+      return stream.canSend();
+    }
+
+    @Override
+    public void finish() {
+      stream.finish();
+    }
+
+    @Override
+    public void close() {
+      streams.remove(this);
+      stream.close();
+    }
+  }
+}

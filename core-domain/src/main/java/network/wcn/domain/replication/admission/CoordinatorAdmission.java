@@ -1,0 +1,56 @@
+package network.wcn.domain.replication.admission;
+
+import java.util.Optional;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
+
+/** Decides whether a node coordinates an operation that its client has the right to make. */
+public final class CoordinatorAdmission {
+  private CoordinatorAdmission() {}
+
+  /**
+   * Returns why the node refuses {@code operation}, if it does. With a wrong clock it would
+   * misjudge versions and expirations, so it sends the client to another node.
+   *
+   * @param isClockWrong as {@link PeerClocks} judges
+   */
+  public static Optional<Refusal> refusal(
+      Operation operation, boolean isClockWrong, long nowUnixSeconds) {
+    return isClockWrong
+        ? Optional.of(Refusal.network("the node's clock is wrong"))
+        : RequestLimits.DEFAULT
+            .check(operation, nowUnixSeconds)
+            .or(() -> refusalOfSlowClock(operation, nowUnixSeconds));
+  }
+
+  private static Optional<Refusal> refusalOfSlowClock(Operation operation, long nowUnixSeconds) {
+    return switch (operation) {
+      case Operation.Set set -> refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
+      case Operation.SetExp set ->
+          refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
+      case Operation.Read _, Operation.Del _ -> Optional.empty();
+    };
+  }
+
+  /**
+   * Refuses a record that its client means to live, but that would be stored expired. A smaller lag
+   * than {@link PeerClocks#TOLERANCE_SECONDS} may be the fault of this node's clock.
+   */
+  private static Optional<Refusal> refusalOfSlowClock(
+      RecordVersion version, Expiration expiration, long nowUnixSeconds) {
+    long lagSeconds = nowUnixSeconds - version.unixSeconds();
+    boolean isLost =
+        !version.isNone()
+            && lagSeconds > PeerClocks.TOLERANCE_SECONDS
+            && expiration.isPast(nowUnixSeconds)
+            && !expiration.isPast(version.unixSeconds());
+    return isLost
+        ? Optional.of(
+            Refusal.invalid(
+                "the record has expired already, and its version is %d s behind this node's clock: set the client's clock right"
+                    .formatted(lagSeconds)))
+        : Optional.empty();
+  }
+}

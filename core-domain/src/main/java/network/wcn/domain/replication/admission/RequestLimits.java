@@ -1,0 +1,124 @@
+package network.wcn.domain.replication.admission;
+
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.TimeToLive;
+
+/**
+ * Refuses requests that break a limit: too large, too far in the future, too old, or living too
+ * long.
+ *
+ * @param maxTtlSeconds how far ahead an expiration may lie
+ * @param maxVersionAheadSeconds how far ahead of our clock a version may lie
+ * @param maxVersionBehindSeconds how far behind our clock a version may lie; older deletions are
+ *     forgotten, and older values count only if a majority holds them
+ * @param ttlLeewaySeconds how much the clocks of client and node may differ
+ * @see "docs/design.md#consistency"
+ */
+public record RequestLimits(
+    long maxTtlSeconds,
+    long maxVersionAheadSeconds,
+    long maxVersionBehindSeconds,
+    long ttlLeewaySeconds) {
+  /**
+   * Most bytes of key, field and value together: a frame has at most 8 MiB, and must also hold the
+   * record's metadata.
+   */
+  public static final int MAX_RECORD_BYTES = (8 << 20) - 1_024;
+
+  /** How far the clock of a client may be ahead of a node's. */
+  private static final long CLIENT_LEEWAY_SECONDS = 120;
+
+  /** What a node takes from clients: lifetimes of 30 days, and versions of the last 22 hours. */
+  public static final RequestLimits DEFAULT =
+      new RequestLimits(
+          TimeToLive.MAX.toSeconds(),
+          CLIENT_LEEWAY_SECONDS,
+          Retention.OLD_VALUE_AGE_SECONDS - 3_600,
+          CLIENT_LEEWAY_SECONDS);
+
+  /**
+   * What a database takes from nodes: all that a node with a right clock accepts, and versions of
+   * any age, which read repair writes.
+   */
+  public static final RequestLimits OF_DATABASE =
+      new RequestLimits(
+          DEFAULT.maxTtlSeconds,
+          Retention.LEEWAY_SECONDS,
+          Long.MAX_VALUE,
+          Retention.LEEWAY_SECONDS);
+
+  /** Returns why {@code operation} is refused at {@code nowUnixSeconds}, if it is. */
+  public Optional<Refusal> check(Operation operation, long nowUnixSeconds) {
+    Optional<Refusal> tooLarge = checkSize(operation);
+    if (tooLarge.isPresent()) {
+      return tooLarge;
+    }
+    return switch (operation) {
+      case Operation.Read _ -> Optional.empty();
+      case Operation.Set set -> check(set.version(), set.expiration(), nowUnixSeconds);
+      case Operation.SetExp setExp -> check(setExp.version(), setExp.expiration(), nowUnixSeconds);
+      case Operation.Del del -> check(del.version(), nowUnixSeconds);
+    };
+  }
+
+  /**
+   * Returns why {@code operation} is too large for any node, if it is. Clients ask before they send
+   * it, since the transport could not carry it to a node that says so.
+   */
+  public static Optional<Refusal> checkSize(Operation operation) {
+    long size = sizeBytes(operation);
+    return size <= MAX_RECORD_BYTES
+        ? Optional.empty()
+        : Optional.of(
+            Refusal.invalid(
+                "key, field and value have %d bytes together, at most %d fit"
+                    .formatted(size, MAX_RECORD_BYTES)));
+  }
+
+  /** Returns the size of the key, field and value of {@code operation} together. */
+  public static long sizeBytes(Operation operation) {
+    return switch (operation) {
+      case Operation.Set set -> (long) set.recordKey().sizeBytes() + set.value().size();
+      case Operation.OfRecord other -> other.recordKey().sizeBytes();
+      case Operation.HCard count -> count.key().size();
+      case Operation.HScan scan ->
+          (long) scan.key().size() + scan.cursor().map(Bytes::size).orElse(0);
+    };
+  }
+
+  private Optional<Refusal> check(
+      RecordVersion version, Expiration expiration, long nowUnixSeconds) {
+    long latest = nowUnixSeconds + maxTtlSeconds + ttlLeewaySeconds;
+    if (Long.compareUnsigned(expiration.unixSeconds(), latest) > 0) {
+      return Optional.of(
+          Refusal.invalid(
+              "a record lives at most %d s, this one would expire at %s and it is %d"
+                  .formatted(maxTtlSeconds, expiration, nowUnixSeconds)));
+    }
+    return check(version, nowUnixSeconds);
+  }
+
+  private Optional<Refusal> check(RecordVersion version, long nowUnixSeconds) {
+    boolean isAhead =
+        Long.compareUnsigned(version.unixSeconds(), nowUnixSeconds + maxVersionAheadSeconds) > 0;
+    boolean isBehind =
+        !version.isNone() && nowUnixSeconds - version.unixSeconds() > maxVersionBehindSeconds;
+    if (!isAhead && !isBehind) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Refusal.invalid(
+            "version %s µs is more than %d s %s this node's clock (%d s): set the client's clock right"
+                .formatted(
+                    version,
+                    isAhead ? maxVersionAheadSeconds : maxVersionBehindSeconds,
+                    isAhead ? "ahead of" : "behind",
+                    nowUnixSeconds)));
+  }
+}

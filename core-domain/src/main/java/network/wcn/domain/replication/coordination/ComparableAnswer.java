@@ -1,0 +1,122 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+
+/**
+ * One replica's answer to a read of a record, in a form that shows whether a quorum agrees.
+ *
+ * @param exact whether the replica sent the record's header; those of the reference do not
+ * @param header of the stored record, dead or alive; only if exact
+ * @param expiration of the live record, if there is one
+ * @param version of the live record, if there is one and the answer shows it
+ * @param valueHash {@link ReplicaMetadata#hash} of the live record's value, if the answer tells it
+ * @param value the live record itself, if it was asked for
+ */
+record ComparableAnswer(
+    boolean exact,
+    Optional<RecordHeader> header,
+    Optional<Expiration> expiration,
+    Optional<RecordVersion> version,
+    Optional<Bytes> valueHash,
+    Optional<LiveRecord> value) {
+
+  /**
+   * Reads an answer.
+   *
+   * @param asked how much was wanted; with headers only, a replica of ours shows no record
+   * @return nothing if the answer does not fit or the metadata contradicts it: such a replica told
+   *     nothing
+   */
+  static Optional<ComparableAnswer> of(
+      Answer answer, Optional<ReplicaMetadata> metadata, Detail asked, long nowUnixSeconds) {
+    return switch (metadata.orElse(null)) {
+      case null -> shown(answer);
+      case ReplicaMetadata.OfRecord(var header, var hidden)
+          when agree(answer, header, asked, nowUnixSeconds) ->
+          Optional.of(exactly(header, valueIn(answer), hidden, nowUnixSeconds));
+      case ReplicaMetadata _ -> Optional.empty();
+    };
+  }
+
+  private static Optional<ComparableAnswer> shown(Answer answer) {
+    return switch (answer) {
+      case Answer.Found(var record) -> {
+        Optional<LiveRecord> live = record.filter(r -> !r.version().isNone());
+        yield Optional.of(shown(live.map(LiveRecord::expiration), live));
+      }
+      case Answer.Expires(var expiration) -> Optional.of(shown(expiration, Optional.empty()));
+      case Answer _ -> Optional.empty();
+    };
+  }
+
+  private static ComparableAnswer shown(
+      Optional<Expiration> expiration, Optional<LiveRecord> live) {
+    return new ComparableAnswer(
+        false,
+        Optional.empty(),
+        expiration,
+        live.map(LiveRecord::version),
+        live.map(ComparableAnswer::hash),
+        live);
+  }
+
+  private static boolean agree(
+      Answer answer, Optional<RecordHeader> header, Detail asked, long nowUnixSeconds) {
+    return switch (answer) {
+      case Answer.Found(var record) when asked == Detail.FULL && header.isPresent() ->
+          ReplicaState.agree(header.get(), record, nowUnixSeconds);
+      case Answer.Found(var record) -> record.isEmpty();
+      case Answer.Expires(var expiration) ->
+          expiration.equals(
+              header.filter(h -> h.isLive(nowUnixSeconds)).map(RecordHeader::expiration));
+      case Answer _ -> false;
+    };
+  }
+
+  private static ComparableAnswer exactly(
+      Optional<RecordHeader> header,
+      Optional<LiveRecord> value,
+      Optional<Bytes> hidden,
+      long nowUnixSeconds) {
+    Optional<RecordHeader> live = header.filter(h -> h.isLive(nowUnixSeconds));
+    return new ComparableAnswer(
+        true,
+        header
+            .filter(h -> h.isRemembered(nowUnixSeconds))
+            .map(h -> h.withoutExpiredPayload(nowUnixSeconds)),
+        live.map(RecordHeader::expiration),
+        live.map(RecordHeader::version),
+        live.isEmpty() ? Optional.empty() : value.map(ComparableAnswer::hash).or(() -> hidden),
+        value);
+  }
+
+  private static Bytes hash(LiveRecord record) {
+    return ReplicaMetadata.hash(record.value());
+  }
+
+  private static Optional<LiveRecord> valueIn(Answer answer) {
+    return answer instanceof Answer.Found(var record) ? record : Optional.empty();
+  }
+
+  /** Returns whether nothing that both told differs. */
+  boolean agreesWith(ComparableAnswer other) {
+    if (exact && other.exact) {
+      return header.equals(other.header) && equalIfKnown(valueHash, other.valueHash);
+    }
+    return expiration.equals(other.expiration)
+        && equalIfKnown(version, other.version)
+        && equalIfKnown(valueHash, other.valueHash);
+  }
+
+  private static <T> boolean equalIfKnown(Optional<T> left, Optional<T> right) {
+    return left.isEmpty() || right.isEmpty() || left.equals(right);
+  }
+}

@@ -1,0 +1,69 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.List;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+
+/**
+ * Decides how a node carries out one operation of a client: which replicas it asks, and what it
+ * answers once enough of them have replied.
+ *
+ * <p>The caller carries out the effects and reports their results. Every {@link
+ * CoordinatorEffect.Ask} must be reported exactly once through {@link #onReply}, at the latest with
+ * a failure when its time is over; every {@link CoordinatorEffect.WakeAfter} through {@link
+ * #onWake}. Exactly one {@link CoordinatorEffect.Answer} comes out, maybe followed by repairs of
+ * replicas that lag. Used by one thread at a time.
+ */
+public abstract sealed class Coordination
+    permits WriteCoordination, SetExpCoordination, RecordReadCoordination, MapReadCoordination {
+  final CoordinationContext context;
+  final PendingCalls calls;
+
+  Coordination(CoordinationContext context) {
+    this.context = context;
+    this.calls = new PendingCalls(context);
+  }
+
+  /** Returns the coordination of {@code operation}, ready to begin. */
+  public static Coordination of(Operation operation, CoordinationContext context) {
+    return switch (operation) {
+      case Operation.SetExp change -> new SetExpCoordination(change, context);
+      case Operation.Write write -> new WriteCoordination(write, context);
+      case Operation.RecordRead recordRead -> new RecordReadCoordination(recordRead, context);
+      case Operation.MapRead mapRead -> new MapReadCoordination(mapRead, context);
+    };
+  }
+
+  /** Starts the operation; called once, first. */
+  public final List<CoordinatorEffect> begin() {
+    askFirst();
+    return calls.take();
+  }
+
+  /** Reports the result of the request with that number. */
+  public final List<CoordinatorEffect> onReply(int call, ReplicaReply reply) {
+    onReply(calls.settle(call), reply);
+    return calls.take();
+  }
+
+  /** Reports that the time of a {@link CoordinatorEffect.WakeAfter} has come. */
+  public final List<CoordinatorEffect> onWake(int wake) {
+    wakeUp(wake);
+    return calls.take();
+  }
+
+  /** Reports that the client's time is over: answers, if nothing was answered yet. */
+  public final List<CoordinatorEffect> onDeadline() {
+    calls.answer(
+        StorageResponse.of(Refusal.network("no majority of the replicas answered in time")));
+    return calls.take();
+  }
+
+  abstract void askFirst();
+
+  abstract void onReply(PendingCalls.Pending call, ReplicaReply reply);
+
+  abstract void wakeUp(int wake);
+}

@@ -1,0 +1,41 @@
+package network.wcn.domain.replication.coordination;
+
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.RepairBudget;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.JointQuorum;
+import network.wcn.domain.replication.quorum.Quorum;
+import network.wcn.domain.replication.quorum.ReadPlan;
+
+/**
+ * What a coordinator needs to know for one operation: quorum, keyspace version and time.
+ *
+ * @param keyspaceVersion that replicas have to agree with, unsigned 64 bits
+ * @param nowUnixSeconds the second that decides what is alive
+ * @param quorum the replicas of the shard, and which of them are enough
+ * @param plan which replicas of the primary set a read asks, and when
+ * @param budget limits repairs in the background; shared by all operations of a node
+ */
+public record CoordinationContext(
+    long keyspaceVersion, long nowUnixSeconds, Quorum quorum, ReadPlan plan, RepairBudget budget) {
+  public CoordinationContext {
+    plan = quorum instanceof JointQuorum joint ? joint.adapt(plan) : plan;
+  }
+
+  /** Returns this context for a read that is made to repair all replicas that lag. */
+  public CoordinationContext forRepair() {
+    return new CoordinationContext(
+        keyspaceVersion, nowUnixSeconds, quorum, ReadPlan.ofAll(plan.order()), budget);
+  }
+
+  /**
+   * Returns whether {@code replica} joins the shard and refused a read because it has not copied it
+   * yet. It counts as one that holds nothing, and takes writes. A replica of the primary set that
+   * refuses so has lost data, and has no vote.
+   */
+  boolean isStillEmpty(int replica, ReplicaReply reply) {
+    return !quorum.primary().replicas().contains(replica)
+        && reply.equals(new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
+  }
+}

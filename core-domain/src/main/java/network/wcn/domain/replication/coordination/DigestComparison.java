@@ -1,0 +1,327 @@
+package network.wcn.domain.replication.coordination;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.FieldOrder;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+import network.wcn.domain.replication.quorum.Quorum;
+import network.wcn.domain.replication.quorum.ReadPlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks for a quorum of replicas that hold the same in one segment of a map, by their digests.
+ *
+ * <p>Such a quorum holds everything that was ever acknowledged there. One of its replicas sends the
+ * fields, if they are wanted. Writes in flight make digests differ for a moment, so all replicas
+ * are asked a second time before the comparison gives up.
+ *
+ * <p>It begins as {@link State#COMPARING}, and ends in one of the other states.
+ */
+final class DigestComparison {
+  enum State {
+    /** Replies are awaited. */
+    COMPARING,
+    /** A quorum has sent equal digests, and one of them the page if it is wanted. */
+    AGREED,
+    /** No quorum agreed in either attempt. */
+    DIFFERENT,
+    /** Too few replicas send digests: those of the reference never do. */
+    NO_METADATA,
+    /** Too many replicas failed. */
+    FAILED
+  }
+
+  /** How long to wait for replicas that could still make a quorum of equal digests. */
+  private static final Duration SETTLING = Duration.ofMillis(25);
+
+  private static final int MAX_ATTEMPTS = 2;
+  private static final int NO_WAKE = -1;
+
+  /** Of two digests, the one that found fewer live fields, or had to go further for them. */
+  private static final Comparator<ReplicaMetadata.OfDigest> BY_DENSITY =
+      Comparator.<ReplicaMetadata.OfDigest, Bytes>comparing(
+              digest -> digest.coveredUntil().orElse(null),
+              Comparator.nullsFirst(FieldOrder.INSTANCE.reversed()))
+          .thenComparing(ReplicaMetadata.OfDigest::liveCount, Long::compareUnsigned);
+
+  private final MapSegment segment;
+  private final Operation.MapRead operation;
+  private final boolean wantsPage;
+  private final ReadPlan plan;
+  private final PendingCalls calls;
+  private final Quorum quorum;
+  private final int required;
+
+  private State state = State.COMPARING;
+  private ReplicaMetadata.@Nullable OfDigest agreed;
+  private int attempts;
+  private int hedgeWake = NO_WAKE;
+
+  // Of the current attempt.
+  private final Map<Integer, PageDigest> digests = new LinkedHashMap<>(8);
+  private final Set<Integer> askedForPage = new HashSet<>(2);
+  private Failures failures;
+  private int round;
+  private int asked;
+  private int withoutMetadata;
+  private int settlingWake = NO_WAKE;
+
+  /**
+   * Prepares a comparison.
+   *
+   * @param wantsPage whether the live fields are wanted, or only how many they are
+   */
+  DigestComparison(MapSegment segment, boolean wantsPage, ReadPlan plan, PendingCalls calls) {
+    this.segment = segment;
+    this.operation = segment.operation();
+    this.wantsPage = wantsPage;
+    this.plan = plan;
+    this.calls = calls;
+    this.quorum = calls.context().quorum();
+    this.required = MajorityQuorum.majorityOf(plan.order().size());
+    this.failures = new Failures(plan.order().size());
+  }
+
+  void begin() {
+    beginAttempt(plan.first());
+    if (asked < plan.order().size()) {
+      hedgeWake = calls.wakeAfter(plan.hedgeDelay());
+    }
+  }
+
+  State state() {
+    return state;
+  }
+
+  MapSegment segment() {
+    return segment;
+  }
+
+  /** Returns the digest of the quorum; only if {@link State#AGREED}. */
+  ReplicaMetadata.OfDigest agreed() {
+    return Objects.requireNonNull(agreed, "no quorum has agreed");
+  }
+
+  /** Returns the page with the agreed digest, if a replica has sent it. */
+  Optional<MapPage> page() {
+    for (PageDigest heard : digests.values()) {
+      if (heard.page() != null && heard.digest().equals(agreed)) {
+        return Optional.of(heard.page());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns what to tell the client; only if {@link State#FAILED}. */
+  Refusal refusal() {
+    return failures.refusal();
+  }
+
+  /** Returns the median of the counts that differ, if a majority has sent one. */
+  Optional<ReplicaMetadata.OfDigest> median() {
+    return digests.values().stream()
+        .map(PageDigest::digest)
+        .sorted(BY_DENSITY)
+        .skip(required - 1)
+        .findFirst();
+  }
+
+  /** Returns whether a quorum agreed and the other replicas may still show that they lag. */
+  boolean awaitsStragglers() {
+    return state == State.AGREED && calls.outstanding(Purpose.QUERY, round) > 0;
+  }
+
+  /** Returns whether all replicas that answered hold the same. */
+  boolean isUnanimous() {
+    return state == State.AGREED
+        && digests.values().stream().allMatch(heard -> heard.digest().equals(agreed));
+  }
+
+  /** Returns the plan for the next segment: the replicas that agreed here come first. */
+  ReadPlan nextPlan() {
+    Set<Integer> agreeing = agreed == null ? Set.of() : senders(agreed);
+    List<Integer> order = new ArrayList<>(plan.order());
+    order.sort(Comparator.comparing(replica -> !agreeing.contains(replica)));
+    return new ReadPlan(order, plan.first(), plan.hedgeDelay());
+  }
+
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (call.round() == round) {
+      note(call.replica(), reply);
+      if (isDeciding()) {
+        decide();
+      }
+    }
+  }
+
+  void onWake(int wake) {
+    if (isDeciding() && wake == hedgeWake) {
+      askUpTo(plan.order().size());
+    } else if (isDeciding() && wake == settlingWake) {
+      agreed = digestOfQuorum();
+      if (agreed == null) {
+        tryAgain();
+      } else {
+        fetchPage(agreed);
+      }
+    }
+  }
+
+  private boolean isDeciding() {
+    return state == State.COMPARING && !calls.isAnswered();
+  }
+
+  private void beginAttempt(int replicas) {
+    attempts++;
+    round = calls.newRound();
+    digests.clear();
+    askedForPage.clear();
+    failures = new Failures(plan.order().size());
+    asked = 0;
+    withoutMetadata = 0;
+    settlingWake = NO_WAKE;
+    askUpTo(replicas);
+  }
+
+  /**
+   * Asks further replicas until {@code count} are asked. The first one sends the page at once,
+   * unless a run of dead fields is being passed, whose headers nobody needs.
+   */
+  private void askUpTo(int count) {
+    StorageRequest forDigest = calls.request(operation, Detail.DIGEST, segment.scope());
+    for (; asked < count; asked++) {
+      int replica = plan.order().get(asked);
+      if (wantsPage && asked == 0 && segment.index() == 0) {
+        askForPage(replica);
+      } else {
+        calls.ask(replica, Purpose.QUERY, round, forDigest);
+      }
+    }
+  }
+
+  private void askForPage(int replica) {
+    askedForPage.add(replica);
+    calls.ask(
+        replica, Purpose.QUERY, round, calls.request(operation, Detail.FULL, segment.scope()));
+  }
+
+  private void note(int replica, ReplicaReply reply) {
+    digests.remove(replica);
+    if (!(reply
+            instanceof ReplicaReply.Answered(StorageResponse.Succeeded(var answer, var metadata)))
+        || !fits(answer)) {
+      failures.add(reply);
+    } else if (metadata.isEmpty()) {
+      withoutMetadata++;
+    } else {
+      PageDigest.of(operation, answer, metadata.get(), calls.context().nowUnixSeconds())
+          .ifPresentOrElse(digest -> digests.put(replica, digest), () -> failures.add(reply));
+    }
+  }
+
+  private boolean fits(Answer answer) {
+    return switch (operation) {
+      case Operation.HCard _ -> answer instanceof Answer.Cardinality;
+      case Operation.HScan _ -> answer instanceof Answer.Page;
+    };
+  }
+
+  private void decide() {
+    int replicas = plan.order().size();
+    int outstanding = calls.outstanding(Purpose.QUERY, round);
+    agreed = digestOfQuorum();
+    if (agreed != null) {
+      finishOrFetchPage(agreed, outstanding);
+    } else if (!failures.leaveQuorum()) {
+      state = State.FAILED;
+    } else if (replicas - failures.count() - withoutMetadata < required) {
+      state = State.NO_METADATA;
+    } else if (asked < replicas && (outstanding == 0 || failures.count() > 0)) {
+      askUpTo(replicas);
+    } else if (outstanding == 0) {
+      tryAgain();
+    } else if (digests.size() >= required) {
+      waitOnce();
+    }
+  }
+
+  private ReplicaMetadata.@Nullable OfDigest digestOfQuorum() {
+    if (digests.size() < required) {
+      return null;
+    }
+    for (PageDigest candidate : digests.values()) {
+      if (quorum.isReachedBy(senders(candidate.digest()))) {
+        return candidate.digest();
+      }
+    }
+    return null;
+  }
+
+  /** Returns the replicas that sent {@code digest}, the fastest first. */
+  private Set<Integer> senders(ReplicaMetadata.OfDigest digest) {
+    Set<Integer> senders = new LinkedHashSet<>(8);
+    digests.forEach((replica, heard) -> {
+      if (heard.digest().equals(digest)) {
+        senders.add(replica);
+      }
+    });
+    return senders;
+  }
+
+  private void finishOrFetchPage(ReplicaMetadata.OfDigest digest, int outstanding) {
+    if (!wantsPage || digest.liveCount() == 0 || page().isPresent()) {
+      state = State.AGREED;
+    } else if (outstanding == 0) {
+      fetchPage(digest);
+    } else {
+      waitOnce();
+    }
+  }
+
+  /** Asks a replica that agrees for the page, each once; its reply is judged like any other. */
+  private void fetchPage(ReplicaMetadata.OfDigest digest) {
+    for (int replica : senders(digest)) {
+      if (!askedForPage.contains(replica)) {
+        askForPage(replica);
+        return;
+      }
+    }
+    if (calls.outstanding(Purpose.QUERY, round) == 0) {
+      tryAgain();
+    }
+  }
+
+  private void waitOnce() {
+    if (settlingWake == NO_WAKE) {
+      settlingWake = calls.wakeAfter(SETTLING);
+    }
+  }
+
+  private void tryAgain() {
+    if (attempts < MAX_ATTEMPTS) {
+      beginAttempt(plan.order().size());
+    } else {
+      state = State.DIFFERENT;
+    }
+  }
+}

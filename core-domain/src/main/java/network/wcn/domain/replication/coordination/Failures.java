@@ -1,0 +1,66 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+
+/** Counts the replicas that failed, and decides which error the client gets. */
+final class Failures {
+  private final int replicas;
+  private final List<Refusal> refusals = new ArrayList<>(0);
+  private int silent;
+  private int unreachable;
+
+  Failures(int replicas) {
+    this.replicas = replicas;
+  }
+
+  /** Counts a reply that is a failure or of no use. */
+  void add(ReplicaReply reply) {
+    switch (reply) {
+      case ReplicaReply.Answered(StorageResponse.Refused(var refusal)) -> refusals.add(refusal);
+      case ReplicaReply.Failed(var reason) when reason == ReplicaReply.Reason.UNREACHABLE ->
+          unreachable++;
+      case ReplicaReply.Failed _, ReplicaReply.Answered _ -> silent++;
+    }
+  }
+
+  int count() {
+    return silent + unreachable + refusals.size();
+  }
+
+  /** Returns whether the replicas that did not fail are still a quorum. */
+  boolean leaveQuorum() {
+    return replicas - count() >= MajorityQuorum.majorityOf(replicas);
+  }
+
+  /** Returns what to tell the client once no quorum is left. */
+  Refusal refusal() {
+    for (Refusal refusal : refusals) {
+      if (Collections.frequency(refusals, refusal) >= MajorityQuorum.majorityOf(replicas)) {
+        // Replicas know no clients. They refuse this node, so its clients should go to another one.
+        return refusal.code() == Refusal.Code.UNAUTHORIZED
+            ? Refusal.network("the other operators do not take this node for one of the network")
+            : refusal;
+      }
+    }
+    List<Refusal> invalid = refusals.stream().filter(Refusal::isInvalid).toList();
+    if (invalid.size() >= MajorityQuorum.majorityOf(replicas)) {
+      return invalid.getFirst(); // The caller's mistake, in whatever words: a retry cannot help.
+    }
+    String reason =
+        "%d of %d replicas left, %d needed: %d unreachable, %d without answer, %d refused"
+            .formatted(
+                replicas - count(),
+                replicas,
+                MajorityQuorum.majorityOf(replicas),
+                unreachable,
+                silent,
+                refusals.size());
+    return unreachable + silent > 0 ? Refusal.network(reason) : Refusal.internal(reason);
+  }
+}

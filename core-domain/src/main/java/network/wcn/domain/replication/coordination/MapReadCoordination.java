@@ -1,0 +1,261 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.Quorum;
+import network.wcn.domain.replication.quorum.ReadPlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a page of a map, or its size, for a client, although its replicas may differ.
+ *
+ * <p>It goes through the map {@linkplain MapSegment segment} by segment; most reads need only one.
+ *
+ * <pre>
+ * COMPARING   -> COMPARING    a quorum agrees, and the answer depends on the next segment
+ * COMPARING   -> ANSWERED     a quorum agrees on the last segment
+ * COMPARING   -> RECONCILING  no quorum agrees
+ * RECONCILING -> ANSWERED     the rest is merged field by field
+ * RECONCILING -> COMPARING    a count differs in too many fields: the segment's median is taken
+ * COMPARING,
+ * RECONCILING -> PLAIN        too few replicas send metadata
+ * COMPARING,
+ * RECONCILING -> FINISHED     the client gets a refusal, or a count with medians in it
+ * ANSWERED    -> FINISHED     all have replied; a repair is planned if one lags
+ * </pre>
+ */
+final class MapReadCoordination extends Coordination {
+  private enum State {
+    /** A {@link DigestComparison} runs. */
+    COMPARING,
+    /** A {@link PageReconciliation} runs. */
+    RECONCILING,
+    /** A {@link FieldVote} or a {@link PlainCount} begins anew, and answers the client. */
+    PLAIN,
+    /** The client has its answer; slower replicas may still show that they lag. */
+    ANSWERED,
+    /** Nothing is left to do, except maybe a {@link DelayedMapRepair}. */
+    FINISHED
+  }
+
+  private final Operation.MapRead read;
+
+  /** One for each segment so far. */
+  private final List<DigestComparison> comparisons = new ArrayList<>(1);
+
+  private State state = State.COMPARING;
+
+  /** Live fields in the finished segments of a count. */
+  private long counted;
+
+  /** The page, while it is not known whether a live field follows it. */
+  private List<MapEntry> entries = List.of();
+
+  private @Nullable PageReconciliation reconciliation;
+  private @Nullable FieldVote plainPage;
+  private @Nullable PlainCount plainCount;
+  private @Nullable DelayedMapRepair delayedRepair;
+
+  MapReadCoordination(Operation.MapRead read, CoordinationContext context) {
+    super(context);
+    this.read = read;
+  }
+
+  @Override
+  void askFirst() {
+    compare(MapSegment.firstOf(read), context.plan());
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    // Each part knows the replies to its own calls by their round.
+    for (DigestComparison comparison : comparisons) {
+      comparison.onReply(call, reply);
+    }
+    if (reconciliation != null) {
+      reconciliation.onReply(call, reply);
+    }
+    if (plainPage != null) {
+      plainPage.onReply(call, reply);
+    }
+    if (plainCount != null) {
+      plainCount.onReply(call, reply);
+    }
+    if (delayedRepair != null) {
+      delayedRepair.onReply(call, reply);
+    }
+    advance();
+  }
+
+  @Override
+  void wakeUp(int wake) {
+    comparisons.getLast().onWake(wake);
+    if (delayedRepair != null) {
+      delayedRepair.onWake(wake);
+    }
+    advance();
+  }
+
+  private void advance() {
+    if (state == State.COMPARING && !calls.isAnswered()) {
+      follow(comparisons.getLast());
+    } else if (state == State.RECONCILING) {
+      follow(Objects.requireNonNull(reconciliation));
+    }
+    if (state == State.ANSWERED) {
+      planRepairIfOneLags();
+    }
+  }
+
+  private void compare(MapSegment segment, ReadPlan plan) {
+    state = State.COMPARING;
+    boolean wantsPage = read instanceof Operation.HScan && entries.isEmpty();
+    comparisons.add(new DigestComparison(segment, wantsPage, plan, calls));
+    comparisons.getLast().begin();
+  }
+
+  private void follow(DigestComparison comparison) {
+    switch (comparison.state()) {
+      case COMPARING -> {}
+      case AGREED -> accept(comparison, comparison.agreed());
+      case DIFFERENT -> {
+        if (reconciliation == null) {
+          reconcile(comparison.segment());
+        } else {
+          estimate(comparison);
+        }
+      }
+      case NO_METADATA -> readPlainly();
+      case FAILED -> refuse(comparison.refusal());
+    }
+  }
+
+  private void follow(PageReconciliation merge) {
+    switch (merge.state()) {
+      case READING, REPAIRING -> {}
+      case COMPLETE -> {
+        counted += merge.liveCount();
+        answer(merge.page());
+      }
+      case TOO_COSTLY -> {
+        if (read instanceof Operation.HCard && !calls.isAnswered()) {
+          estimate(comparisons.getLast());
+        } else {
+          refuse(
+              Refusal.network("too many fields differ or were deleted: the next try gets further"));
+        }
+      }
+      case NO_METADATA -> readPlainly();
+      case FAILED -> refuse(merge.refusal());
+    }
+  }
+
+  /** Takes {@code digest} as the truth about a segment, and answers or goes on to the next. */
+  private void accept(DigestComparison comparison, ReplicaMetadata.OfDigest digest) {
+    MapSegment segment = comparison.segment();
+    counted += digest.liveCount();
+    if (!entries.isEmpty() && digest.liveCount() > 0) {
+      answer(entries, true);
+      return;
+    }
+    if (entries.isEmpty()) {
+      entries = comparison.page().map(MapPage::entries).orElse(List.of());
+    }
+    if (!segment.continuesBehind(digest)) {
+      answer(entries, digest.coveredUntil().isPresent());
+    } else if (segment.isLastAllowed()) {
+      refuse(Refusal.internal("the map has too many fields, live or lately deleted, for one read"));
+    } else {
+      compare(segment.behind(digest), comparison.nextPlan());
+    }
+  }
+
+  /**
+   * Takes the median count of a segment. Only for a large map that is written to all the time: no
+   * exact size is worth reading all of it from every replica.
+   */
+  private void estimate(DigestComparison comparison) {
+    comparison
+        .median()
+        .ifPresentOrElse(
+            median -> accept(comparison, median),
+            () -> refuse(Refusal.network("too few replicas told the size of the map")));
+  }
+
+  private void reconcile(MapSegment segment) {
+    state = State.RECONCILING;
+    Quorum quorum = context.quorum();
+    reconciliation = new PageReconciliation(segment, quorum.replicas(), quorum::isReachedBy, calls);
+    reconciliation.begin();
+  }
+
+  private void readPlainly() {
+    state = State.PLAIN;
+    if (calls.isAnswered()) {
+      return;
+    }
+    switch (read) {
+      case Operation.HScan scan -> {
+        plainPage = new FieldVote(scan, context.plan().order(), calls);
+        plainPage.begin();
+      }
+      case Operation.HCard hcard -> {
+        plainCount = new PlainCount(hcard, context.plan().order(), calls);
+        plainCount.begin();
+      }
+    }
+  }
+
+  /** Answers with what was merged: the page itself, or the live field that follows the page. */
+  private void answer(MapPage merged) {
+    if (entries.isEmpty()) {
+      answer(merged.entries(), merged.hasNext());
+    } else {
+      answer(entries, !merged.entries().isEmpty());
+    }
+  }
+
+  private void answer(List<MapEntry> page, boolean hasNext) {
+    // A reconciliation that was too costly has used up what one operation may repair.
+    boolean mayRepair =
+        reconciliation == null || reconciliation.state() == PageReconciliation.State.COMPLETE;
+    state = mayRepair ? State.ANSWERED : State.FINISHED;
+    calls.answer(
+        StorageResponse.of(
+            read instanceof Operation.HScan
+                ? new Answer.Page(new MapPage(page, hasNext))
+                : new Answer.Cardinality(counted)));
+  }
+
+  /** Refuses, unless the page is known: then the client may as well ask for what follows. */
+  private void refuse(Refusal refusal) {
+    state = State.FINISHED;
+    calls.answer(
+        entries.isEmpty()
+            ? StorageResponse.of(refusal)
+            : StorageResponse.of(new Answer.Page(new MapPage(entries, true))));
+  }
+
+  private void planRepairIfOneLags() {
+    for (DigestComparison comparison : comparisons) {
+      if (comparison.awaitsStragglers()) {
+        return;
+      }
+      if (!comparison.isUnanimous()) {
+        delayedRepair = new DelayedMapRepair(comparison.segment(), calls);
+        delayedRepair.plan();
+        break;
+      }
+    }
+    state = State.FINISHED;
+  }
+}

@@ -1,0 +1,63 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.reads.PageLimits;
+
+/**
+ * The part of a map that one call to a replica reads.
+ *
+ * <p>A database ends a count after so many fields, and a page after so many dead ones ({@link
+ * PageLimits}). The coordinator then goes on behind the last field, so no call takes long, however
+ * large the map is.
+ *
+ * @param read the count or page that is wanted
+ * @param after field behind which the segment begins; empty for the map's start
+ * @param index how many segments of this operation came before
+ */
+record MapSegment(Operation.MapRead read, Optional<Bytes> after, int index) {
+  /** Bounds what one operation may cost. Its deadline usually comes sooner. */
+  private static final int MAX_SEGMENTS = 500;
+
+  static MapSegment firstOf(Operation.MapRead read) {
+    return new MapSegment(
+        read, read instanceof Operation.HScan scan ? scan.cursor() : Optional.empty(), 0);
+  }
+
+  /**
+   * Returns what replicas are asked. {@code hcard} has no cursor, so a count goes on as a scan; a
+   * replica that does not know {@link Scope#COUNT} takes it for a segment of one live field.
+   */
+  Operation.MapRead operation() {
+    return switch (read) {
+      case Operation.HScan scan -> new Operation.HScan(scan.mapKey(), scan.count(), after);
+      case Operation.HCard count ->
+          after.isEmpty() ? count : new Operation.HScan(count.mapKey(), 1, after);
+    };
+  }
+
+  Scope scope() {
+    return read instanceof Operation.HCard ? Scope.COUNT : Scope.LIVE;
+  }
+
+  /** Returns whether the answer depends on what follows a segment with this digest. */
+  boolean continuesBehind(ReplicaMetadata.OfDigest digest) {
+    return digest.coveredUntil().isPresent()
+        && (read instanceof Operation.HCard || digest.liveCount() == 0 || digest.endsAtDeadField());
+  }
+
+  /** Returns whether the operation has read as many segments as it may. */
+  boolean isLastAllowed() {
+    return index + 1 >= MAX_SEGMENTS;
+  }
+
+  /** Returns the segment that follows. Behind a page it only looks for one more live field. */
+  MapSegment behind(ReplicaMetadata.OfDigest digest) {
+    boolean hasPage = read instanceof Operation.HScan && digest.liveCount() > 0;
+    Operation.MapRead rest = hasPage ? new Operation.HScan(read.mapKey(), 1, after) : read;
+    return new MapSegment(rest, digest.coveredUntil(), index + 1);
+  }
+}

@@ -1,0 +1,146 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.Quorum;
+
+/**
+ * Coordinates a read of one record when its replicas differ: merges the first quorum of answers.
+ * While they agree, {@link RecordReadCoordination} answers by itself.
+ *
+ * <p>Where less than a quorum holds the merged record it is written back first, so that no later
+ * read returns an older record. Replicas that answer late are repaired after the answer.
+ */
+final class MergedRecordRead {
+  /** Apart from the calls of {@link RecordReadCoordination}. */
+  private static final int ROUND = 100;
+
+  private final Operation.RecordRead read;
+  private final CoordinationContext context;
+  private final PendingCalls calls;
+  private final Failures failures;
+
+  private final Map<Integer, ReplicaState> states = new LinkedHashMap<>(8);
+  private Optional<StoredRecord> merged = Optional.empty();
+  private Optional<LiveRecord> answer = Optional.empty();
+  private boolean resolved;
+  private boolean concluded;
+  private final Set<Integer> holders = new HashSet<>();
+  private final Map<Integer, Optional<StoredRecord>> sent = new HashMap<>();
+
+  MergedRecordRead(Operation.RecordRead read, PendingCalls calls) {
+    this.read = read;
+    this.context = calls.context();
+    this.calls = calls;
+    this.failures = new Failures(context.quorum().replicas().size());
+  }
+
+  void begin() {
+    Operation.Get whole = new Operation.Get(read.recordKey());
+    calls.askAll(
+        context.quorum().replicas(),
+        Purpose.QUERY,
+        ROUND,
+        calls.request(whole, Detail.FULL, Scope.ALL));
+  }
+
+  void onReply(PendingCalls.Pending pending, ReplicaReply reply) {
+    if (pending.round() != ROUND) {
+      return;
+    }
+    if (pending.purpose() == Purpose.QUERY) {
+      onAnswered(pending.replica(), reply);
+    } else if (reply.isDone()) {
+      holders.add(pending.replica());
+    }
+    if (!concluded) {
+      concludeIfPossible();
+    }
+  }
+
+  private void onAnswered(int replica, ReplicaReply reply) {
+    Optional<ReplicaState> state =
+        reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Found found, var m))
+            ? ReplicaState.of(found.record(), m, context.nowUnixSeconds())
+            : Optional.of(ReplicaState.NOTHING).filter(_ -> context.isStillEmpty(replica, reply));
+    if (state.isEmpty()) {
+      failures.add(reply);
+    } else {
+      states.put(replica, state.get());
+      if (resolved) {
+        resolve();
+      }
+    }
+  }
+
+  /** Decides what all replicas should hold and brings them there, if enough have answered. */
+  private boolean resolve() {
+    Optional<ReplicaState.Resolution> resolution =
+        ValueVote.settle(states, context.quorum().primary())
+            .flatMap(settled ->
+                ReplicaState.resolve(settled, context.quorum(), context.nowUnixSeconds()));
+    resolution.ifPresent(decided -> {
+      merged = decided.record();
+      states.forEach(this::bringUpToDate);
+    });
+    return resolution.isPresent();
+  }
+
+  /** Sends a replica what it lacks; each time that something newer turns up again. */
+  private void bringUpToDate(int replica, ReplicaState state) {
+    if (merged.isEmpty() || state.holds(merged, context.nowUnixSeconds())) {
+      holders.add(replica);
+    } else if (!merged.equals(sent.put(replica, merged))) {
+      calls.repair(replica, ROUND, read.recordKey(), merged.get());
+    }
+  }
+
+  private void concludeIfPossible() {
+    Quorum quorum = context.quorum();
+    boolean areEnough = quorum.isReachedBy(states.keySet());
+    if (!resolved && areEnough && resolve()) {
+      resolved = true;
+      answer = merged.flatMap(record -> LiveRecord.of(record, context.nowUnixSeconds()));
+    }
+    if (resolved && quorum.isReachedBy(holders)) {
+      conclude(
+          StorageResponse.of(
+              read instanceof Operation.Get
+                  ? new Answer.Found(answer)
+                  : new Answer.Expires(answer.map(LiveRecord::expiration))));
+      return;
+    }
+    Set<Integer> candidates = calls.awaited(ROUND);
+    boolean isLastReply = candidates.isEmpty();
+    candidates.addAll(resolved ? holders : states.keySet());
+    if (!quorum.isReachedBy(candidates) || (!resolved && isLastReply)) {
+      conclude(
+          StorageResponse.of(
+              areEnough
+                  ? Refusal.network(
+                      resolved
+                          ? "the record could not be brought to a majority of its replicas"
+                          : "it takes more replicas to tell whether this old record was deleted or replaced")
+                  : failures.refusal()));
+    }
+  }
+
+  private void conclude(StorageResponse response) {
+    concluded = true;
+    calls.answer(response);
+  }
+}

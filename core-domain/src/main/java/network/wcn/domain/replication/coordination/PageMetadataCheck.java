@@ -1,0 +1,75 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.FieldOrder;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+
+/**
+ * Checks what a replica sends with a page, so that a broken replica cannot mislead a coordinator.
+ */
+final class PageMetadataCheck {
+  private PageMetadataCheck() {}
+
+  /**
+   * Returns whether {@code metadata} is one that a page after the scan's cursor can have, and
+   * {@code shown} its live fields.
+   */
+  static boolean isSound(
+      ReplicaMetadata.OfPage metadata,
+      MapPage shown,
+      Operation.HScan scan,
+      Scope scope,
+      long nowUnixSeconds) {
+    long wanted = Math.max(1, Integer.toUnsignedLong(scan.count()));
+    return shown.entries().size() <= wanted
+        && (!shown.hasNext() || !metadata.fields().isEmpty())
+        && isInOrder(metadata.fields(), scan.cursor())
+        && shows(metadata.fields(), shown.entries(), scope, nowUnixSeconds);
+  }
+
+  private static boolean isInOrder(
+      List<ReplicaMetadata.FieldHeader> fields, Optional<Bytes> cursor) {
+    Bytes previous = cursor.orElse(null);
+    for (ReplicaMetadata.FieldHeader field : fields) {
+      if (previous != null && FieldOrder.INSTANCE.compare(field.field(), previous) <= 0) {
+        return false;
+      }
+      previous = field.field();
+    }
+    return true;
+  }
+
+  private static boolean shows(
+      List<ReplicaMetadata.FieldHeader> fields,
+      List<MapEntry> entries,
+      Scope scope,
+      long nowUnixSeconds) {
+    int next = 0;
+    for (ReplicaMetadata.FieldHeader field : fields) {
+      if (field.header().isLive(nowUnixSeconds)) {
+        if (next == entries.size() || !agree(field, entries.get(next++), nowUnixSeconds)) {
+          return false;
+        }
+      } else if (!field.header().isRemembered(nowUnixSeconds)
+          || (scope == Scope.ALL
+              && field.header().kind() == PayloadKind.VALUE
+              && field.hiddenPayload().isEmpty())) {
+        return false;
+      }
+    }
+    return next == entries.size();
+  }
+
+  private static boolean agree(
+      ReplicaMetadata.FieldHeader field, MapEntry entry, long nowUnixSeconds) {
+    return field.field().equals(entry.field())
+        && ReplicaState.agree(field.header(), Optional.of(entry.record()), nowUnixSeconds);
+  }
+}

@@ -1,0 +1,293 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+
+/**
+ * Reads a map from replicas that differ: merges every field, and repairs replicas before it has a
+ * result.
+ *
+ * <p>It works in rounds. A round asks all replicas for a page, waits for enough of them, and merges
+ * the fields that all of these pages cover.
+ *
+ * <pre>
+ * READING   -> REPAIRING    enough pages have come, and every field is decided
+ * READING   -> READING      a merge needs an expired value: the same fields again, with such values
+ * READING   -> NO_METADATA  too few replicas are left, and one answered without metadata
+ * READING   -> FAILED       too few replicas are left, or too few to decide on an old field
+ * REPAIRING -> READING      all repairs have ended: the next fields, or the same ones again if
+ *                           too few replicas took the repairs
+ * REPAIRING -> COMPLETE     the page is full or the map has ended
+ * REPAIRING -> TOO_COSTLY   the calls are used up, and there is not even a short page
+ * REPAIRING -> FAILED       too few replicas are left that take repairs
+ * </pre>
+ */
+final class PageReconciliation {
+  enum State {
+    /** Pages are awaited. */
+    READING,
+    /** The round's fields are merged; repairs are awaited. */
+    REPAIRING,
+    /** {@link PageReconciliation#page} or {@link PageReconciliation#liveCount} is the result. */
+    COMPLETE,
+    /** Stopped without a result. What was repaired stays so. */
+    TOO_COSTLY,
+    /** Only a {@link FieldVote} can help. */
+    NO_METADATA,
+    /** {@link PageReconciliation#refusal} says why. */
+    FAILED
+  }
+
+  /** Live fields per page and replica. */
+  private static final int PAGE_FIELDS = 500;
+
+  /** Most repairs in one round, not counting those of its last field. */
+  private static final int MAX_REPAIRS = 200;
+
+  /** Reads and repairs after which no further fields are read: what one request may cost. */
+  private static final int MAX_CALLS = 1_000;
+
+  private final MapKey map;
+  private final List<Integer> participants;
+  private final Predicate<Set<Integer>> areEnough;
+  private final CoordinationContext context;
+  private final PendingCalls calls;
+  private final int lastCall;
+  private final MergedFields result;
+
+  /** Replicas that could not store a repair, so that they do not hold the result. */
+  private final Set<Integer> unrepaired = new HashSet<>();
+
+  private State state = State.READING;
+  private Refusal refusal = Refusal.internal();
+  private boolean metPlainReplica;
+  private Round round;
+
+  /** One page from each participant, and the repairs that follow. */
+  private final class Round {
+    private final int number = calls.newRound();
+    private final ReplicaPages pages = new ReplicaPages(context.nowUnixSeconds());
+    private final Failures failures = new Failures(participants.size());
+
+    /** Replicas that have sent their page or still may. */
+    private final Set<Integer> candidates = new HashSet<>(participants);
+
+    /** The merged fields that are live; they count once the repairs are done. */
+    private final List<MapEntry> live = new ArrayList<>();
+
+    private final Operation.HScan scan;
+    private final Scope scope;
+    private int awaitedRepairs;
+
+    Round(Optional<Bytes> cursor, Scope scope) {
+      this.scan = new Operation.HScan(map, result.fieldsToAskFor(PAGE_FIELDS), cursor);
+      this.scope = scope;
+    }
+  }
+
+  /**
+   * Prepares a reconciliation from the start of {@code segment} to the end of what is wanted.
+   *
+   * @param participants whom to ask
+   * @param areEnough tells whether only these may answer a round, and hold every field after it
+   */
+  PageReconciliation(
+      MapSegment segment,
+      Collection<Integer> participants,
+      Predicate<Set<Integer>> areEnough,
+      PendingCalls calls) {
+    this.map = segment.read().mapKey();
+    this.participants = List.copyOf(participants);
+    this.areEnough = areEnough;
+    this.context = calls.context();
+    this.calls = calls;
+    this.lastCall = calls.made() + MAX_CALLS;
+    this.result = new MergedFields(segment.read());
+    this.round = new Round(segment.after(), Scope.LIVE);
+  }
+
+  void begin() {
+    StorageRequest request = calls.request(round.scan, Detail.FULL, round.scope);
+    calls.askAll(participants, Purpose.QUERY, round.number, request);
+  }
+
+  State state() {
+    return state;
+  }
+
+  boolean isRunning() {
+    return state == State.READING || state == State.REPAIRING;
+  }
+
+  MapPage page() {
+    return new MapPage(result.entries(), result.isFull() || round.pages.bound().isPresent());
+  }
+
+  long liveCount() {
+    return result.count();
+  }
+
+  Refusal refusal() {
+    return refusal;
+  }
+
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (call.round() != round.number) {
+      return;
+    }
+    if (state == State.READING) {
+      onPage(call.replica(), reply);
+    } else if (state == State.REPAIRING && call.purpose() == Purpose.REPAIR) {
+      onRepaired(call.replica(), reply);
+    }
+  }
+
+  private void onPage(int replica, ReplicaReply reply) {
+    if (reply
+            instanceof
+            ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Page(var shown), var metadata))
+        && metadata.orElse(null) instanceof ReplicaMetadata.OfPage page
+        && PageMetadataCheck.isSound(
+            page, shown, round.scan, round.scope, context.nowUnixSeconds())) {
+      round.pages.add(replica, page, shown);
+    } else if (context.isStillEmpty(replica, reply)) {
+      round.pages.addEmpty(replica);
+    } else {
+      round.candidates.remove(replica);
+      round.failures.add(reply);
+      metPlainReplica |=
+          reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(_, var metadata))
+              && metadata.isEmpty();
+    }
+    if (canHold(round.pages.senders())) {
+      mergeIfDecided();
+    } else if (!canHold(round.candidates) && metPlainReplica) {
+      state = State.NO_METADATA;
+    } else if (!canHold(round.candidates)) {
+      fail(round.failures.refusal());
+    }
+  }
+
+  /** Returns whether enough of these replicas take repairs. */
+  private boolean canHold(Collection<Integer> some) {
+    Set<Integer> holders = new HashSet<>(some);
+    holders.removeAll(unrepaired);
+    return areEnough.test(holders);
+  }
+
+  private void mergeIfDecided() {
+    if (!round.pages.endBeforeMissingPayload()) {
+      read(round.scan.cursor(), Scope.ALL);
+      return;
+    }
+    Map<Bytes, Map<Integer, ReplicaState>> fields = round.pages.states();
+    Map<Bytes, ReplicaState.Resolution> decided = new LinkedHashMap<>();
+    fields.forEach((field, states) ->
+        ReplicaState.resolve(states, context.quorum(), context.nowUnixSeconds())
+            .ifPresent(resolution -> decided.put(field, resolution)));
+    boolean isDecided = decided.size() == fields.size();
+    if (!isDecided && calls.outstanding(Purpose.QUERY, round.number) > 0) {
+      return; // The next page may decide.
+    }
+    if (!isDecided && !calls.isAnswered()) {
+      fail(Refusal.network("it takes more replicas to tell whether old fields were deleted"));
+      return;
+    }
+    state = State.REPAIRING;
+    for (Map.Entry<Bytes, ReplicaState.Resolution> each : decided.entrySet()) {
+      Bytes field = each.getKey();
+      Map<Integer, ReplicaState> states = Objects.requireNonNull(fields.get(field));
+      each.getValue().record().ifPresent(merged -> spread(field, merged, states));
+      if (round.awaitedRepairs >= MAX_REPAIRS) {
+        round.pages.endAt(field);
+        break;
+      }
+    }
+    finishRoundIfRepaired();
+  }
+
+  /** Sends a merged field to the replicas that lack it, and notes it if it is live. */
+  private void spread(Bytes field, StoredRecord merged, Map<Integer, ReplicaState> states) {
+    long now = context.nowUnixSeconds();
+    states.forEach((replica, held) -> {
+      if (!held.holds(Optional.of(merged), now) && !unrepaired.contains(replica)) {
+        round.awaitedRepairs++;
+        calls.repair(replica, round.number, map.field(field), merged);
+      }
+    });
+    LiveRecord.of(merged, now).ifPresent(record -> round.live.add(new MapEntry(field, record)));
+  }
+
+  private void onRepaired(int replica, ReplicaReply reply) {
+    round.awaitedRepairs--;
+    // Behind an answer nothing depends on it, and the others still have to be repaired.
+    if (!reply.isDone() && !calls.isAnswered()) {
+      unrepaired.add(replica);
+    }
+    finishRoundIfRepaired();
+  }
+
+  /** Once all repairs are done, every replica that sent a page holds all fields of the round. */
+  private void finishRoundIfRepaired() {
+    if (round.awaitedRepairs > 0) {
+      return;
+    }
+    if (!calls.isAnswered() && !canHold(round.pages.senders())) {
+      repeatWithOthers();
+      return;
+    }
+    round.live.forEach(result::add);
+    if (round.pages.bound().isEmpty() || result.isFull()) {
+      state = State.COMPLETE;
+    } else if (calls.made() >= lastCall) {
+      // A short page is an answer, too.
+      state = result.entries().isEmpty() ? State.TOO_COSTLY : State.COMPLETE;
+    } else {
+      read(round.pages.bound(), Scope.LIVE);
+    }
+  }
+
+  /** Reads the same fields again, to bring them to other replicas if there are enough. */
+  private void repeatWithOthers() {
+    if (canHold(participants)) {
+      read(round.scan.cursor(), round.scope);
+    } else {
+      fail(Refusal.network("the map could not be brought to a majority of its replicas"));
+    }
+  }
+
+  private void read(Optional<Bytes> cursor, Scope scope) {
+    state = State.READING;
+    round = new Round(cursor, scope);
+    begin();
+  }
+
+  private void fail(Refusal why) {
+    state = State.FAILED;
+    refusal = why;
+  }
+}

@@ -1,0 +1,179 @@
+package network.wcn.domain.replication.coordination;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import network.wcn.domain.InvariantException;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Remembers what each call to a replica was for, so that a reply can be understood. */
+final class PendingCalls {
+  enum Purpose {
+    /** The operation itself, or a part of it. */
+    QUERY,
+    /** A read beside the operation: whether a record is live, or whether a replica lags. */
+    CHECK,
+    /** Bringing a replica up to date. */
+    REPAIR
+  }
+
+  record Pending(int replica, Purpose purpose, int round) {}
+
+  /** As many as one round over a replica set makes. */
+  private static final int USUAL_EFFECTS = 6;
+
+  private final CoordinationContext context;
+
+  /** By number; nothing where a call was settled. */
+  private final List<@Nullable Pending> calls = new ArrayList<>(USUAL_EFFECTS);
+
+  private @Nullable List<CoordinatorEffect> effects;
+  private boolean answered;
+  private int rounds;
+  private int wakes;
+
+  PendingCalls(CoordinationContext context) {
+    this.context = context;
+  }
+
+  CoordinationContext context() {
+    return context;
+  }
+
+  void askAll(Collection<Integer> replicas, Purpose purpose, int round, StorageRequest request) {
+    replicas.forEach(replica -> ask(replica, purpose, round, request));
+  }
+
+  void ask(int replica, Purpose purpose, int round, StorageRequest request) {
+    int call = calls.size();
+    calls.add(new Pending(replica, purpose, round));
+    effect(new CoordinatorEffect.Ask(call, replica, request));
+  }
+
+  /** Returns a request that every replica understands, also those of the reference. */
+  StorageRequest plainRequest(Operation operation) {
+    return request(operation, Optional.empty());
+  }
+
+  /** Returns a request that also asks for metadata. */
+  StorageRequest request(Operation.Read read, Detail detail, Scope scope) {
+    return request(
+        read, Optional.of(new RequestTrailer.Read(detail, context.nowUnixSeconds(), scope)));
+  }
+
+  private StorageRequest request(Operation operation, Optional<RequestTrailer> trailer) {
+    return new StorageRequest(operation, OptionalLong.of(context.keyspaceVersion()), trailer);
+  }
+
+  /**
+   * Brings a replica up to date. The write has the reference's format; what this has no field for
+   * follows in a trailer.
+   */
+  void repair(int replica, int round, RecordKey key, StoredRecord record) {
+    RecordHeader header = record.header();
+    Operation.Write write =
+        switch (header.kind()) {
+          case VALUE ->
+              new Operation.Set(key, record.payload(), header.expiration(), header.version());
+          case TOMBSTONE -> new Operation.Del(key, header.version());
+          case NONE -> new Operation.SetExp(key, header.expiration(), header.version());
+        };
+    ask(
+        replica,
+        Purpose.REPAIR,
+        round,
+        request(write, Optional.of(new RequestTrailer.Repair(header))));
+  }
+
+  /** Returns the call that a reply belongs to and takes it off the list. */
+  Pending settle(int call) {
+    Pending settled = call >= 0 && call < calls.size() ? calls.set(call, null) : null;
+    if (settled == null) {
+      throw new InvariantException("call " + call + " was reported twice or never made");
+    }
+    return settled;
+  }
+
+  /** Returns how many calls were made so far, which is also the number of the next one. */
+  int made() {
+    return calls.size();
+  }
+
+  /** Returns how many calls of that purpose and round are in flight. */
+  int outstanding(Purpose purpose, int round) {
+    int count = 0;
+    for (int i = 0; i < calls.size(); i++) {
+      Pending call = calls.get(i);
+      if (call != null && call.purpose == purpose && call.round == round) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** Returns the replicas that have not replied to every call of that round. */
+  Set<Integer> awaited(int round) {
+    Set<Integer> awaited = new HashSet<>();
+    for (Pending call : calls) {
+      if (call != null && call.round == round) {
+        awaited.add(call.replica);
+      }
+    }
+    return awaited;
+  }
+
+  /** Returns a number for calls that belong together, which it has not returned before. */
+  int newRound() {
+    return rounds++;
+  }
+
+  /** Sets a timer, and returns a number for it that it has not returned before. */
+  int wakeAfter(Duration delay) {
+    wakeAfter(wakes, delay);
+    return wakes++;
+  }
+
+  void wakeAfter(int wake, Duration delay) {
+    effect(new CoordinatorEffect.WakeAfter(wake, delay));
+  }
+
+  /** Answers the client, the first time only. */
+  void answer(StorageResponse response) {
+    if (!answered) {
+      answered = true;
+      effect(new CoordinatorEffect.Answer(response));
+    }
+  }
+
+  boolean isAnswered() {
+    return answered;
+  }
+
+  /** Returns what was collected since the last time. */
+  List<CoordinatorEffect> take() {
+    List<CoordinatorEffect> taken = effects;
+    effects = null;
+    return taken == null ? List.of() : taken;
+  }
+
+  private void effect(CoordinatorEffect effect) {
+    if (effects == null) {
+      effects = new ArrayList<>(USUAL_EFFECTS);
+    }
+    effects.add(effect);
+  }
+}

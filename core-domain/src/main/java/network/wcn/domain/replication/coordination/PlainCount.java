@@ -1,0 +1,75 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts a map when too few replicas send digests: those of the reference never do.
+ *
+ * <p>Equal counts prove nothing, unless they are 0: replicas that have each missed another deletion
+ * tell the same wrong count. So the counts only show how large the map is, and a {@link FieldVote}
+ * counts it. A map that is too large for that gets the median.
+ */
+final class PlainCount {
+  private final Operation.HCard read;
+  private final List<Integer> replicas;
+  private final PendingCalls calls;
+  private final int round;
+  private final Failures failures;
+  private final List<Long> counts = new ArrayList<>();
+  private @Nullable FieldVote vote;
+
+  PlainCount(Operation.HCard read, List<Integer> replicas, PendingCalls calls) {
+    this.read = read;
+    this.replicas = replicas;
+    this.calls = calls;
+    this.round = calls.newRound();
+    this.failures = new Failures(replicas.size());
+  }
+
+  void begin() {
+    calls.askAll(replicas, Purpose.QUERY, round, calls.plainRequest(read));
+  }
+
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (vote != null) {
+      vote.onReply(call, reply);
+      return;
+    }
+    if (call.round() != round || calls.isAnswered()) {
+      return;
+    }
+    if (reply
+        instanceof
+        ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Cardinality(long count), _))) {
+      counts.add(count);
+    } else {
+      failures.add(reply);
+    }
+    int majority = MajorityQuorum.majorityOf(replicas.size());
+    if (!failures.leaveQuorum()) {
+      calls.answer(StorageResponse.of(failures.refusal()));
+    } else if (counts.size() >= majority) {
+      counts.sort(Long::compareUnsigned);
+      long median = counts.get(majority - 1);
+      decide(median, Collections.frequency(counts, median) >= majority);
+    }
+  }
+
+  private void decide(long median, boolean isToldByMajority) {
+    if (median != 0 && Long.compareUnsigned(median, FieldVote.MAX_COUNTED_FIELDS) <= 0) {
+      vote = new FieldVote(read, replicas, median, calls);
+      vote.begin();
+    } else if (isToldByMajority || calls.outstanding(Purpose.QUERY, round) == 0) {
+      calls.answer(StorageResponse.of(new Answer.Cardinality(median)));
+    }
+  }
+}

@@ -1,0 +1,210 @@
+package network.wcn.domain.replication.coordination;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Coordinates a read of one record: one replica sends the value, the others only versions.
+ *
+ * <p>If a quorum agrees, that is the answer. If replicas differ, the whole record is read from all
+ * of them, merged and repaired ({@link MergedRecordRead}).
+ *
+ * <p>Databases of the reference implementation send no versions. Their answers are compared by what
+ * a client would see.
+ */
+final class RecordReadCoordination extends Coordination {
+  /** How long to wait for the value, or for more replicas, once a quorum agrees. */
+  private static final Duration SETTLING = Duration.ofMillis(50);
+
+  private static final int WAKE_SETTLED = 0;
+  private static final int WAKE_HEDGE = 1;
+  private static final int FOR_HEADER = 0;
+  private static final int FOR_VALUE = 1;
+
+  private final Operation.RecordRead read;
+  private final List<Integer> replicas;
+  private final Failures failures;
+  private final Map<Integer, ComparableAnswer> held = new LinkedHashMap<>(8);
+  private int asked;
+  private boolean waiting;
+  private boolean fetched;
+
+  /** Reads the whole record, once replicas were found to differ. */
+  private @Nullable MergedRecordRead whole;
+
+  RecordReadCoordination(Operation.RecordRead read, CoordinationContext context) {
+    super(context);
+    this.read = read;
+    this.replicas = context.plan().order();
+    this.failures = new Failures(replicas.size());
+  }
+
+  @Override
+  void askFirst() {
+    ask(context.plan().first());
+    if (asked < replicas.size()) {
+      calls.wakeAfter(WAKE_HEDGE, context.plan().hedgeDelay());
+    }
+  }
+
+  /** Asks replicas until it were {@code count}: the next one for the value if it is not known. */
+  private void ask(int count) {
+    StorageRequest forHeader = calls.request(read, Detail.HEADERS, Scope.LIVE);
+    boolean needsValue = wantsValue() && value().isEmpty();
+    while (asked < count) {
+      int replica = replicas.get(asked);
+      asked++;
+      if (needsValue) {
+        needsValue = false;
+        askForValue(replica);
+      } else {
+        calls.ask(replica, Purpose.QUERY, FOR_HEADER, forHeader);
+      }
+    }
+  }
+
+  private boolean wantsValue() {
+    return read instanceof Operation.Get;
+  }
+
+  private void askForValue(int replica) {
+    calls.ask(replica, Purpose.QUERY, FOR_VALUE, calls.request(read, Detail.FULL, Scope.LIVE));
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (whole != null) {
+      whole.onReply(call, reply);
+      return;
+    }
+    boolean agrees = true;
+    Optional<ComparableAnswer> told =
+        reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(var answer, var metadata))
+            ? ComparableAnswer.of(answer, metadata, detailOf(call), context.nowUnixSeconds())
+            : Optional.empty();
+    if (told.isPresent()) {
+      held.put(call.replica(), told.get());
+      agrees = agreesWithAll(told.get());
+    } else {
+      failures.add(reply);
+    }
+    // A replica that told its header and then not its value counts twice, which only the whole
+    // read can put right.
+    boolean countsOnce = held.size() + failures.count() <= replicas.size();
+    if (agrees && countsOnce) {
+      answerIfPossible();
+    } else {
+      readWhole();
+    }
+  }
+
+  private static Detail detailOf(PendingCalls.Pending call) {
+    return call.round() == FOR_VALUE ? Detail.FULL : Detail.HEADERS;
+  }
+
+  /** Compares what one replica told; the others agreed before. */
+  private boolean agreesWithAll(ComparableAnswer told) {
+    for (ComparableAnswer other : held.values()) {
+      if (!told.agreesWith(other)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void answerIfPossible() {
+    if (calls.isAnswered()) {
+      return;
+    }
+    if (held.size() >= MajorityQuorum.majorityOf(replicas.size())) {
+      answerOrWait();
+    } else if (!failures.leaveQuorum()) {
+      calls.answer(StorageResponse.of(failures.refusal()));
+    } else if (failures.count() > 0) {
+      ask(replicas.size());
+    }
+  }
+
+  private void answerOrWait() {
+    if (context.quorum().isReachedBy(held.keySet())) {
+      answerOrAwaitValue();
+    } else if (held.size() + failures.count() >= replicas.size()) {
+      readWhole();
+    } else {
+      waitOnce();
+    }
+  }
+
+  private void answerOrAwaitValue() {
+    Optional<Expiration> expiration = held.values().iterator().next().expiration();
+    if (!wantsValue()) {
+      calls.answer(StorageResponse.of(new Answer.Expires(expiration)));
+      return;
+    }
+    Optional<LiveRecord> value = value();
+    if (value.isPresent() || expiration.isEmpty()) {
+      calls.answer(StorageResponse.of(new Answer.Found(value)));
+    } else if (calls.outstanding(Purpose.QUERY, FOR_VALUE) == 0) {
+      fetchValue();
+    } else {
+      waitOnce();
+    }
+  }
+
+  private void waitOnce() {
+    if (!waiting) {
+      waiting = true;
+      calls.wakeAfter(WAKE_SETTLED, SETTLING);
+    }
+  }
+
+  private Optional<LiveRecord> value() {
+    for (ComparableAnswer each : held.values()) {
+      if (each.value().isPresent()) {
+        return each.value();
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Asks another replica for the value, because the first one is slow or failed. */
+  private void fetchValue() {
+    if (!fetched) {
+      fetched = true;
+      askForValue(held.keySet().iterator().next());
+    }
+  }
+
+  private void readWhole() {
+    whole = new MergedRecordRead(read, calls);
+    whole.begin();
+  }
+
+  @Override
+  void wakeUp(int wake) {
+    if (whole == null && !calls.isAnswered()) {
+      if (wake == WAKE_HEDGE) {
+        ask(replicas.size());
+      } else if (context.quorum().isReachedBy(held.keySet())) {
+        fetchValue();
+      } else {
+        readWhole();
+      }
+    }
+  }
+}

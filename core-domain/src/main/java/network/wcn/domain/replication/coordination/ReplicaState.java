@@ -1,0 +1,350 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.OldValues;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+import network.wcn.domain.replication.quorum.Quorum;
+
+/**
+ * What one replica has stored under a key, so that reads can merge and repair those that differ.
+ *
+ * @param record nothing if the replica has neither a record nor a tombstone
+ * @param exact whether the answer had the versions of both payload and expiration. Replicas of the
+ *     reference send one version, which then counts for both, and do not show deleted records
+ */
+record ReplicaState(Optional<StoredRecord> record, boolean exact) {
+  /** A replica that has neither a record nor a tombstone. */
+  static final ReplicaState NOTHING = new ReplicaState(Optional.empty(), true);
+
+  /**
+   * Reads the answer to a {@code get} or {@code hget} with full detail.
+   *
+   * @return nothing if the metadata contradicts the answer: such a replica told nothing
+   */
+  static Optional<ReplicaState> of(
+      Optional<LiveRecord> answer, Optional<ReplicaMetadata> metadata, long nowUnixSeconds) {
+    if (metadata.isEmpty()) {
+      return Optional.of(inexact(answer));
+    }
+    if (metadata.get() instanceof ReplicaMetadata.OfRecord(var header, var hiddenPayload)) {
+      if (header.isPresent()) {
+        return exact(header.get(), answer, hiddenPayload, nowUnixSeconds);
+      }
+      return answer.isPresent() ? Optional.empty() : Optional.of(NOTHING);
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns what a record's header, answer and hidden payload say together.
+   *
+   * @return nothing if they contradict each other
+   */
+  static Optional<ReplicaState> exact(
+      RecordHeader header,
+      Optional<LiveRecord> answer,
+      Optional<Bytes> hiddenPayload,
+      long nowUnixSeconds) {
+    if (!agree(header, answer, nowUnixSeconds)) {
+      return Optional.empty();
+    }
+    if (!header.isRemembered(nowUnixSeconds)) {
+      return Optional.of(NOTHING);
+    }
+    if (header.kind() != PayloadKind.VALUE) {
+      return Optional.of(exactly(new StoredRecord(header, Bytes.empty())));
+    }
+    return answer.isPresent()
+        ? Optional.of(exactly(new StoredRecord(header, answer.get().value())))
+        : hiddenPayload.map(payload -> exactly(new StoredRecord(header, payload)));
+  }
+
+  private static ReplicaState exactly(StoredRecord record) {
+    return new ReplicaState(Optional.of(record), true);
+  }
+
+  /** Returns whether a record with {@code header} is answered like this. */
+  static boolean agree(RecordHeader header, Optional<LiveRecord> answer, long nowUnixSeconds) {
+    if (answer.isEmpty() || !header.isLive(nowUnixSeconds)) {
+      return answer.isEmpty() && !header.isLive(nowUnixSeconds);
+    }
+    LiveRecord shown = answer.get();
+    return shown.version().equals(header.version())
+        && shown.expiration().equals(header.expiration());
+  }
+
+  private static ReplicaState inexact(Optional<LiveRecord> answer) {
+    // Without a live record it may have a tombstone.
+    return new ReplicaState(
+        answer
+            .filter(r -> !r.version().isNone())
+            .map(r -> StoredRecord.value(r.value(), r.expiration(), r.version())),
+        false);
+  }
+
+  /**
+   * Returns what all replicas should hold, given what some of them do.
+   *
+   * <p>As a rule that is the newest of everything. The exception is an old value: one written so
+   * long ago that replicas may have forgotten its deletion. It counts only if the replicas that may
+   * lack it are too few to have acknowledged a deletion. If a majority has nothing under the key,
+   * the value was deleted or never acknowledged, and is removed. Replicas of the reference hide
+   * deletions of any age, so they are counted like this for a young value too.
+   *
+   * <p>Example: replicas A to E; {@code v} is a live value, {@code x} a later tombstone, {@code -}
+   * nothing, {@code r} nothing on a replica of the reference, and {@code ?} has not answered.
+   *
+   * <pre>
+   * A B C D E   age of v   result     why
+   * v x - ? ?   1 hour     x          the newest wins
+   * v - - ? ?   1 hour     v          a deletion would still be remembered
+   * v r r ? ?   1 hour     undecided  B, C and D may have deleted v
+   * v r r r ?   1 hour     nothing    deleted, or not acknowledged yet; A keeps it
+   * v - - ? ?   2 days     undecided  B, C and D may have deleted v, or A, D and E acknowledged it
+   * v - - v ?   2 days     undecided  B, C and E may have deleted v
+   * v - - v v   2 days     v          B and C alone cannot have acknowledged a deletion
+   * v - - - ?   2 days     tombstone  were v acknowledged and not deleted, B, C or D would have it
+   * </pre>
+   *
+   * <p>If the shard moves, only the old replica set tells whether an old value counts: the new one
+   * may not have copied the shard yet, or hold what it had long ago. It may know of a newer
+   * expiration, though. And nothing is removed, since this node may be the last to hear that the
+   * move is over.
+   *
+   * @param heard by replica
+   * @return nothing if it takes the answers of more replicas to decide
+   */
+  static Optional<Resolution> resolve(
+      Map<Integer, ReplicaState> heard, Quorum quorum, long nowUnixSeconds) {
+    List<Integer> replicas = quorum.primary().replicas();
+    List<ReplicaState> states =
+        replicas.stream().filter(heard::containsKey).map(heard::get).toList();
+    Optional<StoredRecord> ofAll = merge(heard.values());
+    Optional<StoredRecord> newest =
+        isOldValue(ofAll, nowUnixSeconds)
+            ? merge(states).map(record -> withExpiration(record, ofAll.get()))
+            : ofAll;
+    if (!isOldValue(newest, nowUnixSeconds)) {
+      if (newest.isPresent() && newest.get().isLive(nowUnixSeconds)) {
+        return resolveYoungValue(newest.get(), heard, quorum);
+      }
+      return newest.isPresent()
+              && mayLiveElsewhere(newest.get().header(), states, replicas.size(), nowUnixSeconds)
+          ? Optional.empty()
+          : Optional.of(new Resolution(newest));
+    }
+    RecordHeader header = newest.orElseThrow().header();
+    List<ReplicaState> lacking =
+        states.stream().filter(state -> state.hasNoPayload(nowUnixSeconds)).toList();
+    int majority = quorum.primary().required();
+    if (lacking.size() >= majority) {
+      // A reader whose clock is behind may be copying the value, so it is left alone for a while.
+      boolean mayRemove =
+          quorum instanceof MajorityQuorum
+              && OldValues.isForgotten(header.payloadVersion(), nowUnixSeconds);
+      return Optional.of(
+          new Resolution(
+              mayRemove ? Optional.of(OldValues.removal(header, nowUnixSeconds)) : merge(lacking)));
+    }
+    int mayLack = replicas.size() - (states.size() - lacking.size());
+    return mayLack < majority ? Optional.of(new Resolution(newest)) : Optional.empty();
+  }
+
+  /**
+   * Decides on a live value whose deletion our replicas would still remember. Those of the
+   * reference do not show deletions, so each of them that has nothing may have deleted it. If they
+   * are a majority the value is absent. It is not removed: its write may still be in flight.
+   *
+   * <p>While a shard moves, the old set decides first, since a joiner may still hold a value from
+   * before its deletion. The new set matters too, because a node that knows that the migration has
+   * ended writes only there:
+   *
+   * <ul>
+   *   <li>If the old set finds no deletion, the read waits while the new set may still show one. A
+   *       new majority that has nothing is no deletion: its joiners may not have copied the value.
+   *   <li>If the old set finds the value absent, it still counts if a new majority holds it.
+   * </ul>
+   */
+  private static Optional<Resolution> resolveYoungValue(
+      StoredRecord value, Map<Integer, ReplicaState> heard, Quorum quorum) {
+    if (isDeletionUndecided(quorum.primary(), heard)) {
+      return Optional.empty();
+    }
+    Optional<Resolution> present = Optional.of(new Resolution(Optional.of(value)));
+    MajorityQuorum newSet = quorum.majorities().getLast();
+    if (count(quorum.primary(), heard, ReplicaState::mayHideDeletion)
+        < quorum.primary().required()) {
+      return isDeletionUndecided(newSet, heard) ? Optional.empty() : present;
+    }
+    if (count(newSet, heard, state -> state.hasPayloadOf(value)) >= newSet.required()) {
+      return present;
+    }
+    return count(newSet, heard, state -> !state.hasPayloadOf(value)) >= newSet.required()
+        ? Optional.of(new Resolution(Optional.empty()))
+        : Optional.empty();
+  }
+
+  /** Returns whether replicas that may hide a deletion are a majority only with unheard ones. */
+  private static boolean isDeletionUndecided(MajorityQuorum set, Map<Integer, ReplicaState> heard) {
+    int doubting = count(set, heard, ReplicaState::mayHideDeletion);
+    int unheard = set.replicas().size() - count(set, heard, _ -> true);
+    return doubting > 0 && doubting < set.required() && doubting + unheard >= set.required();
+  }
+
+  /** Returns how many replicas of {@code set} have answered with such a state. */
+  private static int count(
+      MajorityQuorum set, Map<Integer, ReplicaState> heard, Predicate<ReplicaState> such) {
+    int count = 0;
+    for (int replica : set.replicas()) {
+      ReplicaState state = heard.get(replica);
+      count += state != null && such.test(state) ? 1 : 0;
+    }
+    return count;
+  }
+
+  private boolean mayHideDeletion() {
+    return !exact && record.isEmpty();
+  }
+
+  private boolean hasPayloadOf(StoredRecord value) {
+    return record.isPresent()
+        && record.get().header().kind() == PayloadKind.VALUE
+        && record.get().payload().equals(value.payload());
+  }
+
+  /**
+   * Returns whether only replicas that have not answered may hold a live value: of the others some
+   * missed a change of its expiration, and so dropped the value, and some never had it.
+   */
+  private static boolean mayLiveElsewhere(
+      RecordHeader merged, List<ReplicaState> states, int replicas, long nowUnixSeconds) {
+    int dropped = 0;
+    int without = 0;
+    for (ReplicaState state : states) {
+      RecordHeader header = state.record.map(StoredRecord::header).orElse(merged);
+      boolean hasSame = header.payloadVersion().equals(merged.payloadVersion());
+      dropped += hasSame && header.expiration().isPast(nowUnixSeconds) ? 1 : 0;
+      without += hasSame ? 0 : 1;
+    }
+    return merged.kind() == PayloadKind.TOMBSTONE
+        && !merged.expiration().isPast(nowUnixSeconds)
+        && Math.min(dropped, without) + replicas - states.size()
+            >= MajorityQuorum.majorityOf(replicas);
+  }
+
+  /**
+   * Returns {@code record} with the expiration of {@code other} if that is newer. One that was
+   * written together with the value of {@code other} does not count, like that value.
+   */
+  private static StoredRecord withExpiration(StoredRecord record, StoredRecord other) {
+    RecordHeader header = other.header();
+    return header.expirationVersion().equals(header.payloadVersion())
+        ? record
+        : record.merge(
+            StoredRecord.bareExpiration(header.expiration(), header.expirationVersion()));
+  }
+
+  /**
+   * What all replicas of a record should hold.
+   *
+   * @param record nothing if there is nothing to remember
+   */
+  record Resolution(Optional<StoredRecord> record) {}
+
+  /**
+   * Returns whether this replica never had a payload, or forgot that it was deleted. A tombstone
+   * says no more than that once it is so old that replicas forget it: only a change of the
+   * expiration has kept it.
+   */
+  private boolean hasNoPayload(long nowUnixSeconds) {
+    if (record.isEmpty()) {
+      return true;
+    }
+    RecordHeader header = record.get().header();
+    return switch (header.kind()) {
+      case NONE -> true;
+      case TOMBSTONE -> OldValues.isForgotten(header.payloadVersion(), nowUnixSeconds);
+      case VALUE -> false;
+    };
+  }
+
+  private static boolean isOldValue(Optional<StoredRecord> record, long nowUnixSeconds) {
+    return record.isPresent() && OldValues.isOldValue(record.get().header(), nowUnixSeconds);
+  }
+
+  /**
+   * Returns the record that holds the newer register of each state, if there is any record.
+   *
+   * <p>A record that only shows what the exact ones amount to adds nothing: its one version would
+   * make the payload look newer than it is.
+   */
+  private static Optional<StoredRecord> merge(Collection<ReplicaState> states) {
+    Optional<StoredRecord> merged = Optional.empty();
+    for (ReplicaState state : states) {
+      if (state.exact) {
+        merged = merge(merged, state.record);
+      }
+    }
+    for (ReplicaState state : states) {
+      if (!state.exact && !state.showsSameAs(merged)) {
+        merged = merge(merged, state.record);
+      }
+    }
+    return merged;
+  }
+
+  private static Optional<StoredRecord> merge(
+      Optional<StoredRecord> left, Optional<StoredRecord> right) {
+    if (left.isEmpty() || right.isEmpty()) {
+      return left.isPresent() ? left : right;
+    }
+    return left.equals(right) ? left : Optional.of(left.get().merge(right.get()));
+  }
+
+  /** Returns whether this replica needs nothing to hold {@code merged}. */
+  boolean holds(Optional<StoredRecord> merged, long nowUnixSeconds) {
+    if (exact) {
+      return record.equals(merged)
+          || bothExpired(merged, nowUnixSeconds)
+          || (record.isEmpty() && !merged.orElseThrow().header().isRemembered(nowUnixSeconds));
+    }
+    return record.isPresent()
+        ? showsSameAs(merged)
+        : merged.filter(m -> m.isLive(nowUnixSeconds)).isEmpty();
+  }
+
+  /** Returns whether this and {@code merged} differ only in the payload of an expired record. */
+  private boolean bothExpired(Optional<StoredRecord> merged, long nowUnixSeconds) {
+    return record.isPresent()
+        && merged.isPresent()
+        && !merged.get().isLive(nowUnixSeconds)
+        && record
+            .get()
+            .header()
+            .withoutExpiredPayload(nowUnixSeconds)
+            .equals(merged.get().header().withoutExpiredPayload(nowUnixSeconds));
+  }
+
+  /** Returns whether a client could tell this replica's inexact record from {@code other}. */
+  private boolean showsSameAs(Optional<StoredRecord> other) {
+    if (record.isEmpty() || other.isEmpty()) {
+      return record.isEmpty() && other.isEmpty();
+    }
+    StoredRecord mine = record.get();
+    StoredRecord theirs = other.get();
+    return mine.payload().equals(theirs.payload())
+        && mine.header().version().equals(theirs.header().version())
+        && mine.header().expiration().equals(theirs.header().expiration())
+        && theirs.header().kind() == PayloadKind.VALUE;
+  }
+}

@@ -1,0 +1,83 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+import network.wcn.domain.replication.quorum.Quorum;
+
+/**
+ * Coordinates a write: it goes to all replicas, and is acknowledged once a {@link Quorum} has it on
+ * disk. It fails as soon as a replica set has too many failures for a majority.
+ */
+final class WriteCoordination extends Coordination {
+  static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
+
+  private final Operation.Write write;
+  private final List<Votes> sets = new ArrayList<>(2);
+
+  /** How far one replica set is. */
+  private static final class Votes {
+    private final MajorityQuorum set;
+    private final Failures failures;
+    private int written;
+
+    Votes(MajorityQuorum set) {
+      this.set = set;
+      this.failures = new Failures(set.replicas().size());
+    }
+
+    void count(int replica, ReplicaReply reply) {
+      if (!set.replicas().contains(replica)) {
+        return;
+      }
+      if (reply.isDone()) {
+        written++;
+      } else {
+        failures.add(reply);
+      }
+    }
+
+    boolean hasMajority() {
+      return written >= set.required();
+    }
+  }
+
+  WriteCoordination(Operation.Write write, CoordinationContext context) {
+    super(context);
+    this.write = write;
+    for (MajorityQuorum set : context.quorum().majorities()) {
+      sets.add(new Votes(set));
+    }
+  }
+
+  @Override
+  void askFirst() {
+    calls.askAll(context.quorum().replicas(), Purpose.QUERY, 0, calls.plainRequest(write));
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    boolean hasQuorum = true;
+    for (Votes votes : sets) {
+      votes.count(call.replica(), reply);
+      hasQuorum &= votes.hasMajority();
+    }
+    if (hasQuorum) {
+      calls.answer(DONE);
+      return;
+    }
+    for (Votes votes : sets) {
+      if (!votes.failures.leaveQuorum()) {
+        calls.answer(StorageResponse.of(votes.failures.refusal()));
+      }
+    }
+  }
+
+  @Override
+  void wakeUp(int wake) {}
+}

@@ -1,0 +1,61 @@
+package network.wcn.domain.replication.reads;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.replication.ReplicaMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds a database's answer to a count: the number of live fields, and a digest of all headers.
+ */
+final class FieldCounter implements FieldVisitor {
+  private final long maxFields;
+  private final long nowUnixSeconds;
+  private final boolean hashes;
+  private final RecordHasher hash = new RecordHasher();
+  private long remembered;
+  private long live;
+  private @Nullable Bytes last;
+  private boolean cut;
+
+  /**
+   * Begins a count.
+   *
+   * @param maxFields after so many remembered fields, live or dead, it ends
+   * @param hashes whether the digest is wanted
+   */
+  FieldCounter(long maxFields, long nowUnixSeconds, boolean hashes) {
+    this.maxFields = maxFields;
+    this.nowUnixSeconds = nowUnixSeconds;
+    this.hashes = hashes;
+  }
+
+  @Override
+  public boolean visit(
+      Bytes field, RecordHeader header, int payloadSizeBytes, Supplier<Bytes> payload) {
+    if (!header.isRemembered(nowUnixSeconds)) {
+      return true;
+    }
+    if (remembered == maxFields) {
+      cut = true;
+      return false;
+    }
+    remembered++;
+    last = field;
+    if (header.isLive(nowUnixSeconds)) {
+      live++;
+    }
+    if (hashes) {
+      hash.add(field, header, Bytes.empty(), nowUnixSeconds);
+    }
+    return true;
+  }
+
+  ReplicaMetadata.OfDigest digest() {
+    return new ReplicaMetadata.OfDigest(
+        live, hash.value(), cut ? Optional.ofNullable(last) : Optional.empty());
+  }
+}

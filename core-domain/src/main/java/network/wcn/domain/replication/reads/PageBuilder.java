@@ -1,0 +1,115 @@
+package network.wcn.domain.replication.reads;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.StorageResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds a database's answer to a request for the next fields of a map.
+ *
+ * <p>A page ends before the first live field that does not fit. After many deleted or expired
+ * fields it ends earlier; then {@code hasNext} is true, and the coordinator looks further. Replicas
+ * that hold the same records end a page at the same field.
+ */
+final class PageBuilder implements FieldVisitor {
+  private final int count;
+  private final PageLimits limits;
+  private final long nowUnixSeconds;
+  private final @Nullable Detail detail;
+  private final Scope scope;
+
+  private final List<MapEntry> entries = new ArrayList<>();
+  private final List<ReplicaMetadata.FieldHeader> headers = new ArrayList<>();
+  private final RecordHasher digest = new RecordHasher();
+  private long bytes;
+  private int live;
+  private int dead;
+  private @Nullable Bytes last;
+  private boolean cut;
+  private boolean endsAtDeadField;
+
+  /**
+   * Begins a page.
+   *
+   * @param count live entries at most
+   * @param asked what a node of ours asked for; nothing for a plain request
+   */
+  PageBuilder(
+      int count, PageLimits limits, long nowUnixSeconds, Optional<RequestTrailer.Read> asked) {
+    this.count = count;
+    this.limits = limits;
+    this.nowUnixSeconds = nowUnixSeconds;
+    this.detail = asked.map(RequestTrailer.Read::detail).orElse(null);
+    this.scope = asked.map(RequestTrailer.Read::scope).orElse(Scope.ALL);
+  }
+
+  @Override
+  public boolean visit(
+      Bytes field, RecordHeader header, int payloadSizeBytes, Supplier<Bytes> payload) {
+    boolean alive = header.isLive(nowUnixSeconds);
+    if (!alive && (detail == null || !header.isRemembered(nowUnixSeconds))) {
+      return true;
+    }
+    long size = (long) field.size() + (alive || scope == Scope.ALL ? payloadSizeBytes : 0);
+    boolean full = live + dead > 0 && bytes + size > limits.maxBytes();
+    if (full || (alive && live == count) || (!alive && dead == limits.maxEntries())) {
+      cut = true;
+      endsAtDeadField = !alive && scope == Scope.LIVE;
+      return false;
+    }
+    bytes += size;
+    last = field;
+    if (alive) {
+      live++;
+    } else {
+      dead++;
+    }
+    keep(field, header, alive, payload);
+    return true;
+  }
+
+  private void keep(Bytes field, RecordHeader header, boolean alive, Supplier<Bytes> payload) {
+    boolean values = detail == null || detail == Detail.FULL;
+    if (alive && values) {
+      entries.add(
+          new MapEntry(
+              field, new LiveRecord(payload.get(), header.expiration(), header.version())));
+    }
+    if (detail == Detail.DIGEST) {
+      digest.add(field, header, alive ? payload.get() : Bytes.empty(), nowUnixSeconds);
+    } else if (detail != null) {
+      boolean hidden = values && !alive && scope == Scope.ALL && header.kind() == PayloadKind.VALUE;
+      headers.add(
+          new ReplicaMetadata.FieldHeader(
+              field, header, hidden ? Optional.of(payload.get()) : Optional.empty()));
+    }
+  }
+
+  StorageResponse build() {
+    Answer answer = new Answer.Page(new MapPage(entries, cut));
+    if (detail == null) {
+      return StorageResponse.of(answer);
+    }
+    Optional<Bytes> until = cut ? Optional.ofNullable(last) : Optional.empty();
+    ReplicaMetadata metadata =
+        detail == Detail.DIGEST
+            ? new ReplicaMetadata.OfDigest(live, digest.value(), until, endsAtDeadField)
+            : new ReplicaMetadata.OfPage(headers, endsAtDeadField);
+    return new StorageResponse.Succeeded(answer, Optional.of(metadata));
+  }
+}

@@ -1,0 +1,39 @@
+package network.wcn.domain.replication.reads;
+
+import network.wcn.domain.operation.Operation;
+
+/**
+ * How much of a map a database reads for one call, so that the call is short and its answer fits
+ * into one frame.
+ *
+ * @param maxEntries most live fields of a page, and also most dead ones
+ * @param maxBytes of a page's fields and values together; its first field may be larger
+ * @param maxCounted most fields, live or dead, in one segment of a count
+ */
+public record PageLimits(int maxEntries, int maxBytes, int maxCounted) {
+  /** What fits into one frame with room for headers, and is counted in a fraction of a second. */
+  public static final PageLimits DEFAULT = new PageLimits(10_000, 4 << 20, 50_000);
+
+  /**
+   * Checks the limits.
+   *
+   * @throws IllegalArgumentException if one is below 1
+   */
+  public PageLimits {
+    if (maxEntries < 1 || maxBytes < 1 || maxCounted < 1) {
+      throw new IllegalArgumentException(
+          "a page holds at least one entry and byte, got %d entries, %d bytes, %d counted"
+              .formatted(maxEntries, maxBytes, maxCounted));
+    }
+  }
+
+  /** Makes limits by which a segment of a count is as long as a page. */
+  public PageLimits(int maxEntries, int maxBytes) {
+    this(maxEntries, maxBytes, maxEntries);
+  }
+
+  /** Returns how many live fields the page for {@code scan} has at the most. */
+  public int entriesOf(Operation.HScan scan) {
+    return Math.clamp(Integer.toUnsignedLong(scan.count()), 1, maxEntries);
+  }
+}

@@ -1,0 +1,173 @@
+package network.wcn.domain.replication.reads;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.StorageResponse;
+
+/**
+ * Answers the reads that nodes send to a database, from its stored records.
+ *
+ * @param missing shards of which the database may have lost acknowledged writes: it refuses to read
+ *     them
+ * @param isOverdue whether the caller has given up, so that no large map is read to its end
+ * @param knowsDeletions whether at that second the database has the tombstones of all deletions
+ *     that it acknowledged. If not, it answers as the reference does, whose "nothing" may hide one;
+ *     only of a live record with a newer expiration it still tells both versions
+ */
+public record StorageReads(
+    RecordReader records,
+    PageLimits limits,
+    Supplier<MissingShards> missing,
+    BooleanSupplier isOverdue,
+    LongPredicate knowsDeletions) {
+  /** Makes the reads of a database that was not imported in the last day. */
+  public StorageReads(
+      RecordReader records,
+      PageLimits limits,
+      Supplier<MissingShards> missing,
+      BooleanSupplier isOverdue) {
+    this(records, limits, missing, isOverdue, _ -> true);
+  }
+
+  /** Returns the same for one call, with another reader of the same database. */
+  public StorageReads from(RecordReader other, BooleanSupplier isCallOverdue) {
+    return new StorageReads(other, limits, missing, isCallOverdue, knowsDeletions);
+  }
+
+  /**
+   * Answers a read.
+   *
+   * @param asked what our own node wants beyond the plain answer; it also sets the time, so that
+   *     all replicas agree on what has expired
+   * @param clockUnixSeconds the second that decides otherwise
+   */
+  public StorageResponse answer(
+      Operation.Read read, Optional<RequestTrailer.Read> asked, long clockUnixSeconds) {
+    if (lacks(read)) {
+      return StorageResponse.of(Refusal.refilling());
+    }
+    long now = asked.map(RequestTrailer.Read::nowUnixSeconds).orElse(clockUnixSeconds);
+    Optional<RequestTrailer.Read> granted =
+        knowsDeletions.test(now) || hasTwoVersions(read, now) ? asked : Optional.empty();
+    Optional<Detail> detail = granted.map(RequestTrailer.Read::detail);
+    Scope scope = granted.map(RequestTrailer.Read::scope).orElse(Scope.ALL);
+    return switch (read) {
+      case Operation.Get get -> record(get, detail, scope, now);
+      case Operation.GetExp getExp -> expiration(getExp, detail, now);
+      case Operation.HCard hcard -> count(hcard, detail.isPresent(), scope, now);
+      case Operation.HScan hscan when scope == Scope.COUNT -> countOn(hscan, now);
+      case Operation.HScan hscan -> page(hscan, granted, now);
+    };
+  }
+
+  /** Under the one version of a plain answer, such a value would look newer than it is. */
+  private boolean hasTwoVersions(Operation.Read read, long nowUnixSeconds) {
+    return read instanceof Operation.RecordRead ofRecord
+        && records
+            .readHeader(ofRecord.recordKey())
+            .filter(h -> h.isLive(nowUnixSeconds) && !h.payloadVersion().equals(h.version()))
+            .isPresent();
+  }
+
+  private boolean lacks(Operation.Read read) {
+    MissingShards now = missing.get();
+    return !now.shards().isEmpty()
+        && now.shards().contains(ShardId.of(read.key()))
+        && !read.namespace().equals(Namespace.OF_NODES);
+  }
+
+  private StorageResponse record(
+      Operation.RecordRead read, Optional<Detail> detail, Scope scope, long nowUnixSeconds) {
+    Optional<StoredRecord> stored = records.read(read.recordKey());
+    if (detail.isPresent() && detail.get() != Detail.FULL) {
+      ReplicaMetadata headerAndHash =
+          new ReplicaMetadata.OfRecord(
+              stored.map(StoredRecord::header),
+              stored
+                  .filter(r -> r.isLive(nowUnixSeconds))
+                  .map(r -> ReplicaMetadata.hash(r.payload())));
+      return new StorageResponse.Succeeded(
+          new Answer.Found(Optional.empty()), Optional.of(headerAndHash));
+    }
+    Answer answer = new Answer.Found(stored.flatMap(r -> LiveRecord.of(r, nowUnixSeconds)));
+    if (detail.isEmpty()) {
+      return StorageResponse.of(answer);
+    }
+    ReplicaMetadata metadata =
+        new ReplicaMetadata.OfRecord(
+            stored.map(StoredRecord::header),
+            stored
+                .filter(_ -> scope == Scope.ALL)
+                .filter(r -> r.header().kind() == PayloadKind.VALUE && !r.isLive(nowUnixSeconds))
+                .map(StoredRecord::payload));
+    return new StorageResponse.Succeeded(answer, Optional.of(metadata));
+  }
+
+  private StorageResponse expiration(
+      Operation.RecordRead read, Optional<Detail> detail, long nowUnixSeconds) {
+    Optional<RecordHeader> header = records.readHeader(read.recordKey());
+    Answer answer =
+        new Answer.Expires(
+            header.filter(h -> h.isLive(nowUnixSeconds)).map(RecordHeader::expiration));
+    return new StorageResponse.Succeeded(
+        answer, detail.map(_ -> new ReplicaMetadata.OfRecord(header, Optional.empty())));
+  }
+
+  private StorageResponse count(
+      Operation.HCard hcard, boolean wantsDigest, Scope scope, long nowUnixSeconds) {
+    long maxFields = scope == Scope.COUNT ? limits.maxCounted() : Long.MAX_VALUE;
+    FieldCounter counter = new FieldCounter(maxFields, nowUnixSeconds, wantsDigest);
+    visit(hcard.mapKey(), Optional.empty(), counter);
+    ReplicaMetadata.OfDigest digest = counter.digest();
+    return new StorageResponse.Succeeded(
+        new Answer.Cardinality(digest.liveCount()),
+        wantsDigest ? Optional.of(digest) : Optional.empty());
+  }
+
+  /** Counts a later segment of a map, which is asked for as a scan. */
+  private StorageResponse countOn(Operation.HScan hscan, long nowUnixSeconds) {
+    FieldCounter counter = new FieldCounter(limits.maxCounted(), nowUnixSeconds, true);
+    visit(hscan.mapKey(), hscan.cursor(), counter);
+    ReplicaMetadata.OfDigest digest = counter.digest();
+    return new StorageResponse.Succeeded(
+        new Answer.Page(new MapPage(List.of(), digest.coveredUntil().isPresent())),
+        Optional.of(digest));
+  }
+
+  private StorageResponse page(
+      Operation.HScan hscan, Optional<RequestTrailer.Read> asked, long nowUnixSeconds) {
+    PageBuilder page = new PageBuilder(limits.entriesOf(hscan), limits, nowUnixSeconds, asked);
+    visit(hscan.mapKey(), hscan.cursor(), page);
+    return page.build();
+  }
+
+  private void visit(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+    records.visitMap(
+        map,
+        after,
+        (field, header, size, payload) ->
+            !isOverdue.getAsBoolean() && visitor.visit(field, header, size, payload));
+  }
+}

@@ -1,0 +1,42 @@
+package network.wcn.domain.replication.admission;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** Checks that a node notices when its own clock is wrong. */
+class PeerClocksTest {
+  private static final long NOON = 1_800_000_000L;
+
+  private final PeerClocks clocks = new PeerClocks();
+
+  @Test
+  void whoDiffersFromMostOthersIsWrong() {
+    clocks.onTime(1, NOON, 10);
+    assertFalse(clocks.isOwnWrong(NOON - 150, 10), "one other may be wrong itself");
+    clocks.onTime(2, NOON + 1, 10);
+    assertTrue(clocks.isOwnWrong(NOON - 150, 10));
+    assertEquals(150, clocks.secondsBehind(NOON - 150, 10));
+
+    assertFalse(clocks.isOwnWrong(NOON + 5, 15), "the clock was corrected");
+  }
+
+  @Test
+  void aJumpIsNoticedAtOnce() {
+    clocks.onTime(1, NOON, 10);
+    clocks.onTime(2, NOON, 10);
+    assertFalse(clocks.isOwnWrong(NOON + 3_600, 3_610));
+    assertTrue(clocks.isOwnWrong(NOON + 7_200, 3_610));
+  }
+
+  @Test
+  void twoOfFourOthersCannotMakeAClockLookWrong() {
+    clocks.onTime(1, NOON + 3_600, 10);
+    clocks.onTime(2, NOON + 3_600, 10);
+    clocks.onTime(3, NOON - 2, 10);
+    clocks.onTime(4, NOON, 10);
+    assertFalse(clocks.isOwnWrong(NOON, 10));
+  }
+}

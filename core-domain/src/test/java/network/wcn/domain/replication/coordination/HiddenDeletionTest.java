@@ -1,0 +1,206 @@
+package network.wcn.domain.replication.coordination;
+
+import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.replication.reads.StorageReads;
+import org.junit.jupiter.api.Test;
+
+/** Replicas of the reference answer a deleted record like one that they never had. */
+class HiddenDeletionTest {
+  private static final StoredRecord VALUE = value("v", 1);
+  private static final Answer NOTHING = new Answer.Found(Optional.empty());
+  private static final Answer FOUND = new Answer.Found(LiveRecord.of(VALUE, NOW));
+  private static final MapKey MAP = new MapKey(ReplicaGroup.NAMESPACE, ReplicaGroup.KEY);
+
+  /** Replicas 0 and 1 are ours and missed a deletion, which the three others have forgotten. */
+  private static ReplicaGroup afterAMissedDeletion() {
+    ReplicaGroup group = new ReplicaGroup(5);
+    group.makePlain(2, 3, 4);
+    group.store(single(), VALUE, 0, 1);
+    group.store(field("f"), VALUE, 0, 1);
+    return group;
+  }
+
+  @Test
+  void noReadBringsBackWhatAMajorityOfTheReferenceDeleted() {
+    Map<Operation, Answer> answers =
+        Map.of(
+            new Operation.Get(single()),
+            NOTHING,
+            new Operation.Get(field("f")),
+            NOTHING,
+            new Operation.GetExp(single()),
+            new Answer.Expires(Optional.empty()),
+            new Operation.SetExp(single(), new Expiration(NOW + 9), version(9)),
+            Answer.Done.INSTANCE,
+            new Operation.HCard(MAP),
+            new Answer.Cardinality(0),
+            new Operation.HScan(MAP, 9, Optional.empty()),
+            new Answer.Page(new MapPage(List.of(), false)));
+    answers.forEach((operation, expected) -> {
+      ReplicaGroup group = afterAMissedDeletion();
+
+      group.beginWithThree(operation);
+      group.settle();
+
+      assertEquals(expected, group.answer(), operation.toString());
+      assertEquals(Optional.empty(), group.replica(2).single);
+      assertEquals(Map.of(), group.replica(2).fields);
+    });
+  }
+
+  @Test
+  void aMapIsCountedByItsFieldsWhenReplicasHaveMissedDifferentDeletions() {
+    ReplicaGroup group = new ReplicaGroup(5);
+    group.makePlain(0, 1, 2, 3, 4);
+    group.store(field("live"), VALUE, 0, 1, 2, 3, 4);
+    group.store(field("a"), VALUE, 0);
+    group.store(field("b"), VALUE, 1);
+    group.store(field("c"), VALUE, 1);
+    group.kill(4);
+
+    group.begin(new Operation.HCard(MAP));
+    group.settle();
+
+    assertEquals(new Answer.Cardinality(1), group.answer());
+  }
+
+  @Test
+  void aDatabaseThatWasJustImportedAnswersEveryReadAsTheReferenceDoes() {
+    StorageReads imported =
+        new StorageReads(
+            afterAMissedDeletion().replica(0),
+            PageLimits.DEFAULT,
+            () -> MissingShards.NONE,
+            () -> false,
+            _ -> false);
+    List<Operation.Read> reads =
+        List.of(
+            new Operation.Get(single()),
+            new Operation.GetExp(single()),
+            new Operation.HCard(MAP),
+            new Operation.HScan(MAP, 9, Optional.empty()));
+
+    for (Operation.Read read : reads) {
+      for (RequestTrailer.Detail detail : RequestTrailer.Detail.values()) {
+        assertEquals(
+            imported.answer(read, Optional.empty(), NOW),
+            imported.answer(read, Optional.of(new RequestTrailer.Read(detail, NOW)), NOW),
+            read + " with " + detail);
+      }
+    }
+  }
+
+  @Test
+  void theValueIsLeftWhereItIsSinceItsWriteMayBeUnderWay() {
+    ReplicaGroup group = afterAMissedDeletion();
+
+    group.begin(new Operation.Get(single()));
+    group.settle();
+
+    assertEquals(Optional.of(VALUE), group.replica(0).single);
+  }
+
+  @Test
+  void aReadFailsWhileTheDecidingReplicaIsDown() {
+    ReplicaGroup group = afterAMissedDeletion();
+    group.kill(4);
+
+    group.begin(new Operation.Get(single()));
+    group.settle();
+
+    assertTrue(group.refusal().isNetwork());
+  }
+
+  @Test
+  void aWriteThatTwoOfTheReferenceMissedIsAnsweredAndCopied() {
+    ReplicaGroup group = new ReplicaGroup(5);
+    group.makePlain(0, 1, 2);
+    group.store(single(), VALUE, 2, 3, 4);
+
+    group.begin(new Operation.Get(single()));
+    group.settle();
+
+    assertEquals(FOUND, group.answer());
+    assertEquals(Optional.of(VALUE), group.replica(0).single);
+  }
+
+  @Test
+  void aDeletionIsNotUndoneWhileTheShardMoves() {
+    ReplicaGroup group = new ReplicaGroup(8);
+    group.makePlain(2, 3, 4);
+    group.store(single(), VALUE, 0, 1);
+
+    group.begin(
+        new Operation.Get(single()),
+        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 5, 6, 7)));
+    group.settle();
+
+    assertEquals(NOTHING, group.answer());
+  }
+
+  @Test
+  void whatAJoinerStillHasDoesNotOutvoteOldReplicasThatAreDown() {
+    ReplicaGroup group = new ReplicaGroup(6);
+    group.makePlain(2);
+    group.store(single(), VALUE, 0, 1, 5);
+    group.kill(3);
+    group.kill(4);
+
+    group.begin(
+        new Operation.Get(single()),
+        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 3, 4, 5)));
+    group.settle();
+
+    assertTrue(group.refusal().isNetwork(), "2, 3 and 4 may have deleted the value");
+  }
+
+  @Test
+  void aDeletionThatOnlyTheNewReplicasMayHaveTakenIsNotOverlooked() {
+    ReplicaGroup group = new ReplicaGroup(7);
+    group.makePlain(0);
+    group.store(single(), VALUE, 1, 2, 3, 4);
+    group.kill(5);
+    group.kill(6);
+
+    group.begin(
+        new Operation.Get(single()),
+        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 2, 5, 6)));
+    group.settle();
+
+    assertTrue(group.refusal().isNetwork(), "0, 5 and 6 may have deleted the value");
+  }
+
+  @Test
+  void aWriteThatOnlyTheNewReplicasTookCountsAtTheEndOfAMigration() {
+    ReplicaGroup group = new ReplicaGroup(8);
+    group.makePlain(2, 3, 4);
+    group.store(single(), VALUE, 0, 6, 7);
+
+    group.begin(
+        new Operation.Get(single()),
+        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 5, 6, 7)));
+    group.settle();
+
+    assertEquals(FOUND, group.answer());
+  }
+}

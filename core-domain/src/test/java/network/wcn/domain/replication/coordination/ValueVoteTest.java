@@ -1,0 +1,82 @@
+package network.wcn.domain.replication.coordination;
+
+import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.StoredRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replicas 0 and 1 have missed a write, and then get a new expiration for their old value. */
+class ValueVoteTest {
+  private static final StoredRecord NEW_EXPIRATION =
+      StoredRecord.bareExpiration(new Expiration(NOW + 2_000), version(3));
+
+  private final ReplicaGroup group = new ReplicaGroup(5);
+
+  private void missWriteAndProlongOn(int... prolonged) {
+    group.store(single(), value("stale", 1), 0, 1, 2, 3, 4);
+    group.store(single(), value("acknowledged", 2), 2, 3, 4);
+    group.store(single(), NEW_EXPIRATION, prolonged);
+  }
+
+  private void get() {
+    group.beginWithThree(new Operation.Get(single()));
+    group.settle();
+  }
+
+  private void assertNothingIsLost() {
+    for (int replica = 2; replica < 5; replica++) {
+      assertEquals("acknowledged", group.replica(replica).single.orElseThrow().payload().toUtf8());
+    }
+  }
+
+  private String answer() {
+    return ((Answer.Found) group.answer()).record().orElseThrow().value().toUtf8();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 5})
+  void theOldValueOfAReplicaOfTheReferenceIsOutvoted(int replicasOfTheReference) {
+    missWriteAndProlongOn(0, 1, 2, 3, 4);
+    for (int replica = 0; replica < replicasOfTheReference; replica++) {
+      group.makePlain(replica);
+    }
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aReadFailsAndRepairsNothingWhileTheDecidingReplicaIsDown() {
+    missWriteAndProlongOn(0, 1, 2, 3, 4);
+    group.makePlain(0, 1, 2, 3, 4);
+    group.kill(4);
+
+    get();
+
+    assertTrue(group.refusal().isNetwork());
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aDatabaseThatWasJustImportedTellsThatOnlyItsExpirationIsNew() {
+    missWriteAndProlongOn(0);
+    group.justImported(0, 1, 2, 3, 4);
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertNothingIsLost();
+  }
+}
