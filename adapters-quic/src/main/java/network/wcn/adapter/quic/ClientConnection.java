@@ -7,7 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
@@ -148,7 +150,8 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
     Bytes preamble = Preamble.encode(target().api().wireName());
     boolean offers = transport.settings.sharedStreams();
     first = quic.openStream(new StatusReader());
-    first.write(new BytesPiece(offers ? preamble.concat(Preamble.OFFER) : preamble));
+    first.write(
+        new BytesPiece(offers ? preamble.concat(Preamble.offerFor(target().api())) : preamble));
   }
 
   /** Takes the server's answer to the preamble. */
@@ -195,13 +198,29 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
 
   /** Returns whether a request of so many bytes may be sent, or wait for a slow peer. */
   boolean hasRoomFor(int bytes) {
-    return shared == null || shared.hasRoomFor(bytes);
+    return shared == null || isToCoordinator() || shared.hasRoomFor(bytes);
+  }
+
+  private boolean isToCoordinator() {
+    return target().api() == Api.COORDINATOR;
+  }
+
+  /**
+   * Between a client and its coordinator, pages and large requests have streams of their own: that
+   * path may be slow, and they would hold up the small calls.
+   */
+  private boolean belongsOn(SharedClientStream stream, ClientCall call) {
+    int bytes = call.request.size();
+    return !isToCoordinator()
+        || (!call.method.equals(StorageMethod.HSCAN)
+            && bytes <= SharedStreamFormat.WHOLE_BYTES
+            && stream.hasRoomFor(bytes));
   }
 
   /** Sends a call that has begun, now or as soon as the server allows it. */
   void send(ClientCall call) {
     watch.expecting();
-    if (shared != null) {
+    if (shared != null && belongsOn(shared, call)) {
       shared.send(call);
     } else if (quic.mayOpenStream()) {
       call.sendOn(quic);
@@ -344,7 +363,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
         byte[] following = Arrays.copyOfRange(bytes, ConnectionStatus.SIZE_BYTES, seen);
         answered(
             ConnectionStatus.of(ByteBuffer.wrap(bytes).getInt()),
-            Arrays.equals(following, Preamble.OFFER.unsafeArray()));
+            Bytes.wrap(following).equals(Preamble.offerFor(target().api())));
       }
     }
 

@@ -193,7 +193,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   }
 
   /** Takes the client's whole preamble. */
-  private void requested(QuicStream preamble, byte[] bytes, boolean offersSharedStream) {
+  private void requested(QuicStream preamble, byte[] bytes, Bytes offer) {
     if (state != State.PREAMBLE) {
       return;
     }
@@ -209,7 +209,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
       case Admission.Accepted accepted -> {
         if (server.identified(address, accepted.peerClass())) {
           handler = accepted.handler().orElse(wanted);
-          accept(preamble, accepted.peerClass(), offersSharedStream);
+          accept(preamble, accepted.peerClass(), offer);
         } else {
           state = State.REFUSED;
           close();
@@ -220,27 +220,33 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
     }
   }
 
-  private void accept(QuicStream preamble, PeerClass accepted, boolean offersSharedStream) {
+  private void accept(QuicStream preamble, PeerClass accepted, Bytes offer) {
     state = State.ACCEPTED;
     peerClass = Optional.of(accepted);
     deadlines().remove(this);
-    // Only nodes, databases and clients that call replicas make enough calls for this to matter.
     sharesStreams =
-        offersSharedStream
-            && (accepted == PeerClass.NODE
-                || (accepted == PeerClass.CLIENT && service.api() == Api.DIRECT))
+        offer.equals(Preamble.offerFor(service.api()))
+            && makesManyCalls(accepted)
             && server.transport.settings.sharedStreams();
     series =
         server.transport.metrics.inboundCalls(
             server.settings.name(), addressLabel(), service.api());
     usage = server.newUsage(accepted, deadlines(), this::doesNotRead);
-    Bytes answer = sharesStreams ? Preamble.OFFER : Bytes.empty();
+    Bytes answer = sharesStreams ? offer : Bytes.empty();
     send(preamble, new ConnectionStatus.Accepted(), answer);
     early.forEach(this::begin);
     early.clear();
     if (accepted == PeerClass.NODE) {
       server.transport.reconnectTo(peer);
     }
+  }
+
+  private boolean makesManyCalls(PeerClass accepted) {
+    return switch (accepted) {
+      case NODE -> true;
+      case CLIENT -> service.api() == Api.COORDINATOR || service.api() == Api.DIRECT;
+      case UNKNOWN -> false;
+    };
   }
 
   /** Unknown peers may use any number of addresses, and each would cost memory for ever. */
@@ -306,10 +312,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
       } else if (seen >= Preamble.SIZE_BYTES) {
         isChecked = true;
         byte[] following = Arrays.copyOfRange(bytes, Preamble.SIZE_BYTES, seen);
-        requested(
-            stream,
-            Arrays.copyOf(bytes, Preamble.SIZE_BYTES),
-            Arrays.equals(following, Preamble.OFFER.unsafeArray()));
+        requested(stream, Arrays.copyOf(bytes, Preamble.SIZE_BYTES), Bytes.wrap(following));
       }
     }
 

@@ -35,7 +35,8 @@ final class SharedClientStream implements QuicStream.Listener, SharedInbox.Sink 
     this.inbox = new SharedInbox(this, new SharedLimit.Account(memory));
     QuicStream stream = quic.openStream(this);
     stream.write(BytesPiece.of(SharedStreamFormat.STREAM_ID));
-    this.outbox = new SharedOutbox(loop.stack(), stream, null, () -> {});
+    this.outbox =
+        new SharedOutbox(loop.stack(), stream, null, SharedOutbox.LargePayloads.IN_TURNS, () -> {});
   }
 
   /** Returns whether a request of so many bytes may be sent, or wait for a slow peer. */

@@ -3,8 +3,8 @@ package network.wcn.adapter.quic;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import network.wcn.domain.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Writes messages to a QUIC stream that many calls share. Those that are ready at the same time are
  * written together.
  *
- * <p>Large payloads are written in parts, in turns, so that a small message waits for one part at
- * most. While a peer reads slowly, requests wait here, and those that nobody waits for any more are
- * never sent.
+ * <p>Large payloads are written in parts, so that a small message waits for one part at most. While
+ * a peer reads slowly, requests wait here, and those that nobody waits for any more are never sent.
  */
 final class SharedOutbox {
   /** How many bytes of requests may wait for a slow peer; further calls fail at once. */
@@ -24,15 +23,29 @@ final class SharedOutbox {
   /** QUIC gets this much in advance, so that a fast peer never waits for us. */
   private static final int AHEAD_BYTES = 1 << 20;
 
+  /** How several large payloads share the stream. */
+  enum LargePayloads {
+    /** Part by part, so that none waits for a much larger one. */
+    IN_TURNS,
+
+    /** Each to its end, so that on a slow path some are in time, and the peer holds only one. */
+    IN_ORDER
+  }
+
+  private final LargePayloads order;
   private final QuicStack stack;
   private final QuicStream stream;
   private final @Nullable PeerUsage usage;
   private final Runnable whenTaken;
 
   /** The next part of each large payload. */
-  private final Queue<Batch> large = new ArrayDeque<>();
+  private final Deque<Batch> large = new ArrayDeque<>();
 
   private List<Message> small = new ArrayList<>();
+
+  /** What runs after this round's writes, because answers have left or were given up. */
+  private List<Runnable> afterSending = new ArrayList<>();
+
   private long unsentBytes;
   private boolean isFlushDue;
 
@@ -40,7 +53,13 @@ final class SharedOutbox {
    * @param usage counts the waiting answers; null at the client's end
    * @param whenTaken runs whenever QUIC has taken what was written
    */
-  SharedOutbox(QuicStack stack, QuicStream stream, @Nullable PeerUsage usage, Runnable whenTaken) {
+  SharedOutbox(
+      QuicStack stack,
+      QuicStream stream,
+      @Nullable PeerUsage usage,
+      LargePayloads order,
+      Runnable whenTaken) {
+    this.order = order;
     this.stack = stack;
     this.stream = stream;
     this.usage = usage;
@@ -53,7 +72,9 @@ final class SharedOutbox {
    * @param isAwaited whether somebody still waits for the answer
    */
   void request(int call, int method, int budgetMicros, Bytes payload, BooleanSupplier isAwaited) {
-    add(new Message(SharedStreamFormat.REQUEST, call, method, budgetMicros, payload, isAwaited));
+    add(
+        new Message(
+            SharedStreamFormat.REQUEST, call, method, budgetMicros, payload, isAwaited, () -> {}));
   }
 
   /** Returns whether a request of so many bytes may wait here, too. */
@@ -77,12 +98,13 @@ final class SharedOutbox {
     return true;
   }
 
-  void response(int call, Bytes payload) {
-    add(new Message(SharedStreamFormat.RESPONSE, call, 0, 0, payload, () -> true));
+  /** Sends an answer; {@code whenSent} runs once QUIC has taken all of it, or never will. */
+  void response(int call, Bytes payload, Runnable whenSent) {
+    add(new Message(SharedStreamFormat.RESPONSE, call, 0, 0, payload, () -> true, whenSent));
   }
 
   void failure(int call) {
-    add(new Message(SharedStreamFormat.FAILURE, call, 0, 0, Bytes.empty(), () -> true));
+    add(new Message(SharedStreamFormat.FAILURE, call, 0, 0, Bytes.empty(), () -> true, () -> {}));
   }
 
   private void add(Message message) {
@@ -120,7 +142,11 @@ final class SharedOutbox {
     while (!large.isEmpty() && stream.isWritable()) {
       Batch next = large.remove();
       if (!next.messages.getFirst().endsWithin(next.from, next.limit)) {
-        large.add(new Batch(next.messages, next.from + next.limit, next.limit));
+        Batch rest = new Batch(next.messages, next.from + next.limit, next.limit);
+        switch (order) {
+          case IN_TURNS -> large.addLast(rest);
+          case IN_ORDER -> large.addFirst(rest);
+        }
       }
       write(next);
     }
@@ -150,7 +176,18 @@ final class SharedOutbox {
     unsentBytes -= message.size();
     if (usage != null && message.kind == SharedStreamFormat.RESPONSE) {
       usage.answered(PeerUsage.counted(message.payload.size()));
+      if (afterSending.isEmpty()) {
+        // Later, because what they start must not write while the stream is being written.
+        stack.execute(this::runAfterSending);
+      }
+      afterSending.add(message.whenSent);
     }
+  }
+
+  private void runAfterSending() {
+    List<Runnable> due = afterSending;
+    afterSending = new ArrayList<>();
+    due.forEach(Runnable::run);
   }
 
   /** Messages, or one part of a large one, that are written at once. */
@@ -198,7 +235,13 @@ final class SharedOutbox {
   }
 
   private record Message(
-      int kind, int call, int method, int budgetMicros, Bytes payload, BooleanSupplier isAwaited) {
+      int kind,
+      int call,
+      int method,
+      int budgetMicros,
+      Bytes payload,
+      BooleanSupplier isAwaited,
+      Runnable whenSent) {
     int size() {
       return SharedStreamFormat.HEADER_BYTES + payload.size();
     }

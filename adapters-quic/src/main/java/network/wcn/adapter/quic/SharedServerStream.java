@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.wire.MalformedMessageException;
 
@@ -29,7 +30,12 @@ final class SharedServerStream implements QuicStream.Listener, SharedInbox.Sink 
     this.connection = connection;
     this.stream = stream;
     this.inbox = new SharedInbox(this, connection.usage.requestBytes());
-    this.outbox = new SharedOutbox(connection.stack(), stream, connection.usage, this::readOn);
+    SharedOutbox.LargePayloads order =
+        connection.service.api() == Api.COORDINATOR
+            ? SharedOutbox.LargePayloads.IN_ORDER
+            : SharedOutbox.LargePayloads.IN_TURNS;
+    this.outbox =
+        new SharedOutbox(connection.stack(), stream, connection.usage, order, this::readOn);
   }
 
   @Override
@@ -128,11 +134,11 @@ final class SharedServerStream implements QuicStream.Listener, SharedInbox.Sink 
     @Override
     void writeAnswer(Bytes response, Runnable whenSent) {
       if (running.remove(number) != null) {
-        outbox.response(number, response);
+        outbox.response(number, response, whenSent);
       } else {
         connection.usage.answered(PeerUsage.counted(response.size()));
+        whenSent.run();
       }
-      whenSent.run(); // This stream slows its caller down by itself: see readComplete.
     }
 
     @Override

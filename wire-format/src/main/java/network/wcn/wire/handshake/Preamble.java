@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
 
 /**
  * The first bytes of a client on a new connection: protocol version and API name.
@@ -25,9 +26,20 @@ public final class Preamble {
   /** Says that its sender can carry many calls in one stream. */
   public static final Bytes OFFER = Bytes.utf8("+m1\0");
 
+  /**
+   * The offer on {@link Api#COORDINATOR}, of the same size. Clients before release 0.4.0 send
+   * {@link #OFFER} there, and would put their large requests on the shared stream, too.
+   */
+  private static final Bytes OFFER_TO_COORDINATOR = Bytes.utf8("+c1\0");
+
   private static final int NAME_SIZE_BYTES = 16;
 
   private Preamble() {}
+
+  /** Returns the offer that counts on a connection to {@code api}. */
+  public static Bytes offerFor(Api api) {
+    return api == Api.COORDINATOR ? OFFER_TO_COORDINATOR : OFFER;
+  }
 
   /**
    * Returns the preamble for an API, whose name has 1 to 16 ASCII characters.
