@@ -63,6 +63,20 @@ public abstract class MapSuite extends StoreSuite {
   }
 
   @Test
+  void smallAndLargeValuesOfOneMapComeWhole() {
+    List<SeenField> stored = new ArrayList<>();
+    for (int size : new int[] {5_000, 1, 4_071, 4_072, 0, 100_000, 2}) {
+      int number = stored.size();
+      StoredRecord row = new StoredRecord(ROW.header(), filled(size, number));
+      stored.add(new SeenField(filled(1, number), row));
+    }
+    store.apply(
+        stored.stream().map(each -> new Merge(MAP.field(each.field()), each.record())).toList());
+
+    assertEquals(stored, fields(MAP));
+  }
+
+  @Test
   void everyPageBeginsBehindItsCursor() {
     List<Bytes> ordered = fieldsInOrder();
     put(MAP, ordered);

@@ -17,13 +17,20 @@ import org.rocksdb.RocksIterator;
  * are asked for.
  */
 final class MapWalk implements AutoCloseable {
+  /** Most rows fit; the payload of a larger one costs a second call of RocksDB. */
+  private static final int ROW_BUFFER_BYTES = 4 << 10;
+
   private final RocksIterator iterator;
   private final Bytes prefix;
-  private final ByteBuffer header = ByteBuffer.allocateDirect(RowCodec.HEADER_BYTES);
+
+  // RocksDB fills a given array several times faster than it makes one.
+  private final byte[] row = new byte[ROW_BUFFER_BYTES];
+  private byte[] key;
 
   MapWalk(RocksIterator iterator, MapKey map) {
     this.iterator = iterator;
     this.prefix = StoredKeyCodec.prefix(map);
+    this.key = new byte[prefix.size()];
   }
 
   /** Shows the fields behind {@code after} to {@code visitor} until it has enough. */
@@ -32,12 +39,12 @@ final class MapWalk implements AutoCloseable {
     iterator.seek(start.unsafeArray());
     boolean wanted = true;
     while (wanted && iterator.isValid()) {
-      Bytes key = Bytes.wrap(iterator.key());
-      if (!key.startsWith(prefix)) {
+      Bytes current = currentKey();
+      if (!current.startsWith(prefix)) {
         return; // Maps of one position are neighbours.
       }
-      if (after.isEmpty() || !key.equals(start)) {
-        wanted = show(key, visitor);
+      if (after.isEmpty() || !current.equals(start)) {
+        wanted = show(current, visitor);
       }
       iterator.next();
     }
@@ -46,17 +53,25 @@ final class MapWalk implements AutoCloseable {
     }
   }
 
-  private boolean show(Bytes key, FieldVisitor visitor) {
-    int size = iterator.value(header.clear());
-    RecordHeader of = RowCodec.header(header);
+  private Bytes currentKey() {
+    int size = iterator.key(key);
+    if (size > key.length) {
+      key = iterator.key();
+    }
+    return Bytes.of(key, 0, size);
+  }
+
+  private boolean show(Bytes current, FieldVisitor visitor) {
+    int size = iterator.value(row);
+    RecordHeader header = RowCodec.header(ByteBuffer.wrap(row, 0, Math.min(size, row.length)));
     Supplier<Bytes> payload = () -> payload(size);
-    Bytes field = StoredKeyCodec.fieldAfter(prefix.size(), key);
-    return visitor.visit(field, of, size - RowCodec.HEADER_BYTES, payload);
+    Bytes field = StoredKeyCodec.fieldAfter(prefix.size(), current);
+    return visitor.visit(field, header, size - RowCodec.HEADER_BYTES, payload);
   }
 
   private Bytes payload(int size) {
-    byte[] value = iterator.value();
-    return Bytes.of(value, RowCodec.HEADER_BYTES, size - RowCodec.HEADER_BYTES);
+    byte[] whole = size <= row.length ? row : iterator.value();
+    return Bytes.of(whole, RowCodec.HEADER_BYTES, size - RowCodec.HEADER_BYTES);
   }
 
   @Override

@@ -29,7 +29,10 @@ public final class PostcardWriter {
     return Bytes.of(writer.content, 0, writer.size);
   }
 
-  private void makeRoom(int sizeBytes) {
+  /**
+   * Makes room for so many more bytes at once, which saves copies while many values are written.
+   */
+  public void makeRoom(int sizeBytes) {
     if (sizeBytes > content.length - size) {
       // What follows a large value has room, too.
       content =

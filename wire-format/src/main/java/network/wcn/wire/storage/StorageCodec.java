@@ -6,6 +6,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
@@ -29,6 +30,9 @@ import network.wcn.wire.postcard.PostcardWriter;
 public final class StorageCodec {
   private static final int OK = 0;
   private static final int ERR = 1;
+
+  /** The usual size of a page entry's lengths, expiration, version and metadata. */
+  private static final int ENTRY_OVERHEAD_BYTES = 40;
 
   private StorageCodec() {}
 
@@ -115,10 +119,19 @@ public final class StorageCodec {
           out.option(expiration, (to, when) -> to.u64(when.unixSeconds()));
       case Answer.Cardinality(long count) -> out.u64(count);
       case Answer.Page(var page) -> {
+        out.makeRoom(roomFor(page));
         out.list(page.entries(), RecordCodec::writeEntry);
         out.bool(page.hasNext());
       }
     }
+  }
+
+  private static int roomFor(MapPage page) {
+    int bytes = 0;
+    for (MapEntry entry : page.entries()) {
+      bytes += entry.field().size() + entry.record().value().size() + ENTRY_OVERHEAD_BYTES;
+    }
+    return bytes;
   }
 
   private static Answer readAnswer(RpcMethod method, PostcardReader in) {
