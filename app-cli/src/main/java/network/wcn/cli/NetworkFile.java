@@ -11,14 +11,20 @@ import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.JsonFile;
+import network.wcn.app.base.input.TextFile;
 import network.wcn.app.base.input.TypedAddress;
 import network.wcn.app.base.input.UserPath;
+import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
+import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.wire.identity.SecretKey;
 
 /**
  * Reads {@code devnet.json}, which names a network's nodes, smart contract and secret keys, so that
- * commands need no options. {@code wcn devnet} writes it; a client's may be written by hand.
+ * commands need no options. {@code wcn devnet} writes it; a client's may be written by hand. It
+ * also reads the files of {@code wcn network}: the owner's, which has the same fields, and {@code
+ * client.json}.
  *
  * <p>Values are addressed by JSON Pointer, for example {@code /chain/contract_address}. Every
  * method throws {@link InputException} for a value that it cannot use.
@@ -28,8 +34,20 @@ public final class NetworkFile {
 
   private final JsonFile json;
 
-  private NetworkFile(JsonFile json) {
-    this.json = json;
+  private final Optional<ClientConfig> client;
+
+  private NetworkFile(Path path) {
+    TextFile file = TextFile.read(path);
+    this.json = JsonFile.of(file);
+    boolean isOfClient = !json.has("/operators") && (json.has("/nodes") || json.has("/secret_key"));
+    try {
+      this.client =
+          isOfClient
+              ? Optional.of(ClientConfig.parse(path.toString(), file.text()))
+              : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   /**
@@ -43,7 +61,7 @@ public final class NetworkFile {
   }
 
   public static NetworkFile read(Path file) {
-    return new NetworkFile(JsonFile.read(existing(file)));
+    return new NetworkFile(existing(file));
   }
 
   public static <T> T read(Path file, JsonFile.Reader<T> reader) {
@@ -58,6 +76,25 @@ public final class NetworkFile {
               + "; start one with wcn devnet, or name one by --config");
     }
     return file;
+  }
+
+  /** Returns the file's content if it is a {@code client.json}. */
+  public Optional<ClientConfig> clientConfig() {
+    return client;
+  }
+
+  /** Returns the secret key of the file's client. */
+  public Optional<SecretKey> clientKey() {
+    return client
+        .map(ClientConfig::secretKey)
+        .or(() -> find("/client/secret_key", SettingType.SECRET_KEY));
+  }
+
+  /** Returns the key of the nodes' addresses. */
+  public Optional<ClusterKey> clusterKey() {
+    return client
+        .flatMap(ClientConfig::clusterKey)
+        .or(() -> find("/encryption_key", SettingType.CLUSTER_KEY));
   }
 
   public Optional<String> find(String pointer) {
@@ -84,11 +121,14 @@ public final class NetworkFile {
             .findFirst()
             .map(first ->
                 json.value(first, "<operator address>/<0 to 255>", TypedAddress::parseNamespace))
-        : Optional.empty();
+        : client.flatMap(ClientConfig::namespace);
   }
 
   /** Returns every node as a client knows it, also those that are down. */
   public List<ClientNode> clientNodes() {
+    if (client.isPresent()) {
+      return client.get().nodes();
+    }
     List<ClientNode> nodes = nodes().stream().map(this::clientNode).toList();
     if (nodes.isEmpty()) {
       throw json.refusal("/operators", "has no node");

@@ -13,10 +13,12 @@ import network.wcn.bench.load.Callers;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.bench.load.ServerLinks;
 import network.wcn.cli.NetworkFile;
+import network.wcn.client.ClientConfig;
 import network.wcn.devnet.Devnet;
 import network.wcn.devnet.DevnetFile;
 import network.wcn.devnet.FaultInjector;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
 import picocli.CommandLine.Command;
@@ -46,7 +48,8 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
       names = "--config",
       paramLabel = "FILE",
       description = {
-        "The network's devnet.json (default: WCN_CONFIG, then the default devnet).",
+        "The network's devnet.json (default: WCN_CONFIG, then the default devnet), or a client.json,",
+        "which implies --java-client.",
         "Several are measured in turns, which compares two builds on one machine."
       })
   private List<Path> configs = List.of();
@@ -97,6 +100,10 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
 
   /** Connects to a devnet and stores the records that the load will ask for. */
   private LoadTarget target(Path file) throws InterruptedException {
+    Optional<ClientConfig> config = NetworkFile.read(file).clientConfig();
+    if (config.isPresent()) {
+      return target(file, config.get());
+    }
     DevnetFile network = DevnetFile.read(file);
     Callers callers = load.callers(network.clientNamespaces().getFirst(), true);
     LoadClient links = client(file);
@@ -109,6 +116,24 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
         callers,
         devnet::nodeProcesses,
         devnet::databaseProcesses);
+  }
+
+  /** Does the same for any network. Its servers may run elsewhere, so their CPU time is unknown. */
+  private LoadTarget target(Path file, ClientConfig config) throws InterruptedException {
+    if (load.hasFaults()) {
+      throw load.wrongUsage("--faults needs a devnet");
+    }
+    Namespace namespace =
+        config
+            .namespaceKey()
+            .map(key -> Namespace.ofKey(key.publicKey()))
+            .or(config::namespace)
+            .orElseThrow(() -> new CommandException(file + " names no namespace"));
+    Callers callers = load.callers(namespace, true);
+    LoadClient client = (isDirect ? Route.DIRECT : Route.COORDINATOR).connect(config);
+    load.fill(callers, client);
+    return new LoadTarget(
+        String.valueOf(directoryOf(file).getFileName()), client, callers, List::of, List::of);
   }
 
   private LoadClient client(Path file) {

@@ -3,13 +3,17 @@ package network.wcn.bench;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.Function;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.bench.load.JavaClient;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.cli.NetworkFile;
+import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
 import network.wcn.client.OperationException;
+import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
+import network.wcn.client.WcnClientBuilder;
 import network.wcn.devnet.DevnetFile;
 import network.wcn.domain.identity.ClusterKey;
 
@@ -23,23 +27,36 @@ enum Route {
   /** Connects to the devnet of a {@code devnet.json}, as its client. */
   LoadClient connect(Path file) {
     DevnetFile network = DevnetFile.read(file);
+    return connect(
+        WcnClient.builder()
+            .secretKey(network.clientSecretKey())
+            .clusterKey(ClusterKey.parse(network.encryptionKey()))
+            .bootstrap(NetworkFile.read(file).clientNodes().toArray(ClientNode[]::new)),
+        client -> client.namespace(network.clientNamespaces().getFirst()),
+        "wcn devnet status");
+  }
+
+  /** Connects as the client of a {@code client.json} that names a namespace. */
+  LoadClient connect(ClientConfig config) {
+    if (this == DIRECT && config.clusterKey().isEmpty()) {
+      throw new CommandException("--direct needs a client.json with \"cluster_key\"");
+    }
+    return connect(WcnClient.builder().config(config), WcnClient::records, "wcn network status");
+  }
+
+  private LoadClient connect(
+      WcnClientBuilder builder, Function<WcnClient, Records> records, String statusCommand) {
+    String advice = "; \"" + statusCommand + "\" says what runs";
     try {
-      WcnClient client =
-          WcnClient.builder()
-              .secretKey(network.clientSecretKey())
-              .clusterKey(ClusterKey.parse(network.encryptionKey()))
-              .bootstrap(NetworkFile.read(file).clientNodes().toArray(ClientNode[]::new))
-              .directCalls(this == DIRECT)
-              .connect();
-      JavaClient opened = new JavaClient(client, network.clientNamespaces().getFirst());
+      WcnClient client = builder.directCalls(this == DIRECT).connect();
+      JavaClient opened = new JavaClient(client, records.apply(client));
       if (this == DIRECT && !client.awaitDirectCalls(DIRECT_TIMEOUT)) {
         opened.close();
-        throw new CommandException(
-            "most operators take no direct calls; \"wcn devnet status\" says what runs");
+        throw new CommandException("most operators take no direct calls" + advice);
       }
       return opened;
     } catch (OperationException e) {
-      throw new CommandException(e.getMessage() + "; \"wcn devnet status\" says what runs", e);
+      throw new CommandException(e.getMessage() + advice, e);
     }
   }
 

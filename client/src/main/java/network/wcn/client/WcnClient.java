@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,6 +45,7 @@ public final class WcnClient implements AutoCloseable {
   private final ClockSync time;
   private final WriteClock clock;
   private final Optional<ContractDataReader> contractData;
+  private final Optional<ClientConfig> config;
   private final Optional<DirectCalls> direct;
   private final Dispatcher dispatcher;
   private final Optional<ObserverQueue> observerQueue;
@@ -57,7 +59,9 @@ public final class WcnClient implements AutoCloseable {
       ClientSettings settings,
       RpcTransport transport,
       Optional<ContractDataReader> contractData,
+      Optional<ClientConfig> config,
       WallClock wallClock) {
+    this.config = config;
     this.contractData = contractData;
     this.settings = settings;
     this.transport = transport;
@@ -90,6 +94,18 @@ public final class WcnClient implements AutoCloseable {
   /** Returns a builder with defaults for everything but the key and the bootstrap nodes. */
   public static WcnClientBuilder builder() {
     return new WcnClientBuilder();
+  }
+
+  /**
+   * Connects to the network of a {@code client.json}; {@link #records()} is its namespace. For more
+   * settings use {@link WcnClientBuilder#config}.
+   *
+   * @throws java.io.UncheckedIOException if the file cannot be read
+   * @throws IllegalArgumentException if its content is wrong
+   * @throws OperationException if no node accepts this client
+   */
+  public static WcnClient connect(Path file) {
+    return builder().config(ClientConfig.read(file)).connect();
   }
 
   /**
@@ -191,6 +207,19 @@ public final class WcnClient implements AutoCloseable {
     close();
     return OperationException.noNode(
         summary, 0, Stream.concat(failures.stream(), unknownHosts.stream()).toList());
+  }
+
+  /**
+   * Returns the operations of the namespace that this client's {@code client.json} names.
+   *
+   * @throws IllegalStateException if it has no such file, or that names none
+   */
+  public Records records() {
+    return config
+        .flatMap(file -> file.records(this))
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "records() needs a client.json with \"namespace\" or \"namespace_key\""));
   }
 
   /** Returns the operations of a namespace, which its operator must have opened to this client. */

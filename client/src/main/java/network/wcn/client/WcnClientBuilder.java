@@ -49,10 +49,23 @@ public final class WcnClientBuilder {
   private Optional<ContractDataReader> contractData = Optional.empty();
   private Encryption encryption = Encryption.DEFAULT;
   private Optional<AttemptObserver> observer = Optional.empty();
+  private Optional<ClientConfig> config = Optional.empty();
   private boolean directCalls;
   private WallClock clock = WallClock.system();
 
   WcnClientBuilder() {}
+
+  /**
+   * Takes the nodes and keys of a {@code client.json}, and its namespace for {@link
+   * WcnClient#records}.
+   */
+  public WcnClientBuilder config(ClientConfig file) {
+    config = Optional.of(file);
+    bootstrap.addAll(file.nodes());
+    contractData =
+        file.clusterKey().<ContractDataReader>map(OnChainData::new).or(() -> contractData);
+    return secretKey(file.secretKey());
+  }
 
   /** The client's identity, which operators list with the namespaces it may use. */
   public WcnClientBuilder secretKey(SecretKey key) {
@@ -265,6 +278,7 @@ public final class WcnClientBuilder {
                 directCalls),
             openTransport(),
             contractData,
+            config,
             clock);
     client.connect(List.copyOf(bootstrap));
     return client;

@@ -15,9 +15,9 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.GivenVariables;
-import network.wcn.app.base.environment.SettingType;
 import network.wcn.cli.NetworkFile;
 import network.wcn.cli.key.KeyText;
+import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
@@ -44,7 +44,7 @@ final class ClientOptions extends Output {
   @Option(
       names = "--config",
       description =
-          "The devnet.json of a network: nodes, key and namespace. Default: WCN_CONFIG, then the "
+          "A client.json or devnet.json: nodes, key and namespace. Default: WCN_CONFIG, then the "
               + "default devnet.")
   private @Nullable Path config;
 
@@ -74,7 +74,7 @@ final class ClientOptions extends Output {
       names = "--direct",
       description =
           "Call the replicas without a coordinator, where they allow it. Needs the network's key of"
-              + " addresses: /encryption_key of --config, else "
+              + " addresses: that of --config, else "
               + CLUSTER_KEY_VARIABLE
               + ".")
   private boolean isDirect;
@@ -101,10 +101,16 @@ final class ClientOptions extends Output {
     List<ClientNode> nodes = named.map(List::of).orElseGet(() -> file.orElseThrow().clientNodes());
     SecretKey key = secretKey(file);
     Function<WcnClient, Records> records = namespace.opener(file, this);
+    // The machines of a client.json may have been replaced since it was written.
+    Optional<ClusterKey> toFindNodes =
+        file.filter(_ -> named.isEmpty())
+            .flatMap(NetworkFile::clientConfig)
+            .flatMap(ClientConfig::clusterKey);
     Consumer<WcnClientBuilder> settings =
         encryption
             .settings(namespace.isEncrypted(), this)
-            .andThen(builder -> builder.secretKey(key));
+            .andThen(builder -> builder.secretKey(key))
+            .andThen(builder -> toFindNodes.ifPresent(builder::clusterKey));
     try (WcnClient client =
         isDirect ? connectDirectly(nodes, settings, clusterKey(file)) : connect(nodes, settings)) {
       Records opened = records.apply(client);
@@ -164,7 +170,7 @@ final class ClientOptions extends Output {
   }
 
   private ClusterKey clusterKey(Optional<NetworkFile> file) {
-    return file.flatMap(network -> network.find("/encryption_key", SettingType.CLUSTER_KEY))
+    return file.flatMap(NetworkFile::clusterKey)
         .or(() ->
             Optional.ofNullable(GivenVariables.lookUp(CLUSTER_KEY_VARIABLE))
                 .map(text -> checked(() -> ClusterKey.parse(text))))
@@ -202,8 +208,7 @@ final class ClientOptions extends Output {
     if (secretKey != null) {
       return KeyText.parse("--secret-key", secretKey, this);
     }
-    Optional<SecretKey> inFile =
-        file.flatMap(network -> network.find("/client/secret_key", SettingType.SECRET_KEY));
+    Optional<SecretKey> inFile = file.flatMap(NetworkFile::clientKey);
     String variable = GivenVariables.lookUp(KEY_VARIABLE);
     if (inFile.isPresent()) {
       if (variable != null && !variable.equals(inFile.get().secretText())) {

@@ -10,6 +10,7 @@ import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.NetworkFile;
 import network.wcn.cli.key.KeyText;
+import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.identity.Namespace;
@@ -65,6 +66,10 @@ final class NamespaceOptions {
     }
     return ofVariables(output)
         .or(() -> file.flatMap(NetworkFile::firstNamespace).map(NamespaceOptions::ofOperator))
+        .or(() ->
+            file.flatMap(NetworkFile::clientConfig)
+                .flatMap(ClientConfig::namespaceKey)
+                .map(NamespaceOptions::plain))
         .orElseThrow(() ->
             output.wrongUsage(
                 "no namespace: give --namespace, --private-namespace or a --config with"

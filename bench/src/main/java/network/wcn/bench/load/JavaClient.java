@@ -25,8 +25,13 @@ public final class JavaClient implements LoadClient {
    * Takes a connected client, and closes it in the end. All operations are in {@code namespace}.
    */
   public JavaClient(WcnClient client, Namespace namespace) {
+    this(client, client.namespace(namespace));
+  }
+
+  /** Does the same for the namespace of {@code records}, which may be a private one. */
+  public JavaClient(WcnClient client, Records records) {
     this.client = client;
-    this.records = client.namespace(namespace);
+    this.records = records;
   }
 
   @Override

@@ -71,7 +71,8 @@ public final class JsonFile {
     return parse(TextFile.read(path), reader);
   }
 
-  static JsonFile of(TextFile file) {
+  /** Reads a file whose text is at hand; throws as {@link #read(Path)} does. */
+  public static JsonFile of(TextFile file) {
     return new JsonFile(parse(file, parser -> valuesOf(file, parser)));
   }
 
