@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-oracle</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-wire-format</artifactId>
     </dependency>
     <dependency>

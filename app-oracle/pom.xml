@@ -21,10 +21,6 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-client-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>network.wcn</groupId>
       <artifactId>wcn-adapters-evm</artifactId>
     </dependency>
     <dependency>
@@ -38,11 +34,6 @@
     <dependency>
       <groupId>network.wcn</groupId>
       <artifactId>wcn-adapter-tck</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>network.wcn</groupId>
-      <artifactId>wcn-app-db</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

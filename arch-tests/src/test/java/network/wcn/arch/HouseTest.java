@@ -133,7 +133,7 @@ class HouseTest {
 
   @Test
   void applicationsMeetAdaptersInTheirWiringOnly() {
-    for (String part : List.of("app.base", "app.db", "app.node", "client")) {
+    for (String part : List.of("app.base", "app.db", "app.node", "app.oracle", "client")) {
       HouseRules.meetsAdaptersInWiringOnly(
               "network.wcn." + part + "..", "..wiring..", "network.wcn.adapter..")
           .check(HOUSE);
@@ -163,6 +163,7 @@ class HouseTest {
             "network.wcn.cli.Main",
             "network.wcn.app.db.Main",
             "network.wcn.app.node.Main",
+            "network.wcn.app.oracle.Main",
             "network.wcn.app.node.service.NodeServer")
         .check(HOUSE);
   }

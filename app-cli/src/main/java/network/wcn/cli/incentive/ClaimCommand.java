@@ -10,7 +10,7 @@ import java.util.stream.Gatherers;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
-import network.wcn.app.base.incentive.RewardSummary;
+import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;

@@ -1,8 +1,8 @@
 package network.wcn.cli.incentive;
 
 import java.util.Optional;
-import network.wcn.app.base.incentive.OracleClient;
-import network.wcn.app.base.incentive.RewardSummary;
+import network.wcn.app.oracle.rewards.OracleClient;
+import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.cli.contract.ContractOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

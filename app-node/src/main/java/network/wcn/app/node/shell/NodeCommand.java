@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "node",
     description = "Does what has to be done as a node of an operator.",
-    subcommands = {RefillCommand.class, LockdownCommand.class, OracleCommand.class},
+    subcommands = {RefillCommand.class, LockdownCommand.class, NodeOracleCommand.class},
     footer = {
       "",
       "Settings are the server's variables (SECRET_KEY, DATABASE_PEER_ID, ...).",

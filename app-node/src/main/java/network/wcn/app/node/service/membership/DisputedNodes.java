@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.json.MetricsJson;
+import network.wcn.wire.json.OwnersJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,20 +117,7 @@ public final class DisputedNodes implements AutoCloseable {
 
   private synchronized void note(ClusterView view, NodeEndpoint node, JsonNode answer) {
     try {
-      List<Integer> listers = view.slotsOfNode(node.peerId());
-      if (listers.size() > 1 && answer.has("operator")) {
-        owners.nodeSaid(node, OperatorId.parse(answer.get("operator").asText()));
-      }
-      Map<PeerId, OperatorId> remembered = new HashMap<>();
-      answer
-          .path("first_listers")
-          .properties()
-          .forEach(entry ->
-              remembered.put(
-                  PeerId.parse(entry.getKey()), OperatorId.parse(entry.getValue().asText())));
-      if (listers.size() == 1 && !remembered.isEmpty()) {
-        owners.witnessSaid(view.operator(listers.getFirst()).orElseThrow().id(), remembered);
-      }
+      OwnersJson.apply(answer.toString(), view, node, owners);
     } catch (IllegalArgumentException e) {
       log.atDebug().addKeyValue("node", node.peerId()).setCause(e).log("A node named no operator");
     }

@@ -1,0 +1,48 @@
+package network.wcn.app.oracle.service;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.node.service.LocalNetwork;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class OperatorProbeIT {
+  @TempDir private Path directory;
+
+  @Test
+  void anOperatorThatListsTheNodesOfAnotherIsNotUp() throws IOException, InterruptedException {
+    Ticker ticker = Ticker.system();
+    try (LocalNetwork network = new LocalNetwork(directory, 3, WallClock.system());
+        RpcTransport transport = LocalNetwork.transport(LocalNetwork.nodeKey(0))) {
+      network.list(3, network.view().nodes(1));
+      ClusterView view = network.view();
+      ListedNodes nodes = new ListedNodes(transport, Optional.empty(), ticker);
+      LocalNetwork.await(() -> {
+        nodes.settleDisputes(view);
+        return !nodes.of(view, TestNetwork.operator(1)).isEmpty();
+      });
+
+      try (OperatorProbe probe =
+          new OperatorProbe(transport, nodes, Duration.ofSeconds(1), WallClock.system(), ticker)) {
+        Map<OperatorId, Long> up;
+        do {
+          up = probe.round(view);
+          assertFalse(up.containsKey(TestNetwork.operator(3)));
+        } while (!up.containsKey(TestNetwork.operator(1)));
+      }
+    }
+  }
+}

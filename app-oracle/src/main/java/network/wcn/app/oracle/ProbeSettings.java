@@ -1,0 +1,62 @@
+package network.wcn.app.oracle;
+
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.Host;
+import network.wcn.app.base.lifecycle.Lockdown;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.wire.identity.SecretKey;
+
+/**
+ * What a running oracle needs to reach the operators' nodes.
+ *
+ * @param secretKey of a node that the cluster lists: nodes answer nobody else
+ * @param followsChainClock whether the oracle's clock jumps ahead when that of the chain does
+ */
+public record ProbeSettings(
+    SecretKey secretKey,
+    OperatorId cluster,
+    ClusterKey encryptionKey,
+    Optional<Host> publicAddress,
+    Duration timeout,
+    int httpPort,
+    boolean followsChainClock) {
+  /** A round must end within its unit of 15 seconds. */
+  private static final int MAX_TIMEOUT_MILLIS = 12_000;
+
+  /** Reads the settings; problems are noted in {@code in}. */
+  public static ProbeSettings read(Environment in) {
+    in.optional("LOG_LEVEL", SettingType.TEXT, "info", "what is logged");
+    Lockdown _ = Lockdown.read(in);
+    return new ProbeSettings(
+        in.required(
+            "SECRET_KEY",
+            SettingType.SECRET_KEY,
+            "the key of a node that the cluster lists; nodes answer nobody else"),
+        in.required("SMART_CONTRACT_ADDRESS", SettingType.ADDRESS, "the cluster's contract"),
+        in.required(
+            "SMART_CONTRACT_ENCRYPTION_KEY",
+            SettingType.CLUSTER_KEY,
+            "decrypts the addresses of nodes"),
+        in.optional(
+            "PUBLIC_ADDRESS",
+            SettingType.SERVER_HOST,
+            "address of this machine; nodes that have it are called at 127.0.0.1"),
+        Duration.ofMillis(
+            in.optional(
+                "ORACLE_PROBE_TIMEOUT_MS",
+                SettingType.integer(100, MAX_TIMEOUT_MILLIS),
+                "5000",
+                "an operator that takes longer is down")),
+        in.required(
+            "METRICS_SERVER_PORT", SettingType.PORT, "TCP port for samples, metrics and health"),
+        in.optional(
+            "ORACLE_FOLLOW_CHAIN_CLOCK",
+            SettingType.FLAG,
+            "false",
+            "only for test chains whose time is moved ahead"));
+  }
+}

@@ -1,0 +1,5 @@
+/** The oracle and its settings. Start reading at {@link network.wcn.app.oracle.Main}. */
+@NullMarked
+package network.wcn.app.oracle;
+
+import org.jspecify.annotations.NullMarked;

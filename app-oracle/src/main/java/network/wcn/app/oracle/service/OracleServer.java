@@ -1,0 +1,290 @@
+package network.wcn.app.oracle.service;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import network.wcn.app.base.disk.DiskWatchdog;
+import network.wcn.app.base.http.HealthRoutes;
+import network.wcn.app.base.http.HttpPort;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.oracle.OracleSettings;
+import network.wcn.app.oracle.ProbeSettings;
+import network.wcn.app.oracle.rewards.OracleClient;
+import network.wcn.app.oracle.wiring.OracleAdapters;
+import network.wcn.domain.Backoff;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.membership.ClusterKeyCheck;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ClusterViewReader;
+import network.wcn.domain.membership.ViewUpdate;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.storage.engine.ProcessLock;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.wire.onchain.OnChainData;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs an oracle. Each loop has its own thread, so that a slow chain delays no probe. */
+public final class OracleServer {
+  private static final Duration READ_INTERVAL = Duration.ofSeconds(Epoch.UNIT_SECONDS);
+
+  /** A test chain costs nothing to ask, and somebody waits for its next epoch. */
+  private static final Duration TEST_CHAIN_READ_INTERVAL = Duration.ofSeconds(2);
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
+  private static final Backoff REPORT_RETRIES =
+      new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+  private static final long UNIT_MICROS = TimeUnit.SECONDS.toMicros(Epoch.UNIT_SECONDS);
+  private static final Duration MAX_SAMPLER_SILENCE = Duration.ofMinutes(1);
+  private static final Logger log = LoggerFactory.getLogger(OracleServer.class);
+
+  private final OracleSettings settings;
+  private final ProbeSettings probeSettings;
+  private final Ticker ticker = Ticker.system();
+  private final WallClock systemClock = WallClock.system();
+  private final PrometheusMetrics metrics = new PrometheusMetrics(ticker);
+  private final Metrics.Counter submitFailures =
+      metrics.counter("wcn_oracle_submit_failures_total");
+  private final AtomicReference<Optional<Sampler.Targets>> targets =
+      new AtomicReference<>(Optional.empty());
+  private final AtomicLong clockOffsetSeconds = new AtomicLong();
+  private volatile long nextEpoch;
+  private volatile long sampledNanos = ticker.nanos();
+  private int failuresInARow;
+
+  /** One turn of a loop; returns the pause before the next. */
+  @FunctionalInterface
+  private interface Step {
+    Duration run() throws InterruptedException;
+  }
+
+  public OracleServer(OracleSettings settings, ProbeSettings probeSettings) {
+    this.settings = settings;
+    this.probeSettings = probeSettings;
+  }
+
+  /**
+   * Starts the oracle and returns.
+   *
+   * @throws StartException if the directory, the port or the contracts cannot be had
+   */
+  public void start(Lifecycle lifecycle, Readiness readiness) {
+    lifecycle.onClose("directory", lockDirectory());
+    DiskWatchdog disk = new DiskWatchdog(readiness, metrics, ticker);
+    lifecycle.onClose("disk watchdog", disk);
+    disk.start(settings.directory());
+    SampleStore store = new SampleStore(settings.directory(), disk);
+    IncentiveContracts contracts;
+    ClusterContract cluster = OracleAdapters.cluster(settings, probeSettings);
+    lifecycle.onClose("cluster", cluster);
+    try {
+      contracts = OracleAdapters.incentives(settings, metrics);
+      lifecycle.onClose("contracts", contracts);
+      store.bind(contracts.chainId(), settings.rewards());
+      readChain(contracts, cluster);
+    } catch (ChainException e) {
+      throw new StartException("Failed to read the contracts", e);
+    } catch (UncheckedIOException e) {
+      throw new StartException("Failed to open ORACLE_DIR " + settings.directory(), e);
+    }
+    requireClusterKey(view());
+    RpcTransport transport = OracleAdapters.transport(probeSettings);
+    lifecycle.onClose("transport", transport);
+    ListedNodes nodes = new ListedNodes(transport, probeSettings.publicAddress(), ticker);
+    nodes.settleDisputes(view());
+    OperatorProbe probe =
+        new OperatorProbe(transport, nodes, probeSettings.timeout(), systemClock, ticker);
+    lifecycle.onClose("probe", probe);
+    lifecycle.onClose("http", openHttp(store, disk, readiness));
+
+    // Parts close in reverse order. So the sampler ends before its links, whose end would look like
+    // downtime.
+    Sampler sampler = new Sampler(probe::round, probeSettings.timeout(), store, ticker, metrics);
+    repeat(lifecycle, "chain", () -> readChain(contracts, cluster));
+    repeat(
+        lifecycle,
+        "disputes",
+        () -> {
+          nodes.settleDisputes(view());
+          return READ_INTERVAL;
+        });
+    repeat(lifecycle, "sampler", () -> sample(sampler));
+    if (settings.canSign()) {
+      Reporter reporter =
+          new Reporter(contracts, store, settings.peers().stream().map(OracleClient::new).toList());
+      repeat(lifecycle, "reporter", () -> report(reporter));
+    }
+    log.atInfo()
+        .addKeyValue("sends_reports", settings.canSign())
+        .addKeyValue("next_epoch", nextEpoch)
+        .log("The oracle runs");
+  }
+
+  private ClusterView view() {
+    return targets.get().orElseThrow().view();
+  }
+
+  /** A wrong key turns the nodes' addresses into those of strangers, which must not be dialled. */
+  private void requireClusterKey(ClusterView view) {
+    ClusterKeyCheck.Verdict verdict =
+        ClusterKeyCheck.verdictOn(
+            view.contract(), new OnChainData(probeSettings.encryptionKey()), Set.of(), Set.of());
+    if (verdict == ClusterKeyCheck.Verdict.WRONG) {
+      throw new StartException(
+          "The cluster key is wrong: ask the network's owner for SMART_CONTRACT_ENCRYPTION_KEY");
+    }
+    if (verdict == ClusterKeyCheck.Verdict.UNKNOWN
+        && !view.isNode(probeSettings.secretKey().peerId())) {
+      throw new StartException(
+          "Nothing in the contract confirms the cluster key (SMART_CONTRACT_ENCRYPTION_KEY). Compare it"
+              + " with the owner's. If it is right, have any operator's data changed with --skip-key-check");
+    }
+  }
+
+  private ProcessLock lockDirectory() {
+    try {
+      new SampleStore(settings.directory()).create();
+      return ProcessLock.take(settings.directory(), "LOCK")
+          .orElseThrow(() -> new IOException("another oracle runs there"));
+    } catch (IOException e) {
+      throw new StartException("Failed to open ORACLE_DIR " + settings.directory(), e);
+    }
+  }
+
+  private HttpPort openHttp(SampleStore store, DiskWatchdog disk, Readiness readiness) {
+    metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpoch - 1);
+    metrics.gauge(
+        "wcn_oracle_report_overdue_seconds", () -> Math.max(0, now() - new Epoch(nextEpoch).end()));
+    var health =
+        HealthRoutes.of(
+            metrics,
+            readiness,
+            () -> disk.isLive() && ticker.nanos() - sampledNanos < MAX_SAMPLER_SILENCE.toNanos());
+    try {
+      return HttpPort.open(
+          probeSettings.httpPort(),
+          health,
+          Set.of(),
+          new OraclePages(store, disk::isStalled)::route);
+    } catch (IOException e) {
+      throw new StartException("Failed to bind METRICS_SERVER_PORT", e);
+    }
+  }
+
+  private long now() {
+    return systemClock.unixSeconds() + clockOffsetSeconds.get();
+  }
+
+  @CanIgnoreReturnValue
+  private Duration readChain(IncentiveContracts contracts, ClusterContract cluster) {
+    long chainTime = contracts.now();
+    if (probeSettings.followsChainClock()) {
+      clockOffsetSeconds.accumulateAndGet(chainTime - systemClock.unixSeconds(), Math::max);
+    }
+    PerformanceReader performance = contracts.performance().orElseThrow();
+    nextEpoch = performance.nextEpoch().number();
+    Optional<ClusterView> known =
+        targets
+            .get()
+            .map(Sampler.Targets::view)
+            .filter(view -> view.version().equals(cluster.version()));
+    targets.set(
+        Optional.of(
+            new Sampler.Targets(
+                known.orElseGet(() -> readView(cluster)),
+                performance.registry().active(),
+                now(),
+                probeSettings.followsChainClock() ? now() : chainTime)));
+    return probeSettings.followsChainClock() ? TEST_CHAIN_READ_INTERVAL : READ_INTERVAL;
+  }
+
+  private ClusterView readView(ClusterContract cluster) {
+    return switch (new ClusterViewReader(new OnChainData(probeSettings.encryptionKey()))
+        .read(cluster.view())) {
+      case ViewUpdate.Accepted(ClusterView view) -> view;
+      case ViewUpdate.Rejected(String reason) ->
+          throw new ChainException("the cluster's view is not valid: " + reason);
+    };
+  }
+
+  private Duration sample(Sampler sampler) throws InterruptedException {
+    sampledNanos = ticker.nanos();
+    sampler.sample(targets.get().orElseThrow(), now());
+    long nowMicros = systemClock.unixMicros() + TimeUnit.SECONDS.toMicros(clockOffsetSeconds.get());
+    return Duration.of(UNIT_MICROS - nowMicros % UNIT_MICROS, ChronoUnit.MICROS);
+  }
+
+  private Duration report(Reporter reporter) {
+    long endedBy = now() - settings.submitDelay().toSeconds();
+    try {
+      if (new Epoch(nextEpoch).end() <= endedBy) {
+        List<Epoch> _ = reporter.submitEndedBy(endedBy);
+        nextEpoch = Epoch.at(endedBy).number();
+      }
+      failuresInARow = 0;
+      return REPORT_INTERVAL;
+    } catch (ChainException | IncentiveRefusedException | UncheckedIOException e) {
+      submitFailures.increment();
+      log.atWarn()
+          .addKeyValue("reason", Reporter.explain(e))
+          .log("A report was not accepted and will be tried again");
+      return REPORT_RETRIES.after(++failuresInARow);
+    }
+  }
+
+  private static void repeat(Lifecycle lifecycle, String name, Step step) {
+    Thread loop =
+        Thread.ofVirtual()
+            .name("oracle-" + name)
+            .start(() -> {
+              try {
+                while (true) {
+                  Thread.sleep(turn(name, step));
+                }
+              } catch (InterruptedException _) {
+                // The oracle shuts down.
+              }
+            });
+    lifecycle.onClose(
+        name,
+        () -> {
+          loop.interrupt();
+          boolean _ = loop.join(STOP_TIMEOUT);
+        });
+  }
+
+  private static Duration turn(String name, Step step) throws InterruptedException {
+    try {
+      return step.run();
+    } catch (RuntimeException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      log.atWarn()
+          .addKeyValue("loop", name)
+          .addKeyValue("reason", e.toString())
+          .log("A step of the oracle failed and will be repeated");
+      return RETRY_INTERVAL;
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package network.wcn.app.oracle.service;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import network.wcn.app.base.input.InputException;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.incentive.HourSamples;
+import network.wcn.port.storage.engine.FileTree;
+
+/**
+ * How many rounds an oracle has recorded in one hour. What it has not observed counts as uptime, so
+ * without this a lost or older file of samples would change pay unnoticed.
+ *
+ * <p>{@code rounds/EPOCH/HOUR} holds the number. It is written after the samples, so a crash never
+ * leaves it too high. Hours of earlier releases have no such file, and are trusted.
+ *
+ * @param rounds 0 if there is no file
+ */
+record RoundCount(Path file, int rounds) {
+  /** Reads the count; a damaged file still says that there was a round. */
+  static RoundCount read(Path directory, Epoch epoch, int hour) {
+    Path file =
+        directory.resolve("rounds").resolve(epoch.toString()).resolve(Integer.toString(hour));
+    try {
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+      return new RoundCount(file, text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 1);
+    } catch (NoSuchFileException _) {
+      return new RoundCount(file, 0);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file + ": " + InputException.describe(e), e);
+    }
+  }
+
+  /** Refuses the content of {@code samplesFile} if it has fewer rounds than were recorded. */
+  void check(EpochSamples hour, Path samplesFile) {
+    int found = roundsIn(hour);
+    if (found < rounds) {
+      IOException loss =
+          new IOException(
+              "%s is lost or an older copy: it has %s of %s recorded rounds; restore it, or delete %s to count the others as uptime for all"
+                  .formatted(samplesFile, found, rounds, file));
+      throw new UncheckedIOException(loss.getMessage(), loss);
+    }
+  }
+
+  /** Counts what the hour has gained. Rounds that were lost before stay counted. */
+  void add(EpochSamples before, EpochSamples after) {
+    int lost = Math.max(0, rounds - roundsIn(before));
+    try {
+      Files.createDirectories(file.resolveSibling(""));
+      FileTree.replace(file, Bytes.utf8((lost + roundsIn(after)) + "\n"));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + file + ": " + InputException.describe(e), e);
+    }
+  }
+
+  private static int roundsIn(EpochSamples hour) {
+    return (int)
+        IntStream.range(0, Epoch.UNITS_PER_HOUR)
+            .filter(unit ->
+                hour.hours().values().stream()
+                    .anyMatch(samples -> samples.verdicts().charAt(unit) != HourSamples.UNOBSERVED))
+            .count();
+  }
+}

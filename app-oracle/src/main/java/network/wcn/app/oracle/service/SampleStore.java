@@ -1,0 +1,193 @@
+package network.wcn.app.oracle.service;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.app.base.disk.DiskCalls;
+import network.wcn.app.base.input.InputException;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.incentive.HourSamples;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.incentive.SamplesCodec;
+
+/**
+ * Keeps an oracle's samples in a directory, as the text that it publishes.
+ *
+ * <p>{@code samples/EPOCH/HOUR.txt} holds one hour of all operators. It is replaced atomically and
+ * synced after each round, so a crash loses at most the running round. {@code reports/HASH.txt}
+ * holds the samples of all oracles from which the report with that hash was computed. {@code
+ * NETWORK} names the network of all of them.
+ *
+ * <p>One thread records; any thread or process may read. Methods throw {@link UncheckedIOException}
+ * if the disk fails or a file is damaged, or if an hour has fewer rounds than its {@link
+ * RoundCount}.
+ */
+public final class SampleStore {
+  private final Path directory;
+  private final DiskCalls disk;
+
+  public SampleStore(Path directory) {
+    this(directory, DiskCalls.UNTIMED);
+  }
+
+  SampleStore(Path directory, DiskCalls disk) {
+    this.directory = directory;
+    this.disk = disk;
+  }
+
+  /**
+   * Creates the directories, so that they belong to the oracle and not to root, who may submit by
+   * hand.
+   */
+  void create() throws IOException {
+    Files.createDirectories(directory.resolve("samples"));
+    Files.createDirectories(directory.resolve("reports"));
+  }
+
+  /** Binds a directory that is new or of an earlier release, and else {@link #requireOf} holds. */
+  void bind(long chainId, OperatorId rewards) {
+    requireOf(chainId, rewards);
+    if (!Files.exists(networkFile())) {
+      write(networkFile(), networkText(chainId, rewards) + "\n");
+    }
+  }
+
+  /**
+   * Refuses a directory of another network. Its samples name operators by their numbers in another
+   * registry, and would pay the wrong ones.
+   */
+  public void requireOf(long chainId, OperatorId rewards) {
+    String ours = networkText(chainId, rewards);
+    Optional<String> other =
+        read(networkFile()).map(String::strip).filter(text -> !text.equals(ours));
+    if (other.isPresent()) {
+      IOException wrong =
+          new IOException(
+              "%s holds the samples of \"%s\", but this is %s. Correct ORACLE_DIR; if they are this network's after all, delete %s"
+                  .formatted(directory, other.get(), ours, networkFile()));
+      throw new UncheckedIOException(wrong.getMessage(), wrong);
+    }
+  }
+
+  private Path networkFile() {
+    return directory.resolve("NETWORK");
+  }
+
+  private static String networkText(long chainId, OperatorId rewards) {
+    return "rewards contract " + rewards + " on chain " + Long.toUnsignedString(chainId);
+  }
+
+  /**
+   * Adds a round of probes. A unit that has a verdict keeps it.
+   *
+   * @param latencyMicros by the operator's ID in the registry; empty for one that is down
+   */
+  void record(long time, Map<Long, OptionalLong> latencyMicros) {
+    Epoch epoch = Epoch.at(time);
+    int unit = epoch.unitsBefore(time);
+    int hour = unit / Epoch.UNITS_PER_HOUR;
+    Path file = hourFile(epoch, hour);
+    writing(() -> {
+      EpochSamples before = readHour(epoch, file);
+      EpochSamples after = before.with(unit, latencyMicros);
+      write(file, List.of(after));
+      RoundCount.read(directory, epoch, hour).add(before, after);
+    });
+  }
+
+  public EpochSamples samples(Epoch epoch) {
+    Map<EpochSamples.Key, HourSamples> hours = new HashMap<>();
+    for (int hour = 0; hour < Epoch.HOURS; hour++) {
+      hours.putAll(checkedHour(epoch, hour).hours());
+    }
+    return new EpochSamples(epoch, hours);
+  }
+
+  private EpochSamples checkedHour(Epoch epoch, int hour) {
+    return disk.timed(
+        "a read",
+        () -> {
+          // The count first: a round that is recorded meanwhile then only adds to the samples.
+          RoundCount count = RoundCount.read(directory, epoch, hour);
+          Path file = hourFile(epoch, hour);
+          EpochSamples samples = readHour(epoch, file);
+          count.check(samples, file);
+          return samples;
+        });
+  }
+
+  private void writing(Runnable write) {
+    disk.timed(
+        "a write",
+        () -> {
+          write.run();
+          return this;
+        });
+  }
+
+  void keepEvidence(Bytes reportHash, List<EpochSamples> oracles) {
+    writing(() -> write(evidenceFile(reportHash), oracles));
+  }
+
+  /** Returns the text of the samples behind a report, if this oracle computed it. */
+  public Optional<String> evidence(Bytes reportHash) {
+    return disk.timed("a read", () -> read(evidenceFile(reportHash)));
+  }
+
+  private Path hourFile(Epoch epoch, int hour) {
+    return directory.resolve("samples").resolve(epoch.toString()).resolve(hour + ".txt");
+  }
+
+  private Path evidenceFile(Bytes reportHash) {
+    return directory.resolve("reports").resolve(reportHash.toHex() + ".txt");
+  }
+
+  private static EpochSamples readHour(Epoch epoch, Path file) {
+    try {
+      return read(file)
+          .map(text -> SamplesCodec.decode(epoch, text).getFirst())
+          .orElseGet(() -> new EpochSamples(epoch, Map.of()));
+    } catch (MalformedMessageException e) {
+      throw new UncheckedIOException(
+          file
+              + " is damaged ("
+              + e.getMessage()
+              + "); restore it, or delete it and its file in rounds/ to count its hour as uptime for all",
+          new IOException(e));
+    }
+  }
+
+  private static Optional<String> read(Path file) {
+    try {
+      return Optional.of(Bytes.wrap(Files.readAllBytes(file)).toUtf8());
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file + ": " + InputException.describe(e), e);
+    }
+  }
+
+  private static void write(Path file, List<EpochSamples> oracles) {
+    write(file, SamplesCodec.encode(oracles));
+  }
+
+  private static void write(Path file, String text) {
+    try {
+      Files.createDirectories(file.resolveSibling(""));
+      FileTree.replace(file, Bytes.utf8(text));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + file + ": " + InputException.describe(e), e);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package network.wcn.app.oracle.service;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.RoundRules;
+import network.wcn.domain.incentive.RoundRules.Drop;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes one round of probes, and records it unless {@link RoundRules} drop it. */
+final class Sampler {
+  private static final Logger log = LoggerFactory.getLogger(Sampler.class);
+
+  private final Probe probe;
+  private final SampleStore store;
+  private final Metrics metrics;
+  private final Metrics.Counter dropped;
+  private final Duration timeout;
+  private final Ticker ticker;
+  private boolean isWarm;
+
+  /**
+   * Whom to probe, as the chain told at {@code readAt}.
+   *
+   * @param chainTime that of the chain's newest block then; both are Unix seconds
+   */
+  record Targets(
+      ClusterView view, List<RegisteredOperator> operators, long readAt, long chainTime) {}
+
+  /** Asks all operators of a view whether they are up. */
+  @FunctionalInterface
+  interface Probe {
+    /** Returns the round trip in microseconds of each operator that is up. */
+    Map<OperatorId, Long> round(ClusterView view) throws InterruptedException;
+  }
+
+  Sampler(Probe probe, Duration timeout, SampleStore store, Ticker ticker, Metrics metrics) {
+    this.timeout = timeout;
+    this.ticker = ticker;
+    this.probe = probe;
+    this.store = store;
+    this.metrics = metrics;
+    this.dropped = metrics.counter("wcn_oracle_dropped_rounds_total");
+  }
+
+  /** Probes for the unit that runs at {@code now}. An interrupted round records nothing. */
+  void sample(Targets targets, long now) throws InterruptedException {
+    Optional<Drop> drop = RoundRules.beforeRound(now, targets.readAt(), targets.chainTime());
+    if (drop.isPresent()) {
+      drop(drop.get(), now - targets.chainTime(), 0);
+      return;
+    }
+    if (!isWarm) {
+      // The first round makes all connections at once, in a JVM that is still slow: it is a
+      // rehearsal.
+      Map<OperatorId, Long> _ = probe.round(targets.view());
+      isWarm = true;
+    }
+    long startNanos = ticker.nanos();
+    Map<OperatorId, Long> up = probe.round(targets.view());
+    drop = RoundRules.afterRound(Duration.ofNanos(ticker.nanos() - startNanos), timeout, up.size());
+    if (drop.isPresent()) {
+      drop(drop.get(), now - targets.chainTime(), up.size());
+      return;
+    }
+    Map<Long, OptionalLong> round = RoundRules.verdicts(targets.operators(), up);
+    store.record(now, round);
+    round.forEach((id, latency) ->
+        metrics
+            .counter(
+                "wcn_oracle_units_total",
+                "operator",
+                id.toString(),
+                "verdict",
+                latency.isPresent() ? "up" : "down")
+            .increment());
+  }
+
+  private void drop(Drop why, long clockOffsetSeconds, int answers) {
+    String reason =
+        switch (why) {
+          case OLD_TARGETS -> "the chain has not told the nodes for a minute";
+          case WRONG_CLOCK ->
+              "this machine's clock differs from the chain's by " + clockOffsetSeconds + " s";
+          case OVERRUN -> "the oracle itself was paused or overloaded";
+          case TOO_FEW_ANSWERS ->
+              answers
+                  + " operators answered; is SECRET_KEY that of a listed node, and does UDP get through?";
+        };
+    dropped.increment();
+    log.atWarn().addKeyValue("reason", reason).log("A round of probes counts as uptime for all");
+  }
+}

@@ -1,0 +1,309 @@
+package network.wcn.app.oracle.shell;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.command.SettingsOutput;
+import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.input.TextFile;
+import network.wcn.app.base.lifecycle.ServerProcess;
+import network.wcn.app.oracle.OracleSettings;
+import network.wcn.app.oracle.ProbeSettings;
+import network.wcn.app.oracle.rewards.OracleClient;
+import network.wcn.app.oracle.service.OracleServer;
+import network.wcn.app.oracle.service.Reporter;
+import network.wcn.app.oracle.service.SampleStore;
+import network.wcn.app.oracle.wiring.OracleAdapters;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.Scores;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.incentive.SamplesCodec;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code wcn oracle}: runs an oracle, and computes, checks and sends reports by hand. */
+@Command(
+    name = "oracle",
+    description = "Measures the uptime for which operators are paid, and reports it to the chain.",
+    footer = {"", "Settings are variables: see wcn oracle config."})
+public class OracleCommand extends CommandGroup implements TopLevelCommand {
+  public static int execute(String... arguments) {
+    return CommandShell.of(new OracleCommand()).setCommandName("wcn oracle").execute(arguments);
+  }
+
+  /** Returns the variables from which settings are read. */
+  protected Map<String, String> variables() {
+    return ProcessText.environment();
+  }
+
+  @Command(
+      name = "run",
+      description = "Probes every operator every 15 seconds, and sends each week's report.")
+  void serve() {
+    ServerProcess.run((lifecycle, readiness) -> {
+      Environment in = new Environment(variables());
+      in.finish(new OracleServer(OracleSettings.read(in), ProbeSettings.read(in)))
+          .start(lifecycle, readiness);
+    });
+  }
+
+  @Command(
+      name = "config",
+      description = "Shows and checks the oracle's settings, without secrets.")
+  int config(@Mixin SettingsOutput output) {
+    Environment in = new Environment(variables());
+    OracleSettings _ = OracleSettings.read(in);
+    ProbeSettings _ = ProbeSettings.read(in);
+    return output.show(in);
+  }
+
+  @Command(
+      name = "status",
+      description = "Shows which report is next, and what was observed this week.")
+  void status(@Mixin Output output) {
+    OracleSettings settings = settings();
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      PerformanceReader chain = contracts.performance().orElseThrow();
+      Epoch running = Epoch.at(contracts.now());
+      Epoch next = chain.nextEpoch();
+      List<EpochSamples> samples = List.of(store(settings, contracts).samples(running));
+      List<JsonObject> operators = new ArrayList<>();
+      for (RegisteredOperator operator : chain.registry().active()) {
+        OperatorUptime uptime = new OperatorUptime(running, operator.id(), samples);
+        operators.add(
+            new JsonObject()
+                .put("id", operator.id())
+                .put("cluster_address", operator.clusterAddress())
+                .put("seconds_observed", uptime.unitsObserved() * Epoch.UNIT_SECONDS)
+                .put("seconds_missed", uptime.unitsDown() * Epoch.UNIT_SECONDS));
+      }
+      output.answer(
+          new JsonObject()
+              .put("epoch", running.number())
+              .put("next_report_epoch", next.number())
+              .put("reports_due", Math.max(0, running.number() - next.number()))
+              .put("reports_paused", chain.isPaused(IncentiveContract.PERFORMANCE_MANAGER))
+              .put("sends_reports", settings.canSign())
+              .put("operators", operators));
+    }
+  }
+
+  @Command(
+      name = "report",
+      description = {
+        "Computes an epoch's report from samples, and compares its hash with the chain's.",
+        "Exit status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL and REWARDS_CONTRACT_ADDRESS."
+      })
+  int report(
+      @Mixin Output output,
+      @Option(names = "--epoch", description = "Default: the last that has ended.")
+          @Nullable Integer number,
+      @Option(
+              names = "--oracle-url",
+              paramLabel = "URL",
+              description = "Take the samples that this oracle publishes.")
+          @Nullable String url,
+      @Option(
+              names = "--samples",
+              paramLabel = "FILE",
+              description = "Take these; default: those in ORACLE_DIR.")
+          @Nullable Path file) {
+    if (url != null && file != null) {
+      throw output.wrongUsage("one only: --oracle-url or --samples");
+    }
+    Optional<OracleClient> publisher =
+        Optional.ofNullable(url)
+            .map(text ->
+                new OracleClient(output.checked(() -> OracleClient.URL.parser().apply(text))));
+    OracleSettings settings = settings();
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      PerformanceReader chain = contracts.performance().orElseThrow();
+      Epoch epoch =
+          number == null
+              ? Epoch.at(contracts.now()).plus(-1)
+              : output.checked(() -> new Epoch(number));
+      Optional<AcceptedReport> accepted = chain.accepted(epoch);
+      List<EpochSamples> samples =
+          file != null
+              ? SamplesCodec.decode(epoch, TextFile.read(file).text())
+              : publisher
+                  .map(oracle -> published(oracle, epoch, accepted))
+                  .orElseGet(() -> kept(settings, contracts, epoch, accepted));
+      EpochReport report = reporter(settings, contracts).compute(epoch, samples);
+      return show(output, report, chain.hash(report), accepted);
+    }
+  }
+
+  private static List<EpochSamples> published(
+      OracleClient oracle, Epoch epoch, Optional<AcceptedReport> accepted) {
+    try {
+      return accepted.isPresent()
+          ? oracle.evidence(accepted.get())
+          : List.of(oracle.samples(epoch));
+    } catch (IOException e) {
+      throw new CommandException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static List<EpochSamples> kept(
+      OracleSettings settings,
+      IncentiveContracts contracts,
+      Epoch epoch,
+      Optional<AcceptedReport> accepted) {
+    requireDirectory(settings);
+    SampleStore store = store(settings, contracts);
+    return accepted
+        .flatMap(report -> store.evidence(report.hash()))
+        .map(text -> SamplesCodec.decode(epoch, text))
+        .orElseGet(() -> List.of(store.samples(epoch)));
+  }
+
+  /** A wrong directory must not pass for a week without samples, which pays everybody in full. */
+  private static void requireDirectory(OracleSettings settings) {
+    if (!Files.isDirectory(settings.directory())) {
+      throw new CommandException("no oracle has run in ORACLE_DIR " + settings.directory());
+    }
+  }
+
+  private static int show(
+      Output output, EpochReport report, Bytes hash, Optional<AcceptedReport> accepted) {
+    Optional<Boolean> matches = accepted.map(onChain -> onChain.hash().equals(hash));
+    List<String> lines =
+        new ArrayList<>(
+            List.of("Epoch " + report.epoch(), "operator  units up  latency ms     score"));
+    List<JsonObject> entries = new ArrayList<>();
+    for (EpochReport.Entry entry : report.entries()) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "%8d  %8d  %10.1f  %8s",
+              entry.id(),
+              entry.uptimeUnits(),
+              entry.latencyMicros() / 1e3,
+              Scores.percent(entry.scoreBps())));
+      entries.add(
+          new JsonObject()
+              .put("id", entry.id())
+              .put("uptime_units", entry.uptimeUnits())
+              .put("latency_micros", entry.latencyMicros())
+              .put("score_bps", entry.scoreBps()));
+    }
+    Optional<String> chainHash = accepted.map(onChain -> "0x" + onChain.hash().toHex());
+    lines.add("Hash: 0x" + hash.toHex());
+    lines.add(
+        matches
+            .map(isEqual ->
+                isEqual
+                    ? "The chain has the same hash."
+                    : "The chain has ANOTHER hash: " + chainHash.orElseThrow())
+            .orElse("The chain has no report of this epoch yet."));
+    output.answer(
+        String.join("\n", lines),
+        new JsonObject()
+            .put("epoch", report.epoch().number())
+            .put("operators", entries)
+            .put("hash", "0x" + hash.toHex())
+            .put("chain_hash", chainHash)
+            .put("matches", matches));
+    return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+
+  @Command(
+      name = "submit",
+      description = "Sends the reports that are due now; safe while the oracle runs.")
+  void submit(
+      @Mixin Output output,
+      @Option(
+              names = "--replace",
+              description = "Compute the newest again, until a day after its epoch.")
+          boolean isReplacement,
+      @Option(
+              names = "--epoch",
+              description = "With --replace: this epoch, whose report was voided.")
+          @Nullable Integer number) {
+    if (number != null && !isReplacement) {
+      throw output.wrongUsage("--epoch needs --replace");
+    }
+    Optional<Epoch> voided = output.checked(() -> Optional.ofNullable(number).map(Epoch::new));
+    OracleSettings settings = settings();
+    if (!settings.canSign()) {
+      throw output.wrongUsage("no account: set ORACLE_SIGNER_PRIVATE_KEY or ORACLE_SIGNER_URL");
+    }
+    requireDirectory(settings);
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      SampleStore _ = store(settings, contracts);
+      Reporter reporter = reporter(settings, contracts);
+      List<Epoch> sent =
+          output.during(
+              "Sending",
+              () ->
+                  isReplacement
+                      ? List.of(voided.map(reporter::replace).orElseGet(reporter::replaceNewest))
+                      : reporter.submitEndedBy(contracts.now()));
+      output.answer(
+          sent.isEmpty()
+              ? "No report is due."
+              : "Accepted: the reports of the epochs " + sent + ".",
+          new JsonObject().put("epochs", sent.stream().map(Epoch::number).toList()));
+    }
+  }
+
+  private OracleSettings settings() {
+    Environment in = new Environment(variables());
+    return in.finish(OracleSettings.read(in));
+  }
+
+  private static SampleStore store(OracleSettings settings, IncentiveContracts contracts) {
+    SampleStore store = new SampleStore(settings.directory());
+    store.requireOf(contracts.chainId(), settings.rewards());
+    return store;
+  }
+
+  private static Reporter reporter(OracleSettings settings, IncentiveContracts contracts) {
+    return new Reporter(
+        contracts,
+        new SampleStore(settings.directory()),
+        settings.peers().stream().map(OracleClient::new).toList());
+  }
+
+  @Override
+  protected Optional<CommandException> explain(Exception failure) {
+    return switch (failure) {
+      case IncentiveRefusedException e ->
+          Optional.of(
+              new CommandException(
+                  ExitStatus.FAILED, e.refusal().error().solidityName(), Reporter.explain(e), e));
+      case ChainException _, UncheckedIOException _, MalformedMessageException _ ->
+          Optional.of(new CommandException(String.valueOf(failure.getMessage()), failure));
+      default -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,54 @@
+package network.wcn.app.oracle.wiring;
+
+import java.util.Optional;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.evm.EvmClusterContract;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.EvmSettings;
+import network.wcn.adapter.evm.ProxyVariables;
+import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
+import network.wcn.adapter.quic.QuicSettings;
+import network.wcn.adapter.quic.library.QuicLibrary;
+import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.app.oracle.OracleSettings;
+import network.wcn.app.oracle.ProbeSettings;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.RpcTransport;
+
+/** Makes an oracle's adapters from its settings. The caller closes them. */
+public final class OracleAdapters {
+  private OracleAdapters() {}
+
+  /**
+   * Connects to the contracts of the incentive layer.
+   *
+   * @throws ChainException if the chain or the signer does not answer, or the address is wrong
+   */
+  public static IncentiveContracts incentives(OracleSettings settings, Metrics metrics) {
+    Optional<ChainSigner> signer =
+        settings
+            .signerKey()
+            .map(ChainSigner::of)
+            .or(() -> settings.signerUrl().map(ChainSigner::remote));
+    return EvmIncentiveContracts.connect(
+        new EvmConnection(chain(settings), signer, metrics),
+        connection -> EvmIncentiveContracts.ofRewards(connection, settings.rewards()));
+  }
+
+  public static ClusterContract cluster(OracleSettings settings, ProbeSettings probe) {
+    return new EvmClusterContract(
+        chain(settings), probe.cluster(), Optional.empty(), Metrics.none());
+  }
+
+  public static RpcTransport transport(ProbeSettings probe) {
+    return QuicLibrary.chosen(Optional.empty()).open(QuicSettings.of(probe.secretKey()));
+  }
+
+  private static EvmSettings chain(OracleSettings settings) {
+    return EvmSettings.of(settings.providers(), settings.chainId(), settings.maxGasPriceGwei())
+        .withProxies(new ProxyVariables(GivenVariables::lookUp));
+  }
+}

@@ -1,0 +1,160 @@
+package network.wcn.app.oracle.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.EvmSettings;
+import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
+import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.app.base.http.HttpPort;
+import network.wcn.app.oracle.rewards.OracleClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.NetworkKey;
+import network.wcn.domain.incentive.RegistryMessage;
+import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.tck.chain.DevelopmentChain;
+import network.wcn.tck.process.TestPorts;
+import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reports of one registered operator on a local chain, with two more oracles behind HTTP. */
+class ReporterIT {
+  private static final Epoch FIRST = new Epoch(2870);
+  private static final ChainSigner KEY = ChainSigner.of("01".repeat(32));
+
+  @AutoClose
+  private final DevelopmentChain process =
+      DevelopmentChain.start(
+          Path.of(System.getProperty("wcn.root", "..")),
+          "--timestamp",
+          Long.toString(FIRST.start() - 10_000));
+
+  @AutoClose private final IncentiveContracts contracts = deploy(process);
+  private final PerformanceReader chain = contracts.performance().orElseThrow();
+
+  @TempDir Path directory;
+
+  private static IncentiveContracts deploy(DevelopmentChain process) {
+    DevelopmentChain.fund(process.port(), List.of(KEY.account()));
+    var settings =
+        EvmSettings.of(List.of(process.httpUrl()), OptionalLong.empty(), Optional.empty());
+    var connection = new EvmConnection(settings, Optional.of(KEY), Metrics.none());
+    var deployment = new IncentiveDeployment(connection, KEY.account(), (_, _, _) -> {});
+    OperatorId rewards =
+        deployment.deployRewards(
+            deployment.deployTestStaking(), KEY.account(), RewardParameters.paying(Tokens.wei(1)));
+    IncentiveContracts contracts = EvmIncentiveContracts.ofRewards(connection, rewards);
+    SecretKey key = SecretKey.random();
+    var message =
+        new RegistryMessage.Registration(
+            new NetworkKey(key.publicKey()), KEY.account(), FIRST.start());
+    Bytes signature = key.sign(contracts.performance().orElseThrow().digest(message));
+    CallReceipt _ =
+        contracts.submit(
+            new IncentiveCall.Register(
+                rewards, KEY.account(), message.key(), signature, FIRST.start()));
+    return contracts;
+  }
+
+  /** Returns the store of an oracle that saw the operator down in the first of twelve units. */
+  private SampleStore oracle(String name, int unitsDown) {
+    SampleStore store = new SampleStore(directory.resolve(name));
+    for (int unit = 0; unit < 12; unit++) {
+      store.record(
+          FIRST.startOfUnit(unit),
+          Map.of(1L, unit < unitsDown ? OptionalLong.empty() : OptionalLong.of(900)));
+    }
+    return store;
+  }
+
+  private static HttpPort publish(SampleStore store) throws IOException {
+    return HttpPort.open(0, Map.of(), Set.of(), new OraclePages(store, () -> false)::route);
+  }
+
+  private static OracleClient client(int port) {
+    return new OracleClient(URI.create("http://127.0.0.1:" + port));
+  }
+
+  private int score(Epoch epoch) {
+    return chain.claims(KEY.account(), epoch, epoch.plus(1)).getFirst().scoreBps();
+  }
+
+  @Test
+  void anOracleThatWasAwayCatchesUpInOrder() {
+    Reporter reporter = new Reporter(contracts, oracle("own", 12), List.of());
+    DevelopmentChain.moveTo(process.port(), FIRST.plus(2).finalAt());
+
+    assertThat(reporter.submitEndedBy(contracts.now()))
+        .containsExactly(FIRST, FIRST.plus(1), FIRST.plus(2));
+    assertThat(reporter.submitEndedBy(contracts.now())).isEmpty();
+    assertThat(List.of(score(FIRST), score(FIRST.plus(1)))).containsExactly(9_997, 10_000);
+    assertThatThrownBy(reporter::replaceNewest).hasMessageContaining("is final");
+  }
+
+  @Test
+  void theMajorityCorrectsAReportThatAnybodyCanComputeAgain() throws IOException {
+    SampleStore own = oracle("own", 12);
+    DevelopmentChain.moveTo(process.port(), FIRST.end());
+    assertThat(new Reporter(contracts, own, List.of()).submitEndedBy(FIRST.end()))
+        .containsExactly(FIRST);
+
+    try (HttpPort first = publish(own);
+        HttpPort second = publish(oracle("second", 0));
+        HttpPort third = publish(oracle("third", 4))) {
+      Reporter reporter =
+          new Reporter(contracts, own, List.of(client(second.port()), client(third.port())));
+      assertThat(reporter.replaceNewest()).isEqualTo(FIRST);
+
+      AcceptedReport accepted = chain.accepted(FIRST).orElseThrow();
+      assertThat(score(FIRST)).isEqualTo(9_999);
+      assertThat(chain.hash(reporter.compute(FIRST, client(first.port()).evidence(accepted))))
+          .isEqualTo(accepted.hash());
+    }
+  }
+
+  @Test
+  void aVoidedReportIsSentAgainOnlyByHand() {
+    Reporter reporter = new Reporter(contracts, oracle("own", 12), List.of());
+    DevelopmentChain.moveTo(process.port(), FIRST.plus(1).finalAt());
+    assertThat(reporter.submitEndedBy(contracts.now())).hasSize(2);
+    CallReceipt _ = contracts.submit(new IncentiveCall.VoidReport(FIRST));
+
+    assertThat(reporter.submitEndedBy(contracts.now())).isEmpty();
+    assertThat(score(FIRST)).isZero();
+    assertThat(reporter.replace(FIRST)).isEqualTo(FIRST);
+    assertThat(score(FIRST)).isEqualTo(9_997);
+  }
+
+  @Test
+  void aSilentOracleIsWaitedForHalfADay() {
+    Reporter reporter =
+        new Reporter(contracts, oracle("own", 0), List.of(client(TestPorts.reserve())));
+    DevelopmentChain.moveTo(process.port(), FIRST.end());
+    assertThatThrownBy(() -> reporter.submitEndedBy(FIRST.end()))
+        .hasMessageContaining("waited for until Thu 2025-01-09 12:00 UTC");
+
+    DevelopmentChain.moveTo(process.port(), FIRST.end() + 43_200);
+    assertThat(reporter.submitEndedBy(FIRST.end())).containsExactly(FIRST);
+  }
+}

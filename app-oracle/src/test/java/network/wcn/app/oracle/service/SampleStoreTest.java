@@ -1,0 +1,135 @@
+package network.wcn.app.oracle.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import network.wcn.app.base.disk.DiskCalls;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.port.storage.engine.FileTree;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SampleStoreTest {
+  private static final Epoch EPOCH = new Epoch(2870);
+  private static final Map<Long, OptionalLong> DOWN = Map.of(1L, OptionalLong.empty());
+
+  @TempDir Path directory;
+
+  @Test
+  void samplesOutliveTheOracleAndAUnitCountsOnce() {
+    new SampleStore(directory).record(EPOCH.end() - 15, DOWN);
+    new SampleStore(directory).record(EPOCH.end() - 1, Map.of(1L, OptionalLong.of(500)));
+    new SampleStore(directory).record(EPOCH.end(), DOWN);
+
+    var uptime = new OperatorUptime(EPOCH, 1, List.of(new SampleStore(directory).samples(EPOCH)));
+
+    assertThat(uptime.outages())
+        .containsExactly(new OperatorUptime.Outage(EPOCH.end() - 15, EPOCH.end()));
+  }
+
+  @Test
+  void aDirectoryBelongsToTheFirstNetworkThatUsesIt() {
+    SampleStore store = new SampleStore(directory);
+    store.record(EPOCH.start(), DOWN);
+    store.bind(10, TestCluster.OWNER);
+
+    store.bind(10, TestCluster.OWNER);
+    assertThatThrownBy(() -> store.bind(11, TestCluster.OWNER)).hasMessageContaining("on chain 10");
+    assertThatThrownBy(() -> store.requireOf(10, TestCluster.operator(0)))
+        .hasMessageContaining("Correct ORACLE_DIR");
+  }
+
+  @Test
+  void aDamagedHourIsNamedAndNeverPassesForUptime() throws IOException {
+    SampleStore store = new SampleStore(directory);
+    store.record(EPOCH.start(), DOWN);
+    Path hour = Files.writeString(directory.resolve("samples/2870/0.txt"), "");
+
+    assertThatThrownBy(() -> store.samples(EPOCH)).hasMessageContaining(hour + " is damaged");
+  }
+
+  @Test
+  void aLostOrOlderHourIsNamedUntilItIsRestored() throws IOException {
+    SampleStore store = new SampleStore(directory);
+    Path hour = directory.resolve("samples/2870/0.txt");
+    store.record(EPOCH.start(), DOWN);
+    String older = Files.readString(hour);
+    store.record(EPOCH.start() + 15, DOWN);
+    String whole = Files.readString(hour);
+
+    FileTree.remove(directory.resolve("samples"));
+    assertThatThrownBy(() -> store.samples(EPOCH))
+        .hasMessageContaining(hour + " is lost or an older copy: it has 0 of 2");
+
+    Files.createDirectories(hour.resolveSibling(""));
+    Files.writeString(hour, older);
+    assertThatThrownBy(() -> store.samples(EPOCH)).hasMessageContaining("it has 1 of 2");
+
+    Files.writeString(hour, whole);
+    assertThat(store.samples(EPOCH).hour(0, 1).verdicts()).startsWith("DDN");
+  }
+
+  @Test
+  void laterRoundsAreKeptAndHideNoLossUntilItIsAccepted() throws IOException {
+    SampleStore store = new SampleStore(directory);
+    store.record(EPOCH.start(), DOWN);
+    Files.delete(directory.resolve("samples/2870/0.txt"));
+    store.record(EPOCH.start() + 15, DOWN);
+    store.record(EPOCH.start() + 30, DOWN);
+    Path count = directory.resolve("rounds/2870/0");
+
+    assertThatThrownBy(() -> store.samples(EPOCH)).hasMessageContaining("delete " + count);
+
+    Files.delete(count);
+    assertThat(store.samples(EPOCH).hour(0, 1).verdicts()).startsWith("NDDN");
+  }
+
+  @Test
+  void aCrashBetweenTheSamplesAndTheirCountIsNoLoss() throws IOException {
+    SampleStore store = new SampleStore(directory);
+    store.record(EPOCH.start(), DOWN);
+    store.record(EPOCH.start() + 15, DOWN);
+    Path count = Files.writeString(directory.resolve("rounds/2870/0"), "1\n");
+
+    assertThat(store.samples(EPOCH).hour(0, 1).verdicts()).startsWith("DDN");
+    store.record(EPOCH.start() + 30, DOWN);
+    assertThat(count).hasContent("3");
+  }
+
+  @Test
+  void writesAndReadsAreTimedSoThatAStalledDiskIsNoticed() {
+    Set<String> calls = new HashSet<>();
+    SampleStore store =
+        new SampleStore(
+            directory,
+            new DiskCalls() {
+              @Override
+              public <T> T timed(String what, Supplier<T> call) {
+                calls.add(what);
+                return call.get();
+              }
+            });
+
+    store.record(EPOCH.start(), DOWN);
+    var _ = store.samples(EPOCH);
+
+    assertThat(calls).containsExactlyInAnyOrder("a write", "a read");
+  }
+
+  @Test
+  void samplesAreNotPublishedWhileTheDiskIsStalled() {
+    OraclePages pages = new OraclePages(new SampleStore(directory), () -> true);
+
+    assertThat(pages.route("/samples/2870").orElseThrow().get().status()).isEqualTo(503);
+  }
+}

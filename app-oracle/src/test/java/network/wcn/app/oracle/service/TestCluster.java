@@ -1,0 +1,54 @@
+package network.wcn.app.oracle.service;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ClusterViewReader;
+import network.wcn.domain.membership.Genesis;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.tck.cluster.FakeCluster;
+import network.wcn.wire.onchain.OnChainData;
+import network.wcn.wire.onchain.OperatorDataCodec;
+import network.wcn.wire.onchain.SettingsCodec;
+
+/** The view of a cluster of five operators, whose nodes do not run. */
+final class TestCluster {
+  static final OperatorId OWNER = operator(200);
+
+  private static final ClusterKey KEY = new ClusterKey(Bytes.fromHex("05".repeat(32)));
+
+  private TestCluster() {}
+
+  static OperatorId operator(int slot) {
+    return new OperatorId(Bytes.fromHex("%02x".formatted(slot + 1).repeat(20)));
+  }
+
+  static ClusterView view() {
+    List<OperatorEntry> operators = IntStream.range(0, 5).mapToObj(TestCluster::entry).toList();
+    var genesis = new Genesis(OWNER, SettingsCodec.encode(NetworkSettings.DEFAULTS), operators);
+    return new ClusterViewReader(new OnChainData(KEY))
+        .read(new FakeCluster(genesis, () -> 0).ledger().view())
+        .orElseThrow();
+  }
+
+  private static NodeEndpoint node(int slot, int node) {
+    PeerId peer = PeerId.ofEd25519(Bytes.fromHex("%02x%02x".formatted(slot, node).repeat(16)));
+    return new NodeEndpoint(peer, Ipv4Address.parse("127.0.0.1"), Optional.empty(), 1, 2);
+  }
+
+  private static OperatorEntry entry(int slot) {
+    var operator =
+        new NodeOperator(
+            operator(slot), "operator " + slot, List.of(node(slot, 0), node(slot, 1)), List.of());
+    return new OperatorEntry(operator.id(), new OperatorDataCodec(KEY).encode(operator));
+  }
+}
