@@ -13,6 +13,7 @@ import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.port.time.Deadline;
 
 /**

@@ -17,6 +17,8 @@ import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.transport.ReconnectSchedule;
+import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.handshake.FrameHeader;

@@ -21,7 +21,11 @@ import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.rpc.transport.ConnectionLimits;
+import network.wcn.port.rpc.transport.PeerBudget;
+import network.wcn.port.rpc.transport.TransportMetrics;
 import network.wcn.port.time.Deadline;
+import network.wcn.wire.handshake.FrameHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +79,9 @@ final class QuicServer implements RpcServer, QuicStack.Acceptor {
       }
     }
     for (PeerClass peerClass : PeerClass.values()) {
-      PeerBudget budget = PeerBudget.of(peerClass, settings, transport.memory(peerClass));
+      PeerBudget budget =
+          PeerBudget.of(
+              peerClass, settings, transport.memory(peerClass), FrameHeader.MAX_PAYLOAD_BYTES);
       budgets.put(peerClass, budget);
       metrics.permits(settings.name(), peerClass, budget.calls());
     }
@@ -144,7 +150,7 @@ final class QuicServer implements RpcServer, QuicStack.Acceptor {
 
   private boolean count(InetAddress address, ConnectionLimits.Verdict verdict) {
     if (verdict != ConnectionLimits.Verdict.ADMITTED) {
-      refused(address, verdict.metricReason, "over a limit");
+      refused(address, verdict.metricReason(), "over a limit");
     }
     return verdict == ConnectionLimits.Verdict.ADMITTED;
   }

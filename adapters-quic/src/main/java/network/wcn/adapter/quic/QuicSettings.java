@@ -1,6 +1,7 @@
 package network.wcn.adapter.quic;
 
 import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.transport.PeerMemory;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.handshake.FrameHeader;
 import network.wcn.wire.identity.SecretKey;

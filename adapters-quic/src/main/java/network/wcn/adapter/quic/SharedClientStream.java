@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import network.wcn.domain.Bytes;
 import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.wire.MalformedMessageException;
 
 /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
+import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
 

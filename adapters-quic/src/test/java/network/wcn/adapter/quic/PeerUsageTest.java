@@ -12,6 +12,10 @@ import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.rpc.transport.PeerBudget;
+import network.wcn.port.rpc.transport.PeerMemory;
+import network.wcn.port.rpc.transport.SharedLimit;
+import network.wcn.wire.handshake.FrameHeader;
 import org.junit.jupiter.api.Test;
 
 /** Checks how much of a server one connection may use, and when it is closed. */
@@ -26,7 +30,8 @@ class PeerUsageTest {
           PeerClass.UNKNOWN,
           new ServerSettings(
               "primary", 0, Duration.ZERO, 1, 1, 1, 1_000, Duration.ZERO, Priority.HIGH),
-          new PeerMemory(new SharedLimit(1_000, 1), new SharedLimit(1_000, 1)));
+          new PeerMemory(new SharedLimit(1_000, 1), new SharedLimit(1_000, 1)),
+          FrameHeader.MAX_PAYLOAD_BYTES);
 
   private PeerUsage unknownPeer() {
     return new PeerUsage(

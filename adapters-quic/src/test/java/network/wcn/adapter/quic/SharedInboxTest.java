@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import network.wcn.domain.Bytes;
+import network.wcn.port.rpc.transport.SharedLimit;
 import org.junit.jupiter.api.Test;
 
 /** Checks that unfinished messages of a shared stream stay within their memory budget. */

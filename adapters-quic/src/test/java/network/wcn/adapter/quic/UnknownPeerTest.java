@@ -29,6 +29,7 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.tck.rpc.RpcFixture;
 import network.wcn.tck.rpc.TestService;
 import network.wcn.wire.handshake.FrameHeader;

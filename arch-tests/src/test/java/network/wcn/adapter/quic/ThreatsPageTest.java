@@ -17,6 +17,10 @@ import network.wcn.app.node.NodeSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.rpc.transport.ConnectionLimits;
+import network.wcn.port.rpc.transport.PeerBudget;
+import network.wcn.port.rpc.transport.PeerMemory;
+import network.wcn.wire.handshake.FrameHeader;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +50,7 @@ class ThreatsPageTest {
   private static String limits(PeerClass peers, ServerSettings server) {
     long heap = 24_000;
     PeerMemory memory = Objects.requireNonNull(PeerMemory.divide(heap / 3).get(peers));
-    PeerBudget budget = PeerBudget.of(peers, server, memory);
+    PeerBudget budget = PeerBudget.of(peers, server, memory, FrameHeader.MAX_PAYLOAD_BYTES);
     return String.format(
         Locale.ROOT,
         "%,d connections, %,d calls, %,d long streams, 1/%d of the heap",

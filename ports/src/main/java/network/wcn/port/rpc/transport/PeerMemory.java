@@ -1,4 +1,4 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import java.util.EnumMap;
 import java.util.Map;
@@ -10,11 +10,11 @@ import network.wcn.port.rpc.PeerClass;
  * @param requests that arrive or are being served
  * @param answers that the peers have not taken yet
  */
-record PeerMemory(SharedLimit requests, SharedLimit answers) {
+public record PeerMemory(SharedLimit requests, SharedLimit answers) {
   private static final int PARTS = 8;
 
   /** Divides {@code bytes}, once for requests and once for answers, among the classes of peers. */
-  static Map<PeerClass, PeerMemory> divide(long bytes) {
+  public static Map<PeerClass, PeerMemory> divide(long bytes) {
     Map<PeerClass, PeerMemory> memory = new EnumMap<>(PeerClass.class);
     for (PeerClass peerClass : PeerClass.values()) {
       int parts =

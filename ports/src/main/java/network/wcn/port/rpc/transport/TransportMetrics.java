@@ -1,4 +1,4 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +15,11 @@ import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.PeerClass;
 
 /**
- * Counts connections, calls and errors of the QUIC transport, so that operators can watch them.
+ * Counts connections, calls and errors of a transport, so that operators can watch them.
  *
  * @see "docs/metrics.md"
  */
-final class TransportMetrics {
+public final class TransportMetrics {
   private static final String PEERS = "peers";
 
   private final Metrics metrics;
@@ -27,42 +27,43 @@ final class TransportMetrics {
   private final Map<List<String>, CallMetrics> calls = new ConcurrentHashMap<>();
   private final Map<List<String>, LongAdder> links = new ConcurrentHashMap<>();
 
-  TransportMetrics(Metrics metrics, boolean showsPeers) {
+  public TransportMetrics(Metrics metrics, boolean showsPeers) {
     this.metrics = metrics;
     this.showsPeers = showsPeers;
   }
 
   /** Returns the series of each method of {@code api}, by its number. */
-  CallMetrics[] inboundCalls(String serverName, String address, Api api) {
+  public CallMetrics[] inboundCalls(String serverName, String address, Api api) {
     return series("wcn_rpc_server_inbound_rpc", labels(address, "server_name", serverName), api);
   }
 
-  CallMetrics[] outboundCalls(LinkTarget target) {
+  public CallMetrics[] outboundCalls(LinkTarget target) {
     return series("wcn_rpc_client_outbound_rpc", labels(address(target)), target.api());
   }
 
-  void inboundError(String kind, String serverName, String address, Api api, RpcMethod method) {
+  public void inboundError(
+      String kind, String serverName, String address, Api api, RpcMethod method) {
     List<String> labels = labels(address, "kind", kind, "server_name", serverName);
     count("wcn_rpc_server_inbound_rpc_errors", with(labels, api, method));
   }
 
-  void outboundError(LinkException.Kind kind, LinkTarget target, RpcMethod method) {
+  public void outboundError(LinkException.Kind kind, LinkTarget target, RpcMethod method) {
     List<String> labels = labels(address(target), "kind", kind.metricName());
     count("wcn_rpc_client_outbound_rpc_errors", with(labels, target.api(), method));
   }
 
-  void errorResponseSent(
+  public void errorResponseSent(
       String kind, String serverName, String address, Api api, RpcMethod method) {
     List<String> labels = labels(address, "kind", kind, "server_name", serverName);
     count("wcn_rpc_server_error_responses", with(labels, api, method));
   }
 
-  void errorResponseReceived(String kind, LinkTarget target, RpcMethod method) {
+  public void errorResponseReceived(String kind, LinkTarget target, RpcMethod method) {
     List<String> labels = labels(address(target), "kind", kind);
     count("wcn_rpc_client_error_responses", with(labels, target.api(), method));
   }
 
-  void connectionError(LinkException.Kind kind, LinkTarget target) {
+  public void connectionError(LinkException.Kind kind, LinkTarget target) {
     List<String> labels = labels(address(target));
     if (showsPeers) {
       labels.addAll(List.of("remote_peer_id", target.peer().toString()));
@@ -72,7 +73,7 @@ final class TransportMetrics {
   }
 
   /** Counts a link, open or not; call {@code decrement} once it is closed. */
-  LongAdder links(LinkTarget target) {
+  public LongAdder links(LinkTarget target) {
     List<String> labels = labels(address(target));
     labels.addAll(List.of("api", target.api().wireName()));
     return links.computeIfAbsent(
@@ -85,33 +86,33 @@ final class TransportMetrics {
         });
   }
 
-  void connectionDropped(String reason, String serverName) {
+  public void connectionDropped(String reason, String serverName) {
     count(
         "wcn_rpc_quic_server_connections_dropped",
         List.of("reason", reason, "server_name", serverName));
   }
 
-  Metrics.Counter callsDropped(String serverName) {
+  public Metrics.Counter callsDropped(String serverName) {
     return metrics.counter("wcn_rpc_server_rpcs_dropped", "server_name", serverName);
   }
 
   /** Counts answers that found too many bytes waiting before them. */
-  Metrics.Counter answersDropped(String serverName) {
+  public Metrics.Counter answersDropped(String serverName) {
     return metrics.counter("wcn_rpc_server_answers_dropped", "server_name", serverName);
   }
 
   /** Counts how often the event thread was held up. */
-  Metrics.Counter stalls() {
+  public Metrics.Counter stalls() {
     return metrics.counter("wcn_rpc_event_loop_stalls");
   }
 
   /** Counts how often requests of a connection were left unread because its answers pile up. */
-  Metrics.Counter pauses(String serverName) {
+  public Metrics.Counter pauses(String serverName) {
     return metrics.counter("wcn_rpc_server_reading_pauses", "server_name", serverName);
   }
 
   /** Shows how much waits for peers of that class. */
-  void waitingBytes(PeerClass peerClass, PeerMemory memory) {
+  public void waitingBytes(PeerClass peerClass, PeerMemory memory) {
     metrics.gauge(
         "wcn_rpc_server_unsent_answer_bytes",
         () -> (double) memory.answers().taken(),
@@ -125,7 +126,7 @@ final class TransportMetrics {
   }
 
   /** Shows how many calls peers of that class may still begin. */
-  void permits(String serverName, PeerClass peerClass, SharedLimit calls) {
+  public void permits(String serverName, PeerClass peerClass, SharedLimit calls) {
     metrics.gauge(
         "wcn_rpc_server_available_rpc_permits",
         () -> (double) (calls.limit() - calls.taken()),

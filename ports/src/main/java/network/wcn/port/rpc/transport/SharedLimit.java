@@ -1,4 +1,4 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * gets a fifth of the limit, and among many the one that holds little is served first. Safe for use
  * by many threads: {@link #tryTake} checks and counts in one atomic step.
  */
-final class SharedLimit {
+public final class SharedLimit {
   private final long limit;
   private final int fairness;
   private final AtomicLong taken = new AtomicLong();
@@ -17,13 +17,13 @@ final class SharedLimit {
   /**
    * @param fairness 0 if one user may take all there is
    */
-  SharedLimit(long limit, int fairness) {
+  public SharedLimit(long limit, int fairness) {
     this.limit = limit;
     this.fairness = fairness;
   }
 
   /** Returns whether a user that holds {@code held} may take more. */
-  boolean hasRoomFor(long held) {
+  public boolean hasRoomFor(long held) {
     return hasRoomFor(held, taken.get());
   }
 
@@ -33,7 +33,7 @@ final class SharedLimit {
   }
 
   /** Counts {@code amount} if a user that holds {@code held} may take more; returns whether. */
-  boolean tryTake(long held, long amount) {
+  public boolean tryTake(long held, long amount) {
     for (long before = taken.get(); hasRoomFor(held, before); before = taken.get()) {
       if (taken.compareAndSet(before, before + amount)) {
         return true;
@@ -43,37 +43,37 @@ final class SharedLimit {
   }
 
   /** Counts {@code amount}, with or without room. */
-  void take(long amount) {
+  public void take(long amount) {
     taken.addAndGet(amount);
   }
 
-  void release(long amount) {
+  public void release(long amount) {
     taken.addAndGet(-amount);
   }
 
-  long limit() {
+  public long limit() {
     return limit;
   }
 
-  long taken() {
+  public long taken() {
     return taken.get();
   }
 
   /** What one connection holds of a limit. Only for use on the connection's event thread. */
-  static final class Account {
+  public static final class Account {
     private final SharedLimit shared;
     private long held;
 
-    Account(SharedLimit shared) {
+    public Account(SharedLimit shared) {
       this.shared = shared;
     }
 
-    boolean hasRoom() {
+    public boolean hasRoom() {
       return shared.hasRoomFor(held);
     }
 
     /** Counts {@code amount} if there is room, and returns whether there was. */
-    boolean tryTake(long amount) {
+    public boolean tryTake(long amount) {
       if (!shared.tryTake(held, amount)) {
         return false;
       }
@@ -81,7 +81,7 @@ final class SharedLimit {
       return true;
     }
 
-    void release(long amount) {
+    public void release(long amount) {
       held -= amount;
       shared.release(amount);
     }

@@ -1,4 +1,4 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,22 +8,22 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
-import network.wcn.adapter.quic.ConnectionLimits.Verdict;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.rpc.transport.ConnectionLimits.Verdict;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a flood of new connections does not keep known peers out. */
 class ConnectionLimitsTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  private final FakeStack stack = new FakeStack();
+  private long nanos;
   private final ConnectionLimits limits =
       new ConnectionLimits(
           new ServerSettings(
               "primary", 0, SECOND, 2_000, 1_000, 1_000, 10_000, SECOND, Priority.HIGH),
-          stack.ticker());
+          () -> nanos);
 
   private static InetAddress address(int number) {
     try {
@@ -47,7 +47,7 @@ class ConnectionLimitsTest {
     int begun = 0;
     for (int i = 0; i < 10; i++) {
       begun += flood(from);
-      stack.advance(SECOND);
+      nanos += SECOND.toNanos();
     }
     return begun;
   }
@@ -83,7 +83,7 @@ class ConnectionLimitsTest {
 
     assertEquals(1 + ConnectionLimits.MAX_REPEATED_RATE, connectAndLeave(unknownPeer));
     assertEquals(1_000, connectAndLeave(known));
-    stack.advance(SECOND);
+    nanos += SECOND.toNanos();
     assertEquals(ConnectionLimits.MAX_REPEATED_RATE, connectAndLeave(unknownPeer));
   }
 
@@ -96,7 +96,7 @@ class ConnectionLimitsTest {
     }
     assertTrue(limits.ignores(unknownPeer));
 
-    stack.advance(Duration.ofSeconds(10));
+    nanos += Duration.ofSeconds(10).toNanos();
     assertFalse(limits.ignores(unknownPeer));
   }
 
@@ -135,7 +135,7 @@ class ConnectionLimitsTest {
     }
     assertEquals(0, flood(address(1_000)));
 
-    stack.advance(SECOND);
+    nanos += SECOND.toNanos();
     assertTrue(flood(node) > 1);
   }
 

@@ -1,4 +1,4 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -8,7 +8,7 @@ import network.wcn.domain.Backoff;
  * Says how long a link waits before it connects again: exponential backoff with jitter, so that the
  * peers of a server that comes back do not all arrive at once.
  */
-final class ReconnectSchedule {
+public final class ReconnectSchedule {
   /** The pause doubles up to so many times the first one. */
   private static final int MAX_GROWTH = 8;
 
@@ -16,19 +16,19 @@ final class ReconnectSchedule {
   private final RandomGenerator random;
   private int failures;
 
-  ReconnectSchedule(Duration firstPause, RandomGenerator random) {
+  public ReconnectSchedule(Duration firstPause, RandomGenerator random) {
     this.backoff = new Backoff(firstPause, firstPause.multipliedBy(MAX_GROWTH));
     this.random = random;
   }
 
   /** Counts a failure, and returns between half and all of the pause that follows it. */
-  long nextPauseNanos() {
+  public long nextPauseNanos() {
     long pause = backoff.after(++failures).toNanos();
     return pause - random.nextLong(pause / 2 + 1);
   }
 
   /** Notes that a connection was accepted. */
-  void reset() {
+  public void reset() {
     failures = 0;
   }
 }

@@ -1,4 +1,4 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,9 +1,8 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import java.time.Duration;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.rpc.ServerSettings;
-import network.wcn.wire.handshake.FrameHeader;
 
 /**
  * Limits what all nodes, all clients or all unknown peers together may use of a server, so that no
@@ -16,7 +15,7 @@ import network.wcn.wire.handshake.FrameHeader;
  * @param maxStreamFrameBytes largest frame that a peer may send in a call with many frames
  * @param timeout how long a peer may leave its answers unread before it is cut off
  */
-record PeerBudget(
+public record PeerBudget(
     SharedLimit calls,
     SharedLimit streams,
     PeerMemory memory,
@@ -24,13 +23,15 @@ record PeerBudget(
     int maxStreamFrameBytes,
     Duration timeout) {
   /** Nodes may make so many times more calls than unknown peers, and so may clients. */
-  static final int PART_OF_UNKNOWN = 20;
+  public static final int PART_OF_UNKNOWN = 20;
 
   private static final int SMALL_FRAME_BYTES = 16 * 1024;
   private static final int ALL = 0;
   private static final int FAIR = 4;
 
-  static PeerBudget of(PeerClass peerClass, ServerSettings settings, PeerMemory memory) {
+  /** Returns the budget of a class of peers; nodes may send frames of {@code maxFrameBytes}. */
+  public static PeerBudget of(
+      PeerClass peerClass, ServerSettings settings, PeerMemory memory, int maxFrameBytes) {
     int calls = settings.maxConcurrentRpcs();
     int few = Math.max(1, calls / PART_OF_UNKNOWN);
     return switch (peerClass) {
@@ -40,7 +41,7 @@ record PeerBudget(
               new SharedLimit(calls, ALL),
               memory,
               Integer.MAX_VALUE,
-              FrameHeader.MAX_PAYLOAD_BYTES,
+              maxFrameBytes,
               Duration.ofMinutes(2));
       case CLIENT ->
           new PeerBudget(

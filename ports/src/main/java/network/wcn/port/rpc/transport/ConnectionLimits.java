@@ -1,4 +1,4 @@
-package network.wcn.adapter.quic;
+package network.wcn.port.rpc.transport;
 
 import java.net.InetAddress;
 import java.util.EnumMap;
@@ -22,34 +22,39 @@ import network.wcn.port.time.Ticker;
  * handshakes, because each costs one or two milliseconds of the event thread; but one that comes
  * for the first time need not wait for those that come again and again.
  */
-final class ConnectionLimits {
+public final class ConnectionLimits {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long KNOWN_NANOS = TimeUnit.HOURS.toNanos(1);
   private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long IGNORED_NANOS = TimeUnit.SECONDS.toNanos(10);
-  static final int MAX_HANDSHAKES = 256;
+  public static final int MAX_HANDSHAKES = 256;
 
   /** New connections per second of unknown addresses that had one lately, all together. */
-  static final int MAX_REPEATED_RATE = 10;
+  public static final int MAX_REPEATED_RATE = 10;
 
   /** An unknown address that was refused this often is ignored for a while. */
-  static final int MAX_REFUSALS = 10;
+  public static final int MAX_REFUSALS = 10;
 
   private static final int FAIR = 4;
   private static final int IPV6_NETWORK_BYTES = 8;
 
   /** What happens to a new connection. */
-  enum Verdict {
+  public enum Verdict {
     ADMITTED(""),
     OVER_TOTAL("global_semaphore"),
     OVER_ADDRESS("local_semaphore"),
     OVER_RATE("rate_limit"),
     OVER_HANDSHAKES("handshakes");
 
-    final String metricReason;
+    private final String metricReason;
 
     Verdict(String metricReason) {
       this.metricReason = metricReason;
+    }
+
+    /** Returns the reason of a refusal, as metrics name it. */
+    public String metricReason() {
+      return metricReason;
     }
   }
 
@@ -61,7 +66,7 @@ final class ConnectionLimits {
   private final RateLimit repeated;
   private long cleanedNanos;
 
-  ConnectionLimits(ServerSettings settings, Ticker ticker) {
+  public ConnectionLimits(ServerSettings settings, Ticker ticker) {
     this.settings = settings;
     this.ticker = ticker;
     this.repeated = new RateLimit(ticker.nanos());
@@ -73,7 +78,7 @@ final class ConnectionLimits {
   }
 
   /** Returns how many connections peers of that class may have. */
-  static int maxConnections(PeerClass peers, ServerSettings settings) {
+  public static int maxConnections(PeerClass peers, ServerSettings settings) {
     int all = settings.maxConnections();
     return peers == PeerClass.UNKNOWN ? Math.max(1, all / PeerBudget.PART_OF_UNKNOWN) : all;
   }
@@ -85,7 +90,7 @@ final class ConnectionLimits {
   }
 
   /** Decides whether {@code address} may begin a handshake now. */
-  Verdict admit(InetAddress address) {
+  public Verdict admit(InetAddress address) {
     long now = ticker.nanos();
     forgetOld(now);
     Source source = sources.computeIfAbsent(network(address), _ -> new Source(now));
@@ -112,7 +117,7 @@ final class ConnectionLimits {
   }
 
   /** Returns whether an unknown address gets no answer for a while, after many refusals. */
-  boolean ignores(InetAddress address) {
+  public boolean ignores(InetAddress address) {
     long now = ticker.nanos();
     Source source = sources.get(network(address));
     return source != null && isBefore(now, source.ignoredUntilNanos) && !source.isKnown(now);
@@ -123,7 +128,7 @@ final class ConnectionLimits {
   }
 
   /** Counts a handshake that begins. */
-  void opened(InetAddress address) {
+  public void opened(InetAddress address) {
     Source source = sources.computeIfAbsent(network(address), _ -> new Source(ticker.nanos()));
     source.isNew = false;
     source.open++;
@@ -135,7 +140,7 @@ final class ConnectionLimits {
    * Sets the class of a connection's peer; if the result is not an admission, the connection must
    * be closed.
    */
-  Verdict identified(InetAddress address, PeerClass peerClass) {
+  public Verdict identified(InetAddress address, PeerClass peerClass) {
     Source source = sources.get(network(address));
     SharedLimit limit = Objects.requireNonNull(identified.get(peerClass));
     if (source == null || !limit.hasRoomFor(source.unknown)) {
@@ -155,7 +160,7 @@ final class ConnectionLimits {
    *
    * @param peerClass as it was {@link #identified}; empty if it never was
    */
-  void closed(InetAddress address, Optional<PeerClass> peerClass) {
+  public void closed(InetAddress address, Optional<PeerClass> peerClass) {
     peerClass.map(identified::get).orElse(handshakes).release(1);
     Source source = sources.get(network(address));
     if (source != null) {
