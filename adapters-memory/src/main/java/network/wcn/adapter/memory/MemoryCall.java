@@ -1,0 +1,187 @@
+package network.wcn.adapter.memory;
+
+import java.lang.System.Logger;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.InboundCall;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.time.Deadline;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.handshake.FrameHeader;
+
+/**
+ * One unary call, at both of its ends. It ends once: answered, failed, timed out or cancelled,
+ * whichever comes first, on the thread that ends it.
+ */
+final class MemoryCall implements InboundCall {
+  private static final Logger LOG = System.getLogger(MemoryCall.class.getName());
+
+  private final MemoryConnection connection;
+  private final MemoryLink link;
+  private final RpcMethod method;
+  private final Bytes request;
+  private final CallOutcome outcome;
+  private final long startNanos;
+  private final Deadline callerDeadline;
+
+  /** The earlier one of the caller's deadline and the service's time limit. */
+  private final Deadline deadline;
+
+  private final AtomicBoolean hasEnded = new AtomicBoolean();
+
+  /** Makes a call that counts against the link's limit already. */
+  MemoryCall(
+      MemoryConnection connection,
+      RpcMethod method,
+      Bytes request,
+      Deadline deadline,
+      CallOutcome outcome) {
+    this.connection = connection;
+    this.link = connection.link;
+    this.method = method;
+    this.request = request;
+    this.outcome = outcome;
+    this.startNanos = link.transport.nanos();
+    this.callerDeadline = deadline;
+    this.deadline =
+        deadline.earlier(new Deadline(startNanos + connection.handler.timeLimit(method).toNanos()));
+  }
+
+  static LinkException noAnswer(RpcMethod method) {
+    return new LinkException(
+        LinkException.Kind.STREAM_FINISHED,
+        "the peer ended " + method.name() + " without an answer");
+  }
+
+  /** Runs a caller's callback, whose failure must not reach the server that answers. */
+  static void report(RpcMethod method, Runnable callback) {
+    try {
+      callback.run();
+    } catch (RuntimeException e) {
+      LOG.log(Logger.Level.ERROR, "taking the outcome of " + method + " failed", e);
+    }
+  }
+
+  /** Hands the call to the service, if the server has room for it. */
+  void start() {
+    if (!tryTakeRoom()) {
+      link.calls.release(1);
+      link.fail(method, outcome, noAnswer(method));
+      return;
+    }
+    link.series(method).begun();
+    connection.series(method).begun();
+    try {
+      connection.handler.serve(this);
+    } catch (MalformedMessageException _) {
+      fail();
+    } catch (RuntimeException e) {
+      LOG.log(Logger.Level.ERROR, "serving " + method + " failed", e);
+      fail();
+    }
+    if (!hasEnded.get()) {
+      connection.await(this);
+    }
+  }
+
+  private boolean tryTakeRoom() {
+    if (!connection.server.tryBegin(connection.calls)) {
+      return false;
+    }
+    if (!connection.requestBytes.tryTake(request.size())) {
+      connection.countError("MemoryLimit", method);
+      connection.server.end(connection.calls);
+      return false;
+    }
+    return true;
+  }
+
+  /** Gives back what the call holds; returns false if it has ended before. */
+  private boolean tryEnd() {
+    if (!hasEnded.compareAndSet(false, true)) {
+      return false;
+    }
+    long nanos = link.transport.nanos() - startNanos;
+    connection.ended(this);
+    connection.series(method).finished(nanos);
+    connection.requestBytes.release(request.size());
+    connection.server.end(connection.calls);
+    link.series(method).finished(nanos);
+    link.calls.release(1);
+    return true;
+  }
+
+  @Override
+  public void answer(Bytes response) {
+    if (response.size() > FrameHeader.MAX_PAYLOAD_BYTES) {
+      fail();
+    } else if (tryEnd()) {
+      connection.countIfError(method, response);
+      report(method, () -> outcome.answered(response));
+    }
+  }
+
+  @Override
+  public void fail() {
+    endWithoutAnswer("Codec");
+  }
+
+  void expireIfDue(long nowNanos) {
+    if (deadline.tickNanos() - nowNanos <= 0) {
+      endWithoutAnswer("Timeout");
+    }
+  }
+
+  private void endWithoutAnswer(String errorKind) {
+    if (tryEnd()) {
+      connection.countError(errorKind, method);
+      link.fail(
+          method,
+          outcome,
+          callerDeadline.hasPassed(link.transport.settings.ticker())
+              ? new LinkException(
+                  LinkException.Kind.TIMEOUT, "no answer to " + method.name() + " in time")
+              : noAnswer(method));
+    }
+  }
+
+  /** Ends the call because its connection is gone. */
+  void cancel(LinkException cause) {
+    if (tryEnd()) {
+      link.fail(method, outcome, cause);
+    }
+  }
+
+  @Override
+  public boolean isAbandoned() {
+    return hasEnded.get();
+  }
+
+  @Override
+  public PeerId peer() {
+    return connection.caller();
+  }
+
+  @Override
+  public Object connection() {
+    return connection;
+  }
+
+  @Override
+  public RpcMethod method() {
+    return method;
+  }
+
+  @Override
+  public Bytes request() {
+    return request;
+  }
+
+  @Override
+  public Deadline deadline() {
+    return deadline;
+  }
+}

@@ -1,0 +1,114 @@
+package network.wcn.adapter.memory;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkSettings;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PeerClass;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcServer;
+import network.wcn.port.rpc.RpcService;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.rpc.transport.PeerMemory;
+import network.wcn.port.rpc.transport.TransportMetrics;
+import network.wcn.port.thread.FatalErrors;
+
+/**
+ * Lets servers in one process call each other without sockets, encryption or copies.
+ *
+ * <p>A unary call is served on the caller's thread, and its outcome comes on the thread that
+ * answers. So a server that is reached this way needs no event loops: it runs on those of its
+ * callers. The limits of connections, calls and memory, and the metrics, are those of every
+ * transport. Only the port of a target counts, not its address.
+ */
+public final class MemoryTransport implements RpcTransport {
+  final MemoryNetwork network;
+  final MemorySettings settings;
+  final TransportMetrics metrics;
+
+  private final Map<PeerClass, PeerMemory> memory;
+
+  /** Connects links again, and ends calls that take too long. It starts with the first task. */
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("memory-transport").daemon().factory());
+
+  /** What closes each open server and link. */
+  private final Map<Object, Runnable> parts = new ConcurrentHashMap<>();
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  public MemoryTransport(MemoryNetwork network, MemorySettings settings) {
+    this.network = network;
+    this.settings = settings;
+    this.metrics = new TransportMetrics(settings.metrics(), false);
+    this.memory = PeerMemory.divide(settings.waitingBytes());
+    memory.forEach(metrics::waitingBytes);
+  }
+
+  PeerMemory memory(PeerClass peerClass) {
+    return Objects.requireNonNull(memory.get(peerClass));
+  }
+
+  long nanos() {
+    return settings.ticker().nanos();
+  }
+
+  /** Runs {@code task} after a while, unless the transport is closed before. */
+  void schedule(Runnable task, long delayNanos) {
+    try {
+      Future<?> _ = timer.schedule(FatalErrors.reporting(task), delayNanos, TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException _) {
+      // Closing has ended all that the task would look after.
+    }
+  }
+
+  /** Forgets a server or link that was closed. */
+  void closed(Object part) {
+    parts.remove(part);
+  }
+
+  @Override
+  public synchronized RpcServer serve(ServerSettings server, List<RpcService> services) {
+    requireOpen();
+    MemoryServer started = new MemoryServer(this, server, services);
+    parts.put(started, started::close);
+    return started;
+  }
+
+  @Override
+  public synchronized RpcLink dial(LinkTarget target, LinkSettings link) {
+    requireOpen();
+    MemoryLink started = new MemoryLink(this, target, link);
+    parts.put(started, started::close);
+    started.connect();
+    return started;
+  }
+
+  @GuardedBy("this")
+  private void requireOpen() {
+    if (isClosed) {
+      throw new LinkException(LinkException.Kind.CLOSED, "the transport is closed");
+    }
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    List.copyOf(parts.values()).forEach(Runnable::run);
+    timer.shutdownNow();
+  }
+}
