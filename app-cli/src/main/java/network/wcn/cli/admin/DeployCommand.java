@@ -96,6 +96,7 @@ final class DeployCommand implements Runnable {
 
   private void deploy(ContractDeployment chain, ClusterKey key) {
     List<NodeOperator> members = members();
+    members.forEach(contract::requireEnoughNodes);
     ContractSettings initial =
         contract
             .output()

@@ -44,7 +44,7 @@ final class OperatorsCommand extends CommandGroup {
         names = "--node",
         required = true,
         description =
-            "\"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY SECONDARY\"; repeat it, at least twice.")
+            "\"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY SECONDARY\"; repeat it, on a chain at least twice.")
     private List<NodeEndpoint> nodes = List.of();
 
     @Mixin private LabelOptions labels = new LabelOptions();

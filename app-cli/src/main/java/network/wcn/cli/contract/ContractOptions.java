@@ -19,6 +19,7 @@ import network.wcn.cli.wiring.ChainAccess;
 import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.NodeOperator;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.port.cluster.ChainProvider;
 import network.wcn.port.cluster.ClusterContract;
@@ -141,6 +142,18 @@ public class ContractOptions {
     List<URI> urls = providers();
     return new GroupAccess(
         output.checked(() -> urls.stream().map(VoterAddress::of).toList()), accountSigner());
+  }
+
+  /** Returns whether the view is kept on a chain, and not by voters. Call it once connected. */
+  public final boolean isOnChain() {
+    return voters().isEmpty();
+  }
+
+  /** Refuses an operator with one node, unless voters keep the view. Call it once connected. */
+  public final void requireEnoughNodes(NodeOperator operator) {
+    if (isOnChain()) {
+      NodeOperator _ = output.checked(operator::requireNodesForChain);
+    }
   }
 
   /**

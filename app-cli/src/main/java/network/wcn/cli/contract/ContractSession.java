@@ -168,6 +168,7 @@ public final class ContractSession {
 
   /** Returns {@code operator} as the contract stores it, unless it takes another's node. */
   public OperatorEntry entry(NodeOperator operator) {
+    options.requireEnoughNodes(operator);
     requireOwnNodes(operator);
     OperatorDataCodec codec = new OperatorDataCodec(clusterKey());
     if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {

@@ -145,16 +145,16 @@ final class NodeCommand extends CommandGroup {
         peerId, node.address(), node.privateAddress(), node.primaryPort(), node.secondaryPort());
   }
 
-  @Command(name = "remove", description = "Removes a node; two have to remain.")
+  @Command(name = "remove", description = "Removes a node; one has to remain, on a chain two.")
   void remove(@Mixin ChangeOptions contract, @Mixin NodeNumber number) {
     contract.change(session -> {
       List<NodeEndpoint> nodes = new ArrayList<>(session.readableSelf().nodes());
       NodeEndpoint node = number.of(nodes);
-      if (nodes.size() <= NodeOperator.MIN_NODES) {
+      int fewest = contract.isOnChain() ? NodeOperator.MIN_NODES : 1;
+      if (nodes.size() <= fewest) {
         throw new CommandException(
-            "an operator runs at least "
-                + NodeOperator.MIN_NODES
-                + " nodes: add its replacement first, or update it");
+            "an operator runs at least %s: add its replacement first, or update it"
+                .formatted(fewest == 1 ? "1 node" : fewest + " nodes"));
       }
       nodes.remove(number.index);
       return Change.of(
@@ -191,9 +191,6 @@ final class NodeCommand extends CommandGroup {
               paramLabel = "NAME",
               description = "Default: as it is.")
           @Nullable String name) {
-    if (nodes.size() < NodeOperator.MIN_NODES) {
-      throw wrongUsage("at least 2 --node, got " + nodes.size());
-    }
     contract.change(session -> replaceAll(session, nodes, name));
   }
 

@@ -10,7 +10,7 @@ import network.wcn.domain.keyspace.Labels;
  *
  * @param id its account
  * @param name for people; data on chain may hold one of any length, see {@link #requireWritable()}
- * @param nodes at least two, in the order of the smart contract; node 0 comes first in labels
+ * @param nodes at least one, in the order of the smart contract; node 0 comes first in labels
  * @param clients in the order of the contract; one client may appear more than once
  * @param labels what it says of itself; a keyspace has its own copy
  * @see "docs/contract.md#operator-data"
@@ -22,7 +22,7 @@ public record NodeOperator(
     List<AuthorizedClient> clients,
     Labels labels)
     implements ClusterOperator {
-  /** The fewest nodes an operator can run. */
+  /** The fewest nodes an operator can run on a chain. In a network of voters, one is enough. */
   public static final int MIN_NODES = 2;
 
   /** The longest name that may be written, in bytes of UTF-8. */
@@ -31,14 +31,13 @@ public record NodeOperator(
   /**
    * Copies the lists.
    *
-   * @throws IllegalArgumentException if there are fewer than two nodes
+   * @throws IllegalArgumentException if there is no node
    */
   public NodeOperator {
     nodes = List.copyOf(nodes);
     clients = List.copyOf(clients);
-    if (nodes.size() < MIN_NODES) {
-      throw new IllegalArgumentException(
-          "an operator runs at least 2 nodes, " + id + " has " + nodes.size());
+    if (nodes.isEmpty()) {
+      throw new IllegalArgumentException("an operator runs at least 1 node, " + id + " has none");
     }
   }
 
@@ -62,6 +61,19 @@ public record NodeOperator(
 
   public NodeOperator withLabels(Labels next) {
     return new NodeOperator(id, name, nodes, clients, next);
+  }
+
+  /**
+   * Returns this operator if it has enough nodes for a contract on a chain.
+   *
+   * @throws IllegalArgumentException if it has fewer than {@link #MIN_NODES}
+   */
+  public NodeOperator requireNodesForChain() {
+    if (nodes.size() < MIN_NODES) {
+      throw new IllegalArgumentException(
+          "on a chain an operator runs at least 2 nodes, " + id + " has " + nodes.size());
+    }
+    return this;
   }
 
   /**

@@ -49,9 +49,10 @@ class NodeEndpointTest {
 
   @Tag("two-nodes")
   @Test
-  void anOperatorRunsTwoNodes() {
-    assertThrows(
-        IllegalArgumentException.class,
-        () -> new NodeOperator(ViewFixture.id(1), "one", List.of(endpoint(1)), List.of()));
+  void anOperatorOnAChainRunsTwoNodes() {
+    NodeOperator one = new NodeOperator(ViewFixture.id(1), "one", List.of(endpoint(1)), List.of());
+
+    assertThrows(IllegalArgumentException.class, one::requireNodesForChain);
+    assertThrows(IllegalArgumentException.class, () -> one.withNodes(List.of()));
   }
 }

@@ -1,7 +1,9 @@
 package network.wcn.wire.onchain;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
@@ -35,6 +37,12 @@ public final class OperatorDataCodec {
   /** Stands before the key's check value. Its first byte occurs in no label. */
   private static final Bytes CHECK_TAG = Bytes.of((byte) 0xff).concat(Bytes.utf8("K1"));
 
+  /**
+   * Says that the operator has one node. It is listed twice, because the reference and earlier
+   * releases take data with fewer than two nodes for corrupted.
+   */
+  private static final Bytes ONE_NODE_TAG = Bytes.of((byte) 0xff).concat(Bytes.utf8("N1"));
+
   // A peer ID takes at least 3 bytes (length, code, digest length), a port at least 1.
   private static final int MIN_NODE_SIZE_BYTES = 3 + Ipv4Address.SIZE_BYTES + 2;
   private static final int MIN_CLIENT_SIZE_BYTES = 3 + 1;
@@ -48,14 +56,22 @@ public final class OperatorDataCodec {
   /** Returns the data to write, in schema 1; the name has at most 32 bytes of UTF-8. */
   public Bytes encode(NodeOperator operator) {
     operator.requireWritable();
+    boolean hasOneNode = operator.nodes().size() == 1;
+    List<NodeEndpoint> listed =
+        hasOneNode
+            ? Collections.nCopies(NodeOperator.MIN_NODES, operator.nodes().getFirst())
+            : operator.nodes();
     return PostcardWriter.encode(sink -> {
       sink.u8(WITH_PRIVATE_ADDRESS);
       sink.string(operator.name());
-      sink.list(operator.nodes(), (to, node) -> writeNode(to, with(addresses::encrypt, node)));
+      sink.list(listed, (to, node) -> writeNode(to, with(addresses::encrypt, node)));
       sink.list(operator.clients(), OperatorDataCodec::writeClient);
       if (!operator.labels().equals(Labels.NONE)) {
         sink.fixed(LABELS_TAG);
         PlacementCodec.writeLabels(sink, operator.labels());
+      }
+      if (hasOneNode) {
+        sink.fixed(ONE_NODE_TAG);
       }
     });
   }
@@ -97,7 +113,20 @@ public final class OperatorDataCodec {
       throw new MalformedMessageException(
           "expected at least " + NodeOperator.MIN_NODES + " nodes, got " + nodes.size());
     }
-    return new NodeOperator(id, name, nodes, clients, readLabels(reader));
+    Bytes rest = data.slice(data.size() - reader.remaining(), data.size());
+    boolean hasOneNode = hasOneNodeTag(rest) && Set.copyOf(nodes).size() == 1;
+    return new NodeOperator(
+        id, name, hasOneNode ? nodes.subList(0, 1) : nodes, clients, readLabels(reader));
+  }
+
+  /** The tag is the first thing behind the labels, and its first byte occurs in none. */
+  private static boolean hasOneNodeTag(Bytes rest) {
+    for (int start = 0; start + ONE_NODE_TAG.size() <= rest.size(); start++) {
+      if (rest.at(start) == ONE_NODE_TAG.at(0)) {
+        return rest.slice(start, start + ONE_NODE_TAG.size()).equals(ONE_NODE_TAG);
+      }
+    }
+    return false;
   }
 
   /**

@@ -63,6 +63,23 @@ class OperatorDataCodecTest {
     assertEquals(plain, cipher.decrypt(encrypted, node));
   }
 
+  @Test
+  void oneNodeIsWrittenAsTwoEqualOnesWithATag() {
+    JsonNode recorded = operators().findFirst().orElseThrow();
+    OperatorDataCodec codec = new OperatorDataCodec(key(recorded));
+    NodeEndpoint node = operator(recorded).nodes().getFirst();
+
+    for (Labels labels : List.of(Labels.NONE, new Labels("eu", "Zoë"))) {
+      NodeOperator one = new NodeOperator(ID, "one", List.of(node), List.of(), labels);
+      NodeOperator twice = one.withNodes(List.of(node, node));
+
+      assertEquals(codec.encode(twice).concat(Bytes.fromHex("ff4e31")), codec.encode(one));
+      assertEquals(one, codec.decode(ID, codec.encode(one)));
+      assertEquals(one, codec.decode(ID, codec.encodeWithKeyCheck(one, 4096)));
+      assertEquals(twice, codec.decode(ID, codec.encodeWithKeyCheck(twice, 4096)));
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("operators")
   void recordedOperatorsAreReadAndWritten(JsonNode recorded) {
