@@ -25,12 +25,18 @@ public final class LabelOptions {
 
   /** Returns {@code old} with what is given. */
   public Labels applyTo(Labels old, ContractOptions contract) {
-    return contract
-        .output()
-        .checked(() ->
-            new Labels(
-                region.map(Labels::parseRegion).orElse(old.region()),
-                organization.orElse(old.organization())));
+    return contract.output().checked(() -> applyTo(old));
+  }
+
+  /**
+   * Does the same for a command without a contract.
+   *
+   * @throws IllegalArgumentException if an option holds no label
+   */
+  public Labels applyTo(Labels old) {
+    return new Labels(
+        region.map(Labels::parseRegion).orElse(old.region()),
+        organization.orElse(old.organization()));
   }
 
   /**

@@ -1,7 +1,6 @@
 package network.wcn.cli.operator;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.JsonObject;
@@ -57,6 +56,7 @@ public final class OperatorCommand extends ContractCommandGroup {
         new OperatorCommand(),
         factory,
         called,
+        InitCommand.class,
         KeyCommand.class,
         OperatorCommand.NameCommand.class,
         NodeCommand.class,
@@ -180,33 +180,9 @@ public final class OperatorCommand extends ContractCommandGroup {
                               labels.applyTo(LabelOptions.ofNode(contract, Labels.NONE), contract))
                           .requireWritable())
               : session.readableSelf();
-      JsonObject info =
-          new JsonObject()
-              .put("id", operator.id())
-              .put("name", operator.name())
-              .putAll(ContractText.json(operator.labels()))
-              .put("nodes", operator.nodes().stream().map(ContractText::json).toList());
-      String labelOptions =
-          ContractText.json(operator.labels()).members().entrySet().stream()
-              .map(label -> " --" + label.getKey() + "=" + quoted(label.getValue().toString()))
-              .collect(Collectors.joining());
-      String nodeOptions =
-          operator.nodes().stream()
-              .map(node -> " --node " + quoted(ContractText.line(node)))
-              .collect(Collectors.joining());
-      contract
-          .output()
-          .answer(
-              "%s\nThe owner adds it by:\nwcn admin operator add --id %s --name %s%s%s"
-                  .formatted(
-                      info, operator.id(), quoted(operator.name()), labelOptions, nodeOptions),
-              info);
+      Onboarding onboarding = new Onboarding(operator);
+      contract.output().answer(onboarding.text(), onboarding.json());
     });
-  }
-
-  /** Quotes for a POSIX shell: names may hold any text. */
-  private static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
   }
 
   /** {@code wcn operator name}. */

@@ -1,0 +1,30 @@
+package network.wcn.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import network.wcn.domain.Bytes;
+import network.wcn.port.storage.engine.FileTree;
+
+/** Makes folders and files that only their owner can read. */
+public final class SecretFolder {
+  private SecretFolder() {}
+
+  /** Creates a folder, and those of its parents that are missing. */
+  public static void create(Path folder) throws IOException {
+    Files.createDirectories(folder, permissions("rwx------"));
+  }
+
+  /** Writes a whole file at once, and creates its folder: a failure leaves what was there. */
+  public static void write(Path file, Bytes content) throws IOException {
+    Path absolute = file.toAbsolutePath();
+    create(absolute.resolveSibling(""));
+    FileTree.replace(absolute, content, permissions("rw-------"));
+  }
+
+  private static FileAttribute<?> permissions(String text) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
+  }
+}
