@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** Writes sizes and durations in the output of commands so that people read them easily. */
-final class Amounts {
+public final class Amounts {
   private Amounts() {}
 
   /** Returns like {@code 12.5 MB}, in powers of ten. */
-  static String size(long bytes) {
+  public static String size(long bytes) {
     if (bytes < 1_000_000) {
       return String.format(Locale.ROOT, "%.0f kB", bytes / 1e3);
     }

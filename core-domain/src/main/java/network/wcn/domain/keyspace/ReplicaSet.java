@@ -29,7 +29,7 @@ public record ReplicaSet(long packed, int size) {
   }
 
   /** Returns whether a shard may have so many replicas. */
-  static boolean isSize(int size) {
+  public static boolean isSize(int size) {
     return size == MIN_SIZE || size == MAX_SIZE;
   }
 

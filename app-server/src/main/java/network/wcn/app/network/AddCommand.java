@@ -1,0 +1,105 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.network.Machine.Stage;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn network add}: gives new machines their keys, and their share of the data. */
+@Command(
+    name = "add",
+    description = {
+      "Adds machines.",
+      "It writes their folders, waits until they run, and gives them their share of the data.",
+      "With the fifth machine, three replicas and three voters become five."
+    })
+final class AddCommand implements Callable<Integer> {
+  @Mixin private ChangeOptions options = new ChangeOptions();
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "HOST[=REGION]",
+      description = "A machine's IPv4 address or name.")
+  private List<String> hosts = List.of();
+
+  @Option(
+      names = "--replicas",
+      paramLabel = "N",
+      description = "Machines that hold each record afterwards, 3 or 5.")
+  private Optional<Integer> replicas = Optional.empty();
+
+  @Override
+  public Integer call() throws IOException {
+    List<HostSpec> specs = options.checked(() -> hosts.stream().map(HostSpec::parse).toList());
+    options.run((plan, network) -> add(specs, plan, network));
+    return ExitStatus.DONE;
+  }
+
+  private String add(List<HostSpec> specs, NetworkPlan before, RunningNetwork network)
+      throws IOException {
+    NetworkPlan plan = options.checked(() -> withAdded(specs, before)).withVotersChosen();
+    List<Machine> leaving = plan.inStage(Stage.REMOVING);
+    if (!leaving.isEmpty()) {
+      throw new CommandException(
+          "first finish wcn network remove for " + NetworkPlan.hosts(leaving));
+    }
+    replicas.ifPresent(
+        count -> ChangeOptions.requireReplicas(options, count, plan.machines().size()));
+    NetworkDirectory directory = options.directory();
+    List<Machine> adding = plan.inStage(Stage.ADDING);
+    for (Machine machine : adding) {
+      if (before.find(machine.host()).isEmpty()) {
+        directory.requireRoomFor(machine);
+        network.requireUnlisted(machine);
+      }
+    }
+    directory.save(plan);
+
+    Rollout rollout = new Rollout(plan, network, options);
+    rollout.listMachines();
+    VoterChange voters = rollout.beginVoterChange();
+    Instructions instructions = new Instructions(directory);
+    List<Machine> silent =
+        MachineHealth.of(adding).stream()
+            .filter(health -> !health.answers())
+            .map(MachineHealth::machine)
+            .toList();
+    if (!silent.isEmpty()) {
+      options.instruct(instructions.start(silent));
+    }
+    options.instruct(instructions.changeVotes(before, plan));
+    rollout.awaitReady(adding);
+    options.await(voters::step);
+    int count = rollout.moveData(replicas);
+    directory.save(plan.withFinished(Stage.ADDING));
+    return "The network has %d machines, %d replicas and %d voters."
+        .formatted(plan.machines().size(), count, plan.voters().size());
+  }
+
+  /** To add a machine that is being removed takes that back. */
+  private static NetworkPlan withAdded(List<HostSpec> specs, NetworkPlan before) {
+    NetworkPlan plan = before;
+    for (HostSpec spec : specs) {
+      Optional<Machine> known = plan.find(spec.host());
+      if (known.isEmpty()) {
+        plan = plan.withNew(spec, plan.usualBasePort(), Stage.ADDING);
+      } else if (!spec.region().isEmpty() && !spec.region().equals(known.get().labels().region())) {
+        throw new IllegalArgumentException(
+            spec.host()
+                + " is a machine already, and not in "
+                + spec.region()
+                + "; remove it first");
+      } else if (!known.get().stays()) {
+        plan = plan.withStage(List.of(known.get()), Stage.ADDING);
+      }
+    }
+    return plan;
+  }
+}

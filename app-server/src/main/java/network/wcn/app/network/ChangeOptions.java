@@ -1,0 +1,78 @@
+package network.wcn.app.network;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.domain.keyspace.ReplicaSet;
+import picocli.CommandLine.Option;
+
+/** Runs a command that changes machines: holds the lock, waits with progress, and answers. */
+final class ChangeOptions extends DirectoryOptions {
+  @Option(
+      names = "--no-wait",
+      description =
+          "End where the command would wait for a machine or for data. Repeat it to go on.")
+  private boolean isInHurry;
+
+  /** A command's work, which returns a sentence about its result. */
+  @FunctionalInterface
+  interface Change {
+    String make(NetworkPlan plan, RunningNetwork network) throws IOException;
+  }
+
+  /** Ends a command that must not wait. */
+  private static final class WouldWaitException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    WouldWaitException(String what) {
+      super(what);
+    }
+  }
+
+  static void requireReplicas(Output output, int replicas, int machines) {
+    if (!ReplicaSet.isSize(replicas) || replicas > machines) {
+      throw output.wrongUsage("--replicas is 3, or 5 with five machines or more; got " + replicas);
+    }
+  }
+
+  void run(Change change) throws IOException {
+    try (Closeable _ = directory().lock()) {
+      NetworkPlan plan = directory().read();
+      try (RunningNetwork network = RunningNetwork.connect(plan)) {
+        answer(change.make(plan, network), result("done"));
+      } catch (WouldWaitException e) {
+        String what = String.valueOf(e.getMessage());
+        answer(
+            "Not done yet: " + what + "\nRepeat this command to go on.",
+            result("waiting").put("waiting_for", what));
+      }
+    }
+  }
+
+  private JsonObject result(String result) {
+    return new JsonObject()
+        .put("result", result)
+        .put("machines", new Instructions(directory()).json(directory().read().machines()));
+  }
+
+  /** Prints what the owner has to do while the command goes on. */
+  void instruct(List<String> lines) {
+    lines.forEach(isJson() ? this::note : this::line);
+  }
+
+  /** Waits until nothing is {@code pending}, and shows meanwhile what is. */
+  void await(Supplier<Optional<String>> pending) {
+    if (!isInHurry) {
+      Waiting.until(this, pending);
+      return;
+    }
+    Optional<String> what = pending.get();
+    if (what.isPresent()) {
+      throw new WouldWaitException(what.get());
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package network.wcn.app.network;
+
+import java.nio.file.Path;
+import network.wcn.app.base.command.Output;
+import picocli.CommandLine.Option;
+
+/** The options of all commands for a network that exists: its directory, and {@code --json}. */
+class DirectoryOptions extends Output {
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description = "What wcn network init has written (default: the current directory).")
+  private Path path = Path.of(".");
+
+  final NetworkDirectory directory() {
+    return new NetworkDirectory(path);
+  }
+}

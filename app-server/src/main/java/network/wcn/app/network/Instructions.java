@@ -1,0 +1,79 @@
+package network.wcn.app.network;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.wcn.app.base.command.JsonObject;
+
+/** Says what the owner has to do on the machines: what to copy where, and which ports to open. */
+record Instructions(NetworkDirectory directory) {
+  /** Returns how to start machines from their folders. */
+  List<String> start(List<Machine> machines) {
+    List<String> lines = new ArrayList<>();
+    Machine first = machines.getFirst();
+    if (first.isOnLoopback()) {
+      lines.add("Start, each in a terminal of its own:");
+      machines.forEach(machine -> lines.add("  wcn server --dir " + directory.folder(machine)));
+      return lines;
+    }
+    lines.add("Open these ports:");
+    lines.add(
+        "  UDP %d and %d, to the other machines and to clients"
+            .formatted(first.nodePorts().primary(), first.nodePorts().secondary()));
+    lines.add(
+        "  TCP %d and %d, to the other machines and to this one"
+            .formatted(first.voter().port(), first.voter().peerPort()));
+    lines.add(
+        "  TCP %d, to this machine and to your monitoring".formatted(first.nodePorts().metrics()));
+    lines.add("Copy each folder to its machine:");
+    machines.forEach(machine ->
+        lines.add(
+            "  scp -r %s/. root@%s:%s"
+                .formatted(directory.folder(machine), machine.host(), MachineFolder.INSTALLED)));
+    lines.add(
+        "Then install the package wcn-server there, and run: systemctl enable --now wcn-server");
+    return lines;
+  }
+
+  /** Returns what to do on running machines that begin or cease to vote. */
+  List<String> changeVotes(NetworkPlan before, NetworkPlan after) {
+    List<String> lines = new ArrayList<>();
+    for (Machine machine : after.staying()) {
+      if (before
+          .find(machine.host())
+          .filter(old -> old.isVoter() != machine.isVoter())
+          .isPresent()) {
+        lines.add(
+            machine.isVoter()
+                ? machine.host() + " becomes a voter: " + startVoter(machine)
+                : machine.host()
+                    + " ceases to vote, so that the number of voters stays odd. Afterwards you may delete its voter.env");
+      }
+    }
+    return lines;
+  }
+
+  /** Returns how to start the voter of a machine that has run without one. */
+  String startVoter(Machine machine) {
+    return machine.isOnLoopback()
+        ? "restart its wcn server"
+        : "scp %s/voter.env root@%2$s:%3$s && ssh root@%2$s systemctl restart wcn-server"
+            .formatted(directory.folder(machine), machine.host(), MachineFolder.INSTALLED);
+  }
+
+  /** Returns the same for programs. */
+  List<JsonObject> json(List<Machine> machines) {
+    return machines.stream().map(this::json).toList();
+  }
+
+  private JsonObject json(Machine machine) {
+    int http = machine.nodePorts().metrics();
+    return new JsonObject()
+        .put("host", machine.host())
+        .put("address", machine.address())
+        .put("folder", directory.folder(machine))
+        .put("votes", machine.isVoter())
+        .put("udp_ports", List.of(machine.nodePorts().primary(), machine.nodePorts().secondary()))
+        .put("tcp_ports", List.of(http, machine.voter().port(), machine.voter().peerPort()))
+        .put("health_url", machine.page("/health/ready"));
+  }
+}

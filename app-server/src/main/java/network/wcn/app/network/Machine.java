@@ -1,0 +1,126 @@
+package network.wcn.app.network;
+
+import java.net.URI;
+import java.util.Optional;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.cli.setup.NewSecrets;
+import network.wcn.cli.setup.ServerPorts;
+import network.wcn.client.ClientNode;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.keyspace.Labels;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.wire.identity.SecretKey;
+
+/**
+ * One machine of a private network: an operator with a database, a node, and maybe a voter.
+ *
+ * @param host as the owner named it; also the name of its folder
+ * @param basePort all its ports count from this one
+ */
+record Machine(
+    String host,
+    Ipv4Address address,
+    int basePort,
+    Labels labels,
+    Account account,
+    Keys keys,
+    boolean isVoter,
+    Stage stage) {
+  /** The distance between the base ports of machines on loopback, which share all TCP ports. */
+  static final int PORT_STEP = 100;
+
+  static final int MAX_BASE_PORT = 65_535 - PORT_STEP;
+
+  private static final int ADMIN_OFFSET = 3;
+  private static final int NODE_OFFSET = 10;
+  private static final int VOTER_OFFSET = 30;
+
+  /** The command that has begun with a machine and has not ended, if there is one. */
+  enum Stage {
+    MEMBER,
+    ADDING,
+    REPLACING,
+    REMOVING
+  }
+
+  /** An account, and its private key in hex digits. */
+  record Account(OperatorId id, String privateKey) {
+    static Account of(String privateKey) {
+      return new Account(ChainSigner.of(privateKey).account(), privateKey);
+    }
+
+    static Account random() {
+      return of(NewSecrets.accountKey());
+    }
+
+    /** Does not show the key. */
+    @Override
+    public String toString() {
+      return id.toString();
+    }
+  }
+
+  /** The identities of a machine's three servers. */
+  record Keys(SecretKey database, SecretKey node, SecretKey voter) {
+    static Keys random() {
+      return new Keys(SecretKey.random(), SecretKey.random(), SecretKey.random());
+    }
+  }
+
+  Machine withStage(Stage next) {
+    return new Machine(host, address, basePort, labels, account, keys, isVoter, next);
+  }
+
+  Machine withVote(boolean votes) {
+    return new Machine(host, address, basePort, labels, account, keys, votes, stage);
+  }
+
+  boolean stays() {
+    return stage != Stage.REMOVING;
+  }
+
+  boolean isOnLoopback() {
+    return address.toString().startsWith("127.");
+  }
+
+  ServerPorts databasePorts() {
+    return new ServerPorts(basePort);
+  }
+
+  int adminPort() {
+    return basePort + ADMIN_OFFSET;
+  }
+
+  ServerPorts nodePorts() {
+    return new ServerPorts(basePort + NODE_OFFSET);
+  }
+
+  NodeEndpoint node() {
+    return new NodeEndpoint(
+        keys.node().peerId(),
+        address,
+        Optional.empty(),
+        nodePorts().primary(),
+        nodePorts().secondary());
+  }
+
+  ClientNode clientNode() {
+    return ClientNode.of(keys.node().peerId(), address.toString(), nodePorts().primary());
+  }
+
+  /** Returns where its voter listens, if it has one. */
+  VoterAddress voter() {
+    return new VoterAddress(keys.voter().peerId(), address.toString(), basePort + VOTER_OFFSET);
+  }
+
+  /** Returns the address and TCP port of its health, status and metrics. */
+  String httpAddress() {
+    return address + ":" + nodePorts().metrics();
+  }
+
+  URI page(String path) {
+    return URI.create("http://" + httpAddress() + path);
+  }
+}

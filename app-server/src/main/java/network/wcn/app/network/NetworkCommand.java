@@ -1,0 +1,64 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.util.Optional;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.TopLevelCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code wcn network}: makes, grows and mends a private network. */
+@Command(
+    name = "network",
+    description = "Makes, grows and mends a private network of machines that run wcn server.",
+    subcommands = {
+      InitCommand.class,
+      AddCommand.class,
+      RemoveCommand.class,
+      ReplaceCommand.class,
+      AccessCommands.Grant.class,
+      AccessCommands.Revoke.class
+    },
+    footer = {
+      "",
+      "A command that was interrupted goes on when you repeat it.",
+      "Exit status: 0 done, 1 failed or refused, 2 wrong usage."
+    })
+public final class NetworkCommand extends CommandGroup implements TopLevelCommand {
+  @Command(
+      name = "status",
+      description = {
+        "Shows all machines, and what needs attention.",
+        "Exit status 1 unless every machine and voter is ready."
+      })
+  int status(
+      @Mixin DirectoryOptions options,
+      @Option(names = "--wait", description = "First wait until all are ready.")
+          boolean isAwaited) {
+    NetworkPlan plan = options.directory().read();
+    if (isAwaited) {
+      Waiting.until(options, () -> NetworkStatus.pending(plan));
+    }
+    NetworkStatus status = options.during("Asking the machines", () -> NetworkStatus.ask(plan));
+    options.answer(String.join("\n", status.lines()), status.json());
+    return status.isHealthy() ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+
+  @Command(
+      name = "doctor",
+      description = "Checks every machine, its clock, and every path between machines.")
+  int doctor(@Mixin DirectoryOptions options) {
+    NetworkPlan plan = options.directory().read();
+    return options.during("Asking the machines", () -> NetworkDoctor.examine(plan)).show(options);
+  }
+
+  @Override
+  protected Optional<CommandException> explain(Exception failure) {
+    return failure instanceof IOException files
+        ? Optional.of(new CommandException("cannot write the network's directory: " + files, files))
+        : Optional.empty();
+  }
+}

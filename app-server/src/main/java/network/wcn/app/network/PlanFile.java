@@ -1,0 +1,137 @@
+package network.wcn.app.network;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.JsonFile;
+import network.wcn.app.network.Machine.Account;
+import network.wcn.app.network.Machine.Keys;
+import network.wcn.app.network.Machine.Stage;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Labels;
+import network.wcn.domain.membership.Ipv4Address;
+
+/**
+ * Stores a {@link NetworkPlan} as {@code network.json}. The file also has the fields of {@code
+ * devnet.json} that {@code wcn admin}, {@code wcn operator} and {@code wcn status} read with {@code
+ * --config}; those follow from the others, and are not read here.
+ */
+final class PlanFile {
+  private static final int FORMAT = 1;
+
+  private final JsonFile json;
+
+  private PlanFile(JsonFile json) {
+    this.json = json;
+  }
+
+  static String secretText(NetworkPlan plan) {
+    ObjectNode file = JsonNodeFactory.instance.objectNode().put("format", FORMAT);
+    List<VoterAddress> voters = plan.voters();
+    file.putObject("chain")
+        .put("contract_address", plan.address().toString())
+        .put("owner_private_key", plan.owner().privateKey())
+        .put("rpc_provider_url", voters.getFirst().toString())
+        .put(
+            "rpc_provider_url_fallbacks",
+            voters.stream().skip(1).map(VoterAddress::toString).collect(joining(",")));
+    file.put("encryption_key", plan.clusterKey().secretText());
+    ArrayNode operators = file.putArray("operators");
+    plan.machines().forEach(machine -> write(machine, operators.addObject()));
+    ArrayNode clients = file.putArray("clients");
+    plan.clients()
+        .forEach(
+            (name, peer) -> clients.addObject().put("name", name).put("peer_id", peer.toString()));
+    ArrayNode former = file.putArray("former_voters");
+    plan.formerVoters().forEach(peer -> former.add(peer.toString()));
+    return file.toPrettyString() + "\n";
+  }
+
+  private static void write(Machine machine, ObjectNode operator) {
+    operator
+        .put("host", machine.host())
+        .put("address", machine.address().toString())
+        .put("base_port", machine.basePort())
+        .put("region", machine.labels().region())
+        .put("votes", machine.isVoter())
+        .put("stage", machine.stage().name().toLowerCase(Locale.ROOT))
+        .put("id", machine.account().id().toString())
+        .put("private_key", machine.account().privateKey())
+        .put("database_secret_key", machine.keys().database().secretText())
+        .put("node_secret_key", machine.keys().node().secretText())
+        .put("voter_secret_key", machine.keys().voter().secretText())
+        .putArray("nodes")
+        .addObject()
+        .put("peer_id", machine.node().peerId().toString())
+        .put("address", machine.address().toString())
+        .put("primary_port", machine.nodePorts().primary())
+        .put("metrics_port", machine.nodePorts().metrics());
+  }
+
+  /**
+   * Reads a file.
+   *
+   * @throws network.wcn.app.base.input.InputException naming the line of what is wrong
+   */
+  static NetworkPlan read(Path file) {
+    return new PlanFile(JsonFile.read(file)).plan();
+  }
+
+  private NetworkPlan plan() {
+    if (value("/format", SettingType.integer(1, Integer.MAX_VALUE)) != FORMAT) {
+      throw json.refusal(
+          "/format", "is not " + FORMAT + ": a later release wrote this file; upgrade wcn");
+    }
+    Map<String, PeerId> clients = new LinkedHashMap<>();
+    for (String client : json.elements("/clients")) {
+      clients.put(
+          json.value(client + "/name", "the name of a client", NetworkDirectory::clientName),
+          value(client + "/peer_id", SettingType.PEER_ID));
+    }
+    NetworkPlan plan =
+        new NetworkPlan(
+            value("/chain/contract_address", SettingType.ADDRESS),
+            Account.of(value("/chain/owner_private_key", SettingType.ACCOUNT_KEY)),
+            value("/encryption_key", SettingType.CLUSTER_KEY),
+            json.elements("/operators").stream().map(this::machine).toList(),
+            clients,
+            json.elements("/former_voters").stream()
+                .map(at -> value(at, SettingType.PEER_ID))
+                .toList());
+    if (plan.staying().size() < NetworkPlan.MIN_MACHINES || plan.voters().isEmpty()) {
+      throw json.refusal("/operators", "has fewer than three machines, or no voter");
+    }
+    return plan;
+  }
+
+  private Machine machine(String at) {
+    return new Machine(
+        json.value(
+            at + "/host", SettingType.SERVER_HOST.expected(), text -> HostSpec.parse(text).host()),
+        json.value(at + "/address", SettingType.IPV4_ADDRESS.expected(), Ipv4Address::parse),
+        value(at + "/base_port", SettingType.integer(1, Machine.MAX_BASE_PORT)),
+        json.value(at + "/region", SettingType.REGION.expected(), text -> new Labels(text, "")),
+        Account.of(value(at + "/private_key", SettingType.ACCOUNT_KEY)),
+        new Keys(
+            value(at + "/database_secret_key", SettingType.SECRET_KEY),
+            value(at + "/node_secret_key", SettingType.SECRET_KEY),
+            value(at + "/voter_secret_key", SettingType.SECRET_KEY)),
+        value(at + "/votes", SettingType.FLAG),
+        value(at + "/stage", SettingType.oneOf(Stage.class)));
+  }
+
+  private <T> T value(String pointer, SettingType<T> type) {
+    return type.secret()
+        ? json.secret(pointer, type.expected(), type.parser())
+        : json.value(pointer, type.expected(), type.parser());
+  }
+}

@@ -1,0 +1,113 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.network.Machine.Stage;
+import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.membership.ContractView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn network remove}: moves the data and the votes of machines to the others. */
+@Command(
+    name = "remove",
+    description = {
+      "Removes machines, after the others have copied their data.",
+      "Leave them running until it has ended, if they still can. It also takes back an unfinished add."
+    })
+final class RemoveCommand implements Callable<Integer> {
+  @Mixin private ChangeOptions options = new ChangeOptions();
+
+  @Parameters(arity = "1..*", paramLabel = "HOST", description = "As wcn network status names it.")
+  private List<String> hosts = List.of();
+
+  @Option(
+      names = "--replicas",
+      paramLabel = "N",
+      description = "Machines that hold each record afterwards, 3 or 5.")
+  private Optional<Integer> replicas = Optional.empty();
+
+  @Override
+  public Integer call() throws IOException {
+    List<HostSpec> specs = options.checked(() -> hosts.stream().map(HostSpec::parse).toList());
+    options.run((plan, network) ->
+        remove(specs.stream().map(spec -> plan.machine(spec.host())).toList(), plan, network));
+    return ExitStatus.DONE;
+  }
+
+  private String remove(List<Machine> named, NetworkPlan before, RunningNetwork network)
+      throws IOException {
+    NetworkPlan marked = before.withStage(named, Stage.REMOVING);
+    requireEnoughMachines(marked, network.view());
+    if (named.stream().anyMatch(Machine::stays)) {
+      requireAllData(marked, network);
+    }
+    NetworkPlan plan = marked.withVotersChosen();
+    NetworkDirectory directory = options.directory();
+    directory.save(plan);
+    options.instruct(new Instructions(directory).changeVotes(before, plan));
+
+    Rollout rollout = new Rollout(plan, network, options);
+    rollout.abortMigrationToLeavers();
+    int count = rollout.moveData(replicas);
+    options.await(rollout.beginVoterChange()::step);
+    List<Machine> removed = plan.inStage(Stage.REMOVING);
+    removed.forEach(network::remove);
+    directory.save(plan.withFinished(Stage.REMOVING));
+    return "The network has %d machines, %d replicas and %d voters. Stop %s, and delete its folder there and in %s."
+        .formatted(
+            plan.staying().size(),
+            count,
+            plan.voters().size(),
+            NetworkPlan.hosts(removed),
+            directory.path());
+  }
+
+  private void requireEnoughMachines(NetworkPlan plan, ContractView view) {
+    List<Machine> unfinished = plan.inStage(Stage.ADDING);
+    if (!unfinished.isEmpty()) {
+      throw new CommandException(
+          "first finish wcn network add for %s, or name it here, too"
+              .formatted(NetworkPlan.hosts(unfinished)));
+    }
+    if (plan.staying().size() < NetworkPlan.MIN_MACHINES) {
+      throw new CommandException(
+          "a network needs three machines; add one first, or use wcn network replace for one that is lost");
+    }
+    Layout layout = RunningNetwork.layout(view, view.keyspaceInForce());
+    var leaving = RunningNetwork.slots(view, plan.inStage(Stage.REMOVING));
+    int left = (int) layout.slots().stream().filter(slot -> !leaving.contains(slot)).count();
+    replicas.ifPresent(count -> ChangeOptions.requireReplicas(options, count, left));
+    if (replicas.isEmpty() && left < layout.replicas()) {
+      throw new CommandException(
+          "%d machines cannot hold %d replicas. Add one first, or give --replicas 3: then only one machine may fail at a time"
+              .formatted(left, layout.replicas()));
+    }
+  }
+
+  private static void requireAllData(NetworkPlan plan, RunningNetwork network) {
+    List<MachineHealth> failing =
+        MachineHealth.of(plan.machines()).stream()
+            .filter(health -> health.problem().isPresent())
+            .toList();
+    for (MachineHealth health : failing) {
+      if (health.machine().stays()) {
+        throw new CommandException(
+            "nothing was changed: all machines that stay have to be ready, to take the data. "
+                + health.namedProblem().orElseThrow());
+      }
+    }
+    List<Machine> down = failing.stream().map(MachineHealth::machine).toList();
+    if (network.needsOneOf(down)) {
+      throw new CommandException(
+          "nothing was changed: some records may be only on %s; start one of these first"
+              .formatted(NetworkPlan.hosts(down)));
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.network.Machine.Stage;
+import network.wcn.client.NodeProbe;
+import network.wcn.port.rpc.LinkException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn network replace}: lets an empty machine take the place of one that is lost. */
+@Command(
+    name = "replace",
+    description = {
+      "Replaces a machine that is lost, or has lost its disk.",
+      "It writes the folder, and waits until the new machine runs and the others have refilled it."
+    })
+final class ReplaceCommand implements Callable<Integer> {
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+
+  @Mixin private ChangeOptions options = new ChangeOptions();
+
+  @Parameters(
+      paramLabel = "HOST",
+      description = "The lost machine, as wcn network status names it.")
+  private String host = "";
+
+  @Option(
+      names = "--with",
+      paramLabel = "HOST",
+      description =
+          "The new machine. It gets new keys, which shut the old one out. Without this option, address and keys stay.")
+  private Optional<String> successor = Optional.empty();
+
+  @Option(
+      names = "--force",
+      description = "Go on although so many machines fail that acknowledged writes may be lost.")
+  private boolean isForced;
+
+  @Override
+  public Integer call() throws IOException {
+    String lost = options.checked(() -> HostSpec.parse(host)).host();
+    Optional<HostSpec> next = successor.map(text -> options.checked(() -> HostSpec.parse(text)));
+    if (next.filter(spec -> !spec.region().isEmpty()).isPresent()) {
+      throw options.wrongUsage(
+          "the new machine has the region of the old one; for another, use add and remove");
+    }
+    options.run((plan, network) ->
+        next.isEmpty()
+            ? refill(plan, plan.machine(lost).host(), network)
+            : refill(
+                withSuccessor(plan, lost, next.get().host(), network), next.get().host(), network));
+    return ExitStatus.DONE;
+  }
+
+  private NetworkPlan withSuccessor(
+      NetworkPlan plan, String lostHost, String nextHost, RunningNetwork network)
+      throws IOException {
+    Optional<Machine> known = plan.find(nextHost);
+    boolean hasBegun =
+        known.isPresent()
+            && plan.find(lostHost)
+                .map(lost -> lost.equals(known.get()) && lost.stage() == Stage.REPLACING)
+                .orElse(true);
+    if (hasBegun) {
+      return plan;
+    }
+    Machine lost = plan.machine(lostHost);
+    requireReplaceable(plan, lost, network);
+    NetworkPlan next = options.checked(() -> plan.withReplaced(lost, nextHost));
+    if (lost.host().equals(nextHost)) {
+      options.directory().removeKeysOf(lost);
+    } else {
+      options.directory().requireRoomFor(next.machine(nextHost));
+    }
+    return next;
+  }
+
+  /** New keys give the old machine's data up for good. */
+  private void requireReplaceable(NetworkPlan plan, Machine lost, RunningNetwork network) {
+    if (lost.stage() == Stage.ADDING || lost.stage() == Stage.REMOVING) {
+      throw new CommandException(
+          lost.host() + " is being added or removed; run wcn network remove for it");
+    }
+    if (runs(lost)) {
+      throw new CommandException(
+          lost.host()
+              + " still runs. To move it without losing a replica, add the new machine and then remove this one; or stop it");
+    }
+    List<Machine> failing =
+        MachineHealth.of(plan.machines()).stream()
+            .filter(health -> health.problem().isPresent())
+            .map(MachineHealth::machine)
+            .toList();
+    if (!isForced && network.needsOneOf(failing)) {
+      throw new CommandException(
+          "nothing was changed: some records may be only on %s. Bring one of these back first; if all are lost for good, give --force"
+              .formatted(NetworkPlan.hosts(failing)));
+    }
+  }
+
+  private static boolean runs(Machine machine) {
+    try (NodeProbe probe = NodeProbe.open()) {
+      var _ = probe.view(machine.node(), PROBE_TIMEOUT);
+      return true;
+    } catch (LinkException _) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException("interrupted", e);
+    }
+  }
+
+  private String refill(NetworkPlan plan, String nextHost, RunningNetwork network)
+      throws IOException {
+    Machine machine = plan.machine(nextHost);
+    if (!machine.stays()) {
+      throw new CommandException(machine.host() + " is being removed; repeat wcn network remove");
+    }
+    NetworkDirectory directory = options.directory();
+    directory.save(plan);
+    Rollout rollout = new Rollout(plan, network, options);
+    rollout.listMachines();
+    VoterChange voters = rollout.beginVoterChange();
+    if (!MachineHealth.of(machine).answers()) {
+      options.instruct(new Instructions(directory).start(List.of(machine)));
+    }
+    rollout.awaitReady(List.of(machine));
+    options.await(voters::step);
+    String done = machine.host() + " has all its data.";
+    if (machine.stage() != Stage.REPLACING) {
+      return done;
+    }
+    directory.save(plan.withStage(List.of(machine), Stage.MEMBER).withoutFormerVoters());
+    return done + " The files of clients now name it; hand them out when you can.";
+  }
+}

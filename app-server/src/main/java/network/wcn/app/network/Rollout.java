@@ -1,0 +1,113 @@
+package network.wcn.app.network;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.domain.keyspace.Labels;
+import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.keyspace.Placement;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.wire.onchain.KeyspaceCalls;
+
+/**
+ * Changes a running network until it agrees with a plan. Each step looks at the network first and
+ * does only what is missing, so all can be repeated.
+ */
+record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) {
+  /** Makes the view list every machine that stays, at its present address. */
+  void listMachines() {
+    plan.inStage(Machine.Stage.ADDING)
+        .forEach(machine -> network.add(ContractContent.operator(plan, machine)));
+    for (Machine machine : plan.inStage(Machine.Stage.REPLACING)) {
+      network.update(
+          machine,
+          old -> old.withName(ContractContent.name(machine)).withNodes(List.of(machine.node())));
+    }
+  }
+
+  /** Waits until these machines serve all their data, and know the present view. */
+  void awaitReady(List<Machine> machines) {
+    BigInteger version = network.view().version();
+    options.await(() -> MachineHealth.firstNotReady(machines, version));
+  }
+
+  /** Returns the change of the voters; its first step is made at once. */
+  VoterChange beginVoterChange() {
+    VoterChange change = new VoterChange(plan, network, new Instructions(options.directory()));
+    Optional<String> _ = change.step();
+    return change;
+  }
+
+  /**
+   * Aborts a migration to a machine that leaves: that may never finish its copy. No data is lost.
+   */
+  void abortMigrationToLeavers() {
+    ContractView view = network.view();
+    Set<Integer> leaving = RunningNetwork.slots(view, plan.inStage(Machine.Stage.REMOVING));
+    if (view.migration().isRunning()
+        && leaving.stream().anyMatch(view.newestKeyspace().operators()::contains)) {
+      network.submit(new ContractCall.AbortMigration(view.migration().id()));
+    }
+  }
+
+  /**
+   * Moves the data to the machines that stay, and returns how many replicas it has then.
+   *
+   * @param replicas if empty, as many as before, or five when the fifth machine comes
+   */
+  int moveData(Optional<Integer> replicas) {
+    awaitMigration();
+    ContractView view = network.view();
+    Layout before = RunningNetwork.layout(view, view.newestKeyspace());
+    Set<Integer> slots = new TreeSet<>(before.slots());
+    slots.addAll(RunningNetwork.slots(view, plan.inStage(Machine.Stage.ADDING)));
+    slots.removeAll(RunningNetwork.slots(view, plan.inStage(Machine.Stage.REMOVING)));
+    int count =
+        replicas.orElse(
+            before.slots().size() < NetworkPlan.LARGE
+                ? NetworkPlan.groupSize(slots.size())
+                : before.replicas());
+    if (slots.equals(Set.copyOf(before.slots())) && count == before.replicas()) {
+      return count;
+    }
+    if (slots.size() < count) {
+      throw new CommandException(
+          "%d machines cannot hold %d replicas; repeat this with --replicas 3"
+              .formatted(slots.size(), count));
+    }
+    awaitReady(plan.staying());
+    Layout after =
+        ContractContent.layout(
+            count, slots.stream().map(slot -> member(view, before, slot)).toList());
+    ContractView latest = network.view();
+    if (latest.keyspaceVersion() != view.keyspaceVersion()) {
+      throw new CommandException(
+          "somebody else has started a migration meanwhile; repeat this command");
+    }
+    KeyspaceCalls.toPlace(latest, after).forEach(network::submit);
+    awaitMigration();
+    if (network.view().keyspaceVersion() == view.keyspaceVersion()) {
+      throw new CommandException(
+          "the migration was aborted, and no data is lost; repeat this command");
+    }
+    return count;
+  }
+
+  private Placement.Member member(ContractView view, Layout before, int slot) {
+    Labels labels =
+        plan.machines().stream()
+            .filter(machine -> RunningNetwork.slots(view, List.of(machine)).contains(slot))
+            .map(Machine::labels)
+            .findFirst()
+            .orElse(Labels.NONE);
+    return before.member(slot).orElse(new Placement.Member(slot, labels, Placement.DEFAULT_WEIGHT));
+  }
+
+  private void awaitMigration() {
+    options.await(() -> MigrationProgress.of(plan, network.view()));
+  }
+}

@@ -1,0 +1,178 @@
+package network.wcn.app.network;
+
+import static network.wcn.app.network.Commands.wcn;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.client.ClientConfig;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.storage.engine.FileTree;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InitCommandTest {
+  private static final String THREE = "192.0.2.1,192.0.2.2,192.0.2.3";
+
+  @TempDir private Path out;
+
+  private NetworkPlan init(String options) {
+    String _ = wcn("network init --out %s --host %s", out, options).done();
+    return new NetworkDirectory(out).read();
+  }
+
+  private Layout firstLayout() throws IOException {
+    ContractView view =
+        ViewBackup.decode(Bytes.wrap(Files.readAllBytes(out.resolve("192.0.2.1/genesis")))).view();
+    assertEquals(0, view.migration().id());
+    return RunningNetwork.layout(view, view.keyspaceInForce());
+  }
+
+  @Test
+  void fourMachinesGetThreeReplicasAndThreeVoters() throws IOException {
+    NetworkPlan plan = init(THREE + ",192.0.2.4");
+
+    assertEquals(3, firstLayout().replicas());
+    assertEquals(List.of(0, 1, 2, 3), firstLayout().slots());
+    assertEquals(3, plan.voters().size());
+    assertEquals(
+        List.of("data", "db.env", "node.env"),
+        FileTree.namesIn(out.resolve("192.0.2.4")).stream().sorted().toList());
+  }
+
+  @Test
+  void sixMachinesGetTheLayoutThatEveryClientKnowsAndFiveVoters() throws IOException {
+    NetworkPlan plan = init(THREE + ",192.0.2.4,192.0.2.5,192.0.2.6");
+
+    assertEquals(new UniformLayout(List.of(0, 1, 2, 3, 4, 5)), firstLayout());
+    assertEquals(5, plan.voters().size());
+  }
+
+  @Test
+  void replicasAndVotersAreSpreadOverRegions() throws IOException {
+    NetworkPlan plan = init("192.0.2.1=eu,192.0.2.2=EU,192.0.2.3=us,192.0.2.4=ap");
+
+    assertEquals("ap", firstLayout().member(3).orElseThrow().labels().region());
+    assertEquals(
+        List.of("eu", "us", "ap"),
+        plan.machines().stream()
+            .filter(Machine::isVoter)
+            .map(machine -> machine.labels().region())
+            .toList());
+  }
+
+  @Test
+  void aFolderHoldsNoSecretOfAnotherMachineOfTheOwnerOrOfAClient() throws IOException {
+    NetworkPlan plan = init(THREE);
+    ClientConfig client = ClientConfig.read(out.resolve("client.json"));
+    List<String> others =
+        new ArrayList<>(
+            List.of(
+                plan.owner().privateKey(),
+                client.secretKey().secretText(),
+                client.namespaceKey().orElseThrow().secretText()));
+    plan.machines().stream().skip(1).flatMap(InitCommandTest::secrets).forEach(others::add);
+
+    StringBuilder folder = new StringBuilder();
+    for (Path file : FileTree.filesOf(out.resolve("192.0.2.1"))) {
+      folder.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+    }
+
+    assertTrue(secrets(plan.machines().getFirst()).allMatch(folder.toString()::contains));
+    assertFalse(others.stream().anyMatch(folder.toString()::contains));
+    for (Path file : FileTree.filesOf(out)) {
+      assertEquals(
+          "rw-------",
+          PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
+          file::toString);
+    }
+  }
+
+  private static Stream<String> secrets(Machine machine) {
+    Machine.Keys keys = machine.keys();
+    return Stream.of(
+        machine.account().privateKey(),
+        keys.database().secretText(),
+        keys.node().secretText(),
+        keys.voter().secretText());
+  }
+
+  @Test
+  void theKeysOfANetworkAreNeverReplaced() {
+    NetworkPlan first = init(THREE);
+
+    Commands.Result again = wcn("network init --out %s --host %s", out, THREE);
+
+    assertEquals(1, again.status());
+    assertEquals(first, new NetworkDirectory(out).read());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "192.0.2.1,192.0.2.2                        | the number of --host is 3 to 256, got 2",
+        "192.0.2.1,192.0.2.2,192.0.2.1              | are one machine",
+        "192.0.2.1,192.0.2.2,127.0.1.1              | one is a loopback address",
+        "192.0.2.1,192.0.2.2,0.0.0.0                | is not the address of one machine",
+        "192.0.2.1=eu,192.0.2.2,192.0.2.3           | only one has a region",
+        "192.0.2.1,192.0.2.2,root@192.0.2.3         | without user or port",
+        "192.0.2.1,192.0.2.2,../up                  | a machine is HOST or HOST=REGION",
+        "192.0.2.1,192.0.2.2,192.0.2.3 --replicas 5 | 5 with five machines or more"
+      })
+  void machinesThatMakeNoNetworkAreRefusedAndNothingIsWritten(String hosts, String cause)
+      throws IOException {
+    Commands.Result result = wcn("network init --out %s --host %s", out, hosts);
+
+    assertEquals(2, result.status());
+    assertTrue(result.err().contains(cause), result.err());
+    assertEquals(List.of(), FileTree.namesIn(out));
+  }
+
+  @Test
+  void aChangeKeepsTheOwnersSettingsAndUpdatesAllLists() throws IOException {
+    NetworkPlan plan = init(THREE + " --compose --prometheus");
+    Path node = out.resolve("192.0.2.1/node.env");
+    Files.writeString(node, "LOG_LEVEL=debug", StandardOpenOption.APPEND);
+
+    new NetworkDirectory(out).save(plan.withReplaced(plan.machine("192.0.2.2"), "192.0.2.9"));
+
+    assertTrue(Files.readAllLines(node).contains("LOG_LEVEL=debug"));
+    assertFalse(Files.exists(out.resolve("192.0.2.9/genesis")));
+    for (String file :
+        List.of(
+            "192.0.2.1/node.env",
+            "192.0.2.1/voter.env",
+            "client.json",
+            "compose.yaml",
+            "prometheus-targets.yml")) {
+      String text = Files.readString(out.resolve(file));
+      assertTrue(text.contains("192.0.2.9") && !text.contains("192.0.2.2"), file);
+    }
+  }
+
+  @Test
+  void formatOneOfTheOwnersFileIsReadAndWrittenUnchanged() throws IOException {
+    Path fixture = Path.of("src/test/resources/network-json/format-1.json");
+
+    NetworkPlan plan = PlanFile.read(fixture);
+
+    assertEquals("192.0.2.1, 192.0.2.2, 192.0.2.3", NetworkPlan.hosts(plan.machines()));
+    assertEquals(Files.readString(fixture), PlanFile.secretText(plan));
+  }
+}
