@@ -65,7 +65,7 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
     this.keepHistory = settings.keepHistory();
     this.now = now;
     MethodHandles.Lookup lookup = MethodHandles.lookup();
-    filter = NativeFilters.stub(lookup, this, "judge", NativeFilters.FILTER, arena);
+    filter = NativeFilters.stub(lookup, this, "decide", NativeFilters.FILTER, arena);
     destroy = NativeFilters.stub(lookup, this, "destroy", NativeFilters.DESTROY, arena);
     name = NativeFilters.stub(lookup, this, "nameOfFilter", NativeFilters.NAME, arena);
     text = arena.allocateFrom("wcn-retention");
