@@ -39,7 +39,12 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-bench</artifactId>
+      <artifactId>wcn-devnet</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-adapter-tck</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

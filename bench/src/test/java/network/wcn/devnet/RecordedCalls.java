@@ -61,6 +61,7 @@ final class RecordedCalls {
   /** Returns a process with the variables of a server, and for one database an admin port. */
   ProcessBuilder process(ServerName server, Class<?> main, String... arguments) {
     ProcessBuilder builder = network.process(server, main, arguments);
+    PackedServers.applyTo(builder);
     Map<String, String> settings = builder.environment();
     if (server.equals(WITH_ADMIN_PORT)) {
       settings.put("ADMIN_SERVER_PORT", String.valueOf(adminPort));

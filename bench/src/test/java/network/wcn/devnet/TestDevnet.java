@@ -33,6 +33,7 @@ final class TestDevnet implements AutoCloseable {
 
   /** Starts a new network, which keeps everything in {@code directory}. */
   TestDevnet(Path directory, String... options) {
+    PackedServers.prepare();
     this.directory = directory;
     this.devnet = new Devnet(directory);
     String port = String.valueOf(TestPorts.reserve(TestPorts.MAX_COUNT));

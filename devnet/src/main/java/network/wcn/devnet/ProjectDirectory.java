@@ -1,12 +1,9 @@
 package network.wcn.devnet;
 
-import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Finds the project's files and Java on this machine, with which a devnet starts its servers. */
 public final class ProjectDirectory {
@@ -52,14 +49,6 @@ public final class ProjectDirectory {
 
   public static Path defaultDevnetDirectory() {
     return buildDirectory().resolve("devnet");
-  }
-
-  /** Returns the class path for servers: ours without that of tests, which cannot be cached. */
-  static String classPath() {
-    return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .filter(entry -> !entry.endsWith("test-classes"))
-        .map(entry -> Path.of(entry).toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator));
   }
 
   public static String java() {

@@ -40,6 +40,7 @@ final class ServerCommand {
   private final Path directory;
   private final DevnetFile file;
   private final MemoryPlan memory;
+  private final ServerClasses classes = ServerClasses.find();
 
   ServerCommand(Path directory, DevnetFile file) {
     this.directory = directory;
@@ -86,14 +87,12 @@ final class ServerCommand {
 
   /**
    * Returns the flags for a CDS archive, which makes starts faster. {@code ./wcn} makes it at each
-   * build. If it does not fit, as in tests, the JVM writes one for each kind of server, when the
+   * build. If it does not fit, as in an IDE, the JVM writes one for each kind of server, when the
    * first of that kind ends.
    */
-  private static List<String> classArchive(ServerName name) {
-    Optional<Path> installed = ProjectDirectory.installation();
-    if (installed.isPresent()) {
-      return List.of(
-          "-XX:SharedArchiveFile=" + installed.get().resolve("classes.jsa"), "-Xlog:disable");
+  private List<String> classArchive(ServerName name) {
+    if (classes.archive().isPresent()) {
+      return List.of("-XX:SharedArchiveFile=" + classes.archive().get(), "-Xlog:disable");
     }
     String kind =
         switch (name.role()) {
@@ -118,11 +117,11 @@ final class ServerCommand {
       return List.of(
           "@" + ProjectDirectory.serverOptions(),
           "@" + ProjectDirectory.serverOptions().resolveSibling("tuning.options"),
-          "-Djava.library.path=" + System.getProperty("java.library.path"));
+          "-Djava.library.path=" + classes.libraryPath());
     }
     return List.of(
         "@" + ProjectDirectory.serverOptions(),
-        "-Djava.library.path=" + System.getProperty("java.library.path"),
+        "-Djava.library.path=" + classes.libraryPath(),
         "-XX:+UseSerialGC",
         "-Xms16m",
         "-Xmx" + heapMib + "m",
@@ -136,7 +135,7 @@ final class ServerCommand {
   /** Returns the environment of one of our processes. */
   Map<String, String> environment(ServerName name) {
     Map<String, String> environment = new LinkedHashMap<>();
-    environment.put("CLASSPATH", ProjectDirectory.classPath());
+    environment.put("CLASSPATH", classes.classPath());
     environment.putAll(settings(name, Program.JAVA));
     return environment;
   }

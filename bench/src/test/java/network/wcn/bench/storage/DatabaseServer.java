@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
+import network.wcn.devnet.PackedServers;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.MissingShards;
@@ -59,6 +60,7 @@ public final class DatabaseServer implements AutoCloseable {
 
   private static ProcessBuilder prefixed(List<String> before) {
     ProcessBuilder command = ChildProcess.java(network.wcn.app.db.Main.class);
+    PackedServers.applyTo(command);
     command.command().addAll(0, before);
     return command;
   }

@@ -12,6 +12,7 @@ import network.wcn.cli.NetworkFile;
 import network.wcn.devnet.DevnetFile;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 import network.wcn.wire.identity.SecretKey;
@@ -42,13 +43,25 @@ final class SharedDevnet implements AutoCloseable {
     SharedDevnet devnet = new SharedDevnet(Path.of("target", "devnet").toAbsolutePath());
     try {
       FileTree.remove(devnet.directory);
+      packServers();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot remove the devnet of an earlier run", e);
+      throw new UncheckedIOException("cannot prepare the devnet", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while the servers were packed", e);
     }
     String port = String.valueOf(TestPorts.reserve(TestPorts.MAX_COUNT));
     CommandRun started = devnet.run("--detach", "--base-port", port);
     assertEquals(0, started.status(), started::told);
     return devnet;
+  }
+
+  private static void packServers() throws IOException, InterruptedException {
+    String root = System.getProperty("wcn.root");
+    String packed = root + "/devnet/target/servers";
+    String script = root + "/packaging/pack-servers";
+    ChildProcess.run(new ProcessBuilder(script, System.getProperty("java.home"), packed));
+    System.setProperty("wcn.packedServers", packed);
   }
 
   private CommandRun run(String... words) {
