@@ -9,10 +9,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs the tests of {@link RpcCallSuite} over QUIC, with several pairs of QUIC libraries. */
 @ParameterizedClass
 @EnumSource(StackPair.class)
-class QuicCallTest extends RpcCallSuite {
+class QuicCallIT extends RpcCallSuite {
   private final StackPair pair;
 
-  QuicCallTest(StackPair pair) {
+  QuicCallIT(StackPair pair) {
     this.pair = pair;
   }
 

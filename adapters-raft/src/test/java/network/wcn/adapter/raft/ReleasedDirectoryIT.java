@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * hold.
  */
 @Timeout(120)
-class ReleasedDirectoryTest {
+class ReleasedDirectoryIT {
   private static final Path FIXTURES = Path.of("src/test/resources/directories");
 
   @TempDir Path home;

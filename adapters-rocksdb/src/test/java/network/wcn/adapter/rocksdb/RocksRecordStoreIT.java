@@ -1,6 +1,7 @@
-package network.wcn.tck.example;
+package network.wcn.adapter.rocksdb;
 
 import java.nio.file.Path;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.storage.CrashSuite;
@@ -12,56 +13,58 @@ import network.wcn.tck.storage.ModelSuite;
 import network.wcn.tck.storage.StoreFactory;
 import org.junit.jupiter.api.Nested;
 
-/** Runs the tests that every storage engine must pass, for the example engine. */
-final class JournalStoreTest {
-  private static final StoreFactory JOURNAL = new Factory();
+/** Runs the tests that every record store must pass on RocksDB. */
+final class RocksRecordStoreIT {
+  private static final StoreFactory ROCKS = new Rocks();
 
-  private static final class Factory implements StoreFactory {
+  private static final class Rocks implements StoreFactory {
+    private final RocksSettings settings = TestSettings.SMALL;
+
     @Override
     public RecordStore open(Path directory, WallClock clock) {
-      return JournalStore.open(directory, clock);
+      return RocksRecordStore.open(directory, settings, clock, Metrics.none());
     }
   }
 
   @Nested
   class Merging extends MergeSuite {
     Merging() {
-      super(JOURNAL);
+      super(ROCKS);
     }
   }
 
   @Nested
   class Maps extends MapSuite {
     Maps() {
-      super(JOURNAL);
+      super(ROCKS);
     }
   }
 
   @Nested
   class Exports extends ExportSuite {
     Exports() {
-      super(JOURNAL);
+      super(ROCKS);
     }
   }
 
   @Nested
   class Life extends LifecycleSuite {
     Life() {
-      super(JOURNAL);
+      super(ROCKS);
     }
   }
 
   @Nested
   class Model extends ModelSuite {
     Model() {
-      super(JOURNAL);
+      super(ROCKS);
     }
   }
 
   @Nested
   class Crashes extends CrashSuite {
     Crashes() {
-      super(Factory.class);
+      super(Rocks.class);
     }
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a database notices calls of its engine that do not return. */
 @Timeout(120)
-class StalledDiskTest {
+class StalledDiskIT {
   @TempDir private Path directory;
   private final AtomicLong nanos = new AtomicLong();
   private final Readiness readiness = new Readiness();

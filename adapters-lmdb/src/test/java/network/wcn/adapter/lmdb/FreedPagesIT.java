@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that later writes use the space of deleted records. The file itself does not shrink. */
-final class FreedPagesTest {
+final class FreedPagesIT {
   private static final long NOW = 1_770_000_000L;
   private static final int DAY = 86_400;
   private static final int RECORDS = 50_000;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that damage to any page of the file is found before LMDB meets it, and that whole files
  * are accepted.
  */
-final class DataFileCheckTest {
+final class DataFileCheckIT {
   private static final long NOW = 1_770_000_000L;
   private static final int PAGE = 4_096;
   private static final int HARMLESS_BETWEEN_WRITES = 16;

@@ -13,7 +13,7 @@ import network.wcn.tck.storage.StoreFactory;
 import org.junit.jupiter.api.Nested;
 
 /** Runs the tests that every record store must pass on LMDB. */
-final class LmdbRecordStoreTest {
+final class LmdbRecordStoreIT {
   private static final StoreFactory LMDB = new Lmdb();
 
   private static final class Lmdb implements StoreFactory {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks a voter's guards: its ports, its directory, and who may found a network. */
-class VoterTest {
+class VoterIT {
   @TempDir Path directory;
 
   private static void assertSays(String cause, Exception failure) {

@@ -7,7 +7,7 @@ import network.wcn.tck.cluster.Deployment;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a Raft group passes the tests that every contract must pass. */
-class RaftClusterContractTest extends ClusterContractSuite {
+class RaftClusterContractIT extends ClusterContractSuite {
   @TempDir Path directory;
 
   @Override

@@ -20,7 +20,7 @@ import tech.kwik.core.common.EncryptionLevel;
  *
  * <p>{@code -Dwcn.fuzz.rounds=N} and {@code -Dwcn.seed=N} try more and others.
  */
-class FrameFuzzTest {
+class FrameFuzzIT {
   private static final long SEED = Long.getLong("wcn.seed", 20_260_211);
   private static final int ROUNDS = Integer.getInteger("wcn.fuzz.rounds", 20_000);
   private static final int MAX_PAYLOAD_BYTES = 60;

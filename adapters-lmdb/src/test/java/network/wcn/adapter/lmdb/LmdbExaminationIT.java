@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that an examination sees one state of the database, whoever writes to it meanwhile. */
-final class LmdbExaminationTest {
+final class LmdbExaminationIT {
   private static final int RECORDS_BETWEEN_WRITES = 100;
   private static final int GENERATIONS_AT_ONCE = 5;
 

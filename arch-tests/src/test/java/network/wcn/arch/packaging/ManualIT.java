@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Checks the help, the man pages and the completion that packages hold. */
-class ManualTest {
+class ManualIT {
   @Test
   void theHelpListsTheServers() {
     String help = Main.commandLine("--help").getUsageMessage(CommandLine.Help.Ansi.OFF);

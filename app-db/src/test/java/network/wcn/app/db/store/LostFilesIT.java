@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a database never votes without a write that it has acknowledged. */
-class LostFilesTest {
+class LostFilesIT {
   private static final boolean IS_LONG = Boolean.getBoolean("wcn.long");
 
   /** Files that hold no record, and whose loss or age can hide none. */

@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks calls over a network that loses, delays, repeats and changes packets, or falls silent. */
 @ParameterizedClass
 @EnumSource(StackPair.class)
-class BadNetworkTest extends RpcFixture {
+class BadNetworkIT extends RpcFixture {
   private static final int CALLS = 100;
   private static final double TROUBLE = 0.05;
 
   private final StackPair pair;
 
-  BadNetworkTest(StackPair pair) {
+  BadNetworkIT(StackPair pair) {
     this.pair = pair;
   }
 

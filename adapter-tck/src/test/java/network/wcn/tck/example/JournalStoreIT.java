@@ -1,7 +1,6 @@
-package network.wcn.adapter.rocksdb;
+package network.wcn.tck.example;
 
 import java.nio.file.Path;
-import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.storage.CrashSuite;
@@ -13,58 +12,56 @@ import network.wcn.tck.storage.ModelSuite;
 import network.wcn.tck.storage.StoreFactory;
 import org.junit.jupiter.api.Nested;
 
-/** Runs the tests that every record store must pass on RocksDB. */
-final class RocksRecordStoreTest {
-  private static final StoreFactory ROCKS = new Rocks();
+/** Runs the tests that every storage engine must pass, for the example engine. */
+final class JournalStoreIT {
+  private static final StoreFactory JOURNAL = new Factory();
 
-  private static final class Rocks implements StoreFactory {
-    private final RocksSettings settings = TestSettings.SMALL;
-
+  private static final class Factory implements StoreFactory {
     @Override
     public RecordStore open(Path directory, WallClock clock) {
-      return RocksRecordStore.open(directory, settings, clock, Metrics.none());
+      return JournalStore.open(directory, clock);
     }
   }
 
   @Nested
   class Merging extends MergeSuite {
     Merging() {
-      super(ROCKS);
+      super(JOURNAL);
     }
   }
 
   @Nested
   class Maps extends MapSuite {
     Maps() {
-      super(ROCKS);
+      super(JOURNAL);
     }
   }
 
   @Nested
   class Exports extends ExportSuite {
     Exports() {
-      super(ROCKS);
+      super(JOURNAL);
     }
   }
 
   @Nested
   class Life extends LifecycleSuite {
     Life() {
-      super(ROCKS);
+      super(JOURNAL);
     }
   }
 
   @Nested
   class Model extends ModelSuite {
     Model() {
-      super(ROCKS);
+      super(JOURNAL);
     }
   }
 
   @Nested
   class Crashes extends CrashSuite {
     Crashes() {
-      super(Rocks.class);
+      super(Factory.class);
     }
   }
 }

@@ -81,7 +81,7 @@ import org.junit.jupiter.api.io.TempDir;
  * All nodes and databases are real and run in this process.
  */
 @Timeout(120)
-class RefilledNetworkTest {
+class RefilledNetworkIT {
   private static final int OPERATORS = 5;
   private static final int CLIENT = 90;
   private static final String KEY = random(99).toHex();
@@ -98,7 +98,7 @@ class RefilledNetworkTest {
           new Genesis(
               TestNetwork.OWNER,
               SettingsCodec.encode(NetworkSettings.DEFAULTS),
-              IntStream.range(0, OPERATORS).mapToObj(RefilledNetworkTest::entry).toList()),
+              IntStream.range(0, OPERATORS).mapToObj(RefilledNetworkIT::entry).toList()),
           clock);
   private final List<Lifecycle> databases = new ArrayList<>();
   private final List<Lifecycle> nodes = new ArrayList<>();

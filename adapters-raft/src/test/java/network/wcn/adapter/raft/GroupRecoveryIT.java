@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters, and what their operators and disks do to them. */
 @Timeout(300)
-class GroupRecoveryTest {
+class GroupRecoveryIT {
   @TempDir Path directory;
   private LocalVoters voters;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Packs an empty program as {@code packaging/build} packs the real ones. The real dpkg installs it
  * into the test's directory, where systemctl is a stand-in.
  */
-class PackageFormatsTest {
+class PackageFormatsIT {
   private static final String DPKG =
       "dpkg --root=$PWD/machine --log=dpkg.log"
           + " --force-script-chrootless,not-root,bad-path,depends,architecture ";
@@ -34,7 +34,7 @@ class PackageFormatsTest {
   private final Path directory;
   private final Shell shell;
 
-  PackageFormatsTest(@TempDir Path directory) {
+  PackageFormatsIT(@TempDir Path directory) {
     this.directory = directory;
     this.shell = new Shell(directory);
   }

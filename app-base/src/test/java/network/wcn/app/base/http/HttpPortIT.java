@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class HttpPortTest {
+class HttpPortIT {
   /** More than the buffers of a socket hold. */
   private static final String LARGE = "x".repeat(8 << 20);
 

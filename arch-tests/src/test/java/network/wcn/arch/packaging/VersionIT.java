@@ -8,7 +8,7 @@ import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class VersionTest {
+class VersionIT {
   @ParameterizedTest
   @CsvSource({
     "wcn-db, network.wcn.app.db.Main, --version",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the database's index stays in memory even if the cache is small. */
-class BlockCacheTest {
+class BlockCacheIT {
   private static final long NOW = 1_770_000_000L;
   private static final int BATCHES = 1_600;
   private static final int BATCH = 128;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it has to hold every change, or refuse to start.
  */
 @Timeout(240)
-class DamagedDirectoryTest {
+class DamagedDirectoryIT {
   @TempDir static Path home;
   private static LocalVoters voter;
   private static ContractView acknowledged;

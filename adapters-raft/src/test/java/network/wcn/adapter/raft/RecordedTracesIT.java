@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that a group answers recorded calls as the deployed contract did. Times of blocks are not
  * compared.
  */
-class RecordedTracesTest {
+class RecordedTracesIT {
   private static final List<TestSigner> ACCOUNTS = TestSigner.derived(14);
   private static final Bytes GROUP = Bytes.fromHex("aa");
 
