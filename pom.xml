@@ -58,6 +58,9 @@
     <wcn.test.agent></wcn.test.agent>
     <!-- Most tests are over before the full compiler (4) pays. -->
     <wcn.test.compiler>1</wcn.test.compiler>
+    <!-- How many classes of integration tests run at once: in most modules, and in those whose tests mostly wait. -->
+    <wcn.it.forks>1</wcn.it.forks>
+    <wcn.it.forks.waiting>2</wcn.it.forks.waiting>
 
     <!-- Off: InvalidBlockTag repeats what -Xdoclint checks; ImmutableEnumChecker cannot see List.of; the scripts in packaging have no package. -->
     <wcn.compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:InvalidBlockTag:OFF -Xep:ImmutableEnumChecker:OFF -Xep:DefaultPackage:OFF -XepOpt:NullAway:AnnotatedPackages=network.wcn,com.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</wcn.compiler.checks>
@@ -654,7 +657,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${wcn.test.jvm} "-Djava.io.tmpdir=${wcn.test.tmpdir}" @{wcn.test.agent}</argLine>
-            <forkCount>1</forkCount>
+            <forkCount>${wcn.it.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -795,6 +798,18 @@
         <wcn.javadoc.checks>-Xdiags:compact</wcn.javadoc.checks>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- -Dwcn.long=true: some long tests measure CPU time, so one class runs at a time. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>wcn.long</name>
+        </property>
+      </activation>
+      <properties>
+        <wcn.it.forks.waiting>1</wcn.it.forks.waiting>
       </properties>
     </profile>
     <!-- -Dwcn.programs: only what programs consist of, so no tests. -->

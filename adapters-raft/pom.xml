@@ -14,6 +14,10 @@
   <name>adapters-raft</name>
   <description>The cluster view in a Raft group.</description>
 
+  <properties>
+    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>

@@ -157,4 +157,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- After bench, whose long tests need the machine for themselves. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>wcn.long</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>network.wcn</groupId>
+          <artifactId>wcn-bench</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -29,18 +29,20 @@ import network.wcn.tck.rpc.TestService;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that many calls leave nothing behind: threads, open files and memory are back where they
  * began.
  *
- * <p>Each pair of QUIC libraries has one round of it, and two minutes with {@code -Dwcn.long=true}.
+ * <p>Each QUIC library has one round of it with itself. With {@code -Dwcn.long=true} every pair has
+ * two minutes.
  */
 @ParameterizedClass
-@EnumSource(StackPair.class)
+@MethodSource("pairs")
 class SoakIT extends RpcFixture {
-  private static final Duration TIME = Duration.ofMinutes(Boolean.getBoolean("wcn.long") ? 2 : 0);
+  private static final boolean IS_LONG = Boolean.getBoolean("wcn.long");
+  private static final Duration TIME = Duration.ofMinutes(IS_LONG ? 2 : 0);
   private static final int CALLS = 10_000;
   private static final int ABANDONED = 1_000;
   private static final int CROWDS = 5;
@@ -73,6 +75,13 @@ class SoakIT extends RpcFixture {
 
   SoakIT(StackPair pair) {
     this.pair = pair;
+  }
+
+  static List<StackPair> pairs() {
+    return IS_LONG
+        ? List.of(StackPair.values())
+        : List.of(
+            StackPair.NETTY_TO_NETTY, StackPair.NETTY_TO_NETTY_SHARED, StackPair.KWIK_TO_KWIK);
   }
 
   @Override
