@@ -99,7 +99,7 @@ final class BackupCommand extends CommandGroup {
   void verify(
       @Mixin DatabaseOptions options,
       @Mixin Output output,
-      @Parameters(paramLabel = "DUMP", description = DUMP) String dump,
+      @Parameters(paramLabel = "BACKUP", description = DUMP) String dump,
       @Option(
               names = "--scratch-dir",
               paramLabel = "DIRECTORY",
@@ -158,7 +158,7 @@ final class BackupCommand extends CommandGroup {
       @Mixin DatabaseOptions options,
       @Mixin Output output,
       @Parameters(
-              paramLabel = "DUMP",
+              paramLabel = "BACKUP",
               description = {DUMP, "A running server takes only the dumps that it lists."})
           String dump,
       @Option(
