@@ -27,6 +27,10 @@ public final class SeededBugs {
   private static final SimulationSettings SHORT_RESTS =
       new SimulationSettings(5, 6, 8, 6, 5, 3, 3, 16, 12, 0, 0, 0, 0);
 
+  /** The same where so many messages are lost that writes often reach only a minority. */
+  private static final SimulationSettings LOSSY =
+      new SimulationSettings(5, 6, 8, 6, 5, 25, 3, 16, 4, 0, 0, 0, 0);
+
   /** Ten operators, so that a migration may replace all replicas, while many clients write. */
   private static final SimulationSettings MIGRATIONS =
       new SimulationSettings(10, 30, 3, 6, 5, 3, 3, 16, 22, 0, 0, 0, 0);
@@ -168,14 +172,14 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "twoReplicasAreAMajority",
-                  0,
+                  3,
                   "MajorityQuorum",
                   "return size / 2 + 1;",
                   "return size / 2;")
               .in(FEW_RECORDS),
           bug(
                   "replicasThatLagCountAsHolders",
-                  0,
+                  2,
                   "MergedRecordRead",
                   "if (merged.isEmpty() || state.holds(merged, context.nowUnixSeconds())) {",
                   "if (state != null) {")
@@ -189,18 +193,18 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "repairsRaiseThePayloadVersion",
-                  0,
+                  4,
                   "StorageRequest",
                   "write.incoming().map(this::withRepair)",
                   "write.incoming()")
               .in(FEW_RECORDS),
           bug(
                   "aLostWriteCountsAsWritten",
-                  26,
+                  24,
                   "WriteCoordination",
                   "if (reply.isDone()) {",
                   "if (reply.isDone() || reply instanceof ReplicaReply.Failed) {")
-              .in(FEW_RECORDS),
+              .in(LOSSY),
           bug(
                   "aWriteNeedsOneReplica",
                   2,
@@ -217,14 +221,14 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "expiredValuesAreAnswered",
-                  3,
+                  2,
                   "RecordHeader",
                   "return kind == PayloadKind.VALUE && !expiration.isPast(nowUnixSeconds);",
                   "return kind == PayloadKind.VALUE;")
               .in(FEW_RECORDS),
           bug(
                   "aRefusedWriteCountsAsWritten",
-                  3,
+                  6,
                   "WriteCoordination",
                   "if (reply.isDone()) {",
                   "if (reply instanceof ReplicaReply.Answered) {")
@@ -260,7 +264,7 @@ public final class SeededBugs {
                   "(view.migration().isPresent() && !willBeHeld(shard)) || !isHeld(shard) && (view")
               .in(MIGRATIONS),
           bug(
-                  "aMigrationEndsWithTheFirstPuller",
+                  "aMigrationEndsWithTheFirstReceiver",
                   4,
                   "Ledger",
                   "migration.pulling().without(slots.slotOf(caller))",
@@ -305,7 +309,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  8,
+                  101,
                   "ReplicaState",
                   "return !exact && record.isEmpty();",
                   "return false;")
@@ -456,14 +460,14 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "outdatedDirectoriesAreNotRefilled",
-                  0,
+                  4,
                   "DatabaseInstance",
                   "disk.markIncomplete();",
                   "")
               .in(MISTAKES),
           bug(
                   "twinsBothVote",
-                  0,
+                  4,
                   "DatabaseInstance",
                   "compare(heartbeat, nowUnixSeconds, nowMillis)",
                   "{}")
@@ -477,7 +481,7 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "nodesMissTheRestartOfTheirDatabase",
-                  5,
+                  4,
                   "DatabaseInstance",
                   "claimedRun.getAsLong() != run",
                   "false")
