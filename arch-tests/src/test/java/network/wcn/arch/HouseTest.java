@@ -32,6 +32,18 @@ class HouseTest {
   }
 
   @Test
+  void theRelaysRulesArePureAndItsHistoriesCanBeReplayed() {
+    HouseRules.isPure("network.wcn.relay.rules..").check(HOUSE);
+    HouseRules.knowsOnly(
+            "network.wcn.relay.delivery..",
+            "network.wcn.relay.delivery..",
+            "network.wcn.relay.rules..",
+            "network.wcn.port.time",
+            "org.slf4j..")
+        .check(HOUSE);
+  }
+
+  @Test
   void portsKnowTheDomainOnly() {
     HouseRules.knowsOnly("network.wcn.port..", "network.wcn.port..", "network.wcn.domain..")
         .check(HOUSE);
@@ -97,7 +109,7 @@ class HouseTest {
   /** The client library and app-base show values of the domain, keys, metrics and clocks. */
   @Test
   void relayAndGatewayKnowTheClientLibraryAndWhatServersShare() {
-    for (String part : List.of("clientapp")) {
+    for (String part : List.of("relay", "clientapp")) {
       HouseRules.knowsOnly(
               "network.wcn." + part + "..",
               "network.wcn." + part + "..",
@@ -110,6 +122,7 @@ class HouseTest {
               "network.wcn.domain.operation",
               "network.wcn.wire.identity",
               "network.wcn.port.metrics",
+              "network.wcn.port.thread",
               "network.wcn.port.time",
               "io.netty..",
               "org.slf4j..",

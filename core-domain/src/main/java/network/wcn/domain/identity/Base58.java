@@ -4,8 +4,8 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import network.wcn.domain.Bytes;
 
-/** Reads and writes base58btc, the text form of peer IDs. */
-final class Base58 {
+/** Reads and writes base58btc, the text form of peer IDs and of {@code did:key}. */
+public final class Base58 {
   private static final String ALPHABET =
       "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
   private static final BigInteger BASE = BigInteger.valueOf(ALPHABET.length());
@@ -15,7 +15,7 @@ final class Base58 {
 
   private Base58() {}
 
-  static String encode(Bytes bytes) {
+  public static String encode(Bytes bytes) {
     StringBuilder reversed = new StringBuilder();
     BigInteger rest = new BigInteger(1, bytes.unsafeArray());
     while (rest.signum() > 0) {
@@ -29,7 +29,12 @@ final class Base58 {
     return reversed.reverse().toString();
   }
 
-  static Bytes decode(String text) {
+  /**
+   * Returns the bytes of a text of up to 128 characters.
+   *
+   * @throws IllegalArgumentException if it is longer, or not base58
+   */
+  public static Bytes decode(String text) {
     if (text.length() > MAX_LENGTH) {
       throw new IllegalArgumentException("text of " + text.length() + " characters is too long");
     }

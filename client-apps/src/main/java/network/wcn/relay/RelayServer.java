@@ -1,0 +1,105 @@
+package network.wcn.relay;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.client.WcnClient;
+import network.wcn.clientapp.ClientApp;
+import network.wcn.clientapp.TcpListener;
+import network.wcn.domain.Bytes;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.thread.FatalErrors;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.relay.delivery.Relay;
+import network.wcn.relay.socket.RelayProtocol;
+import network.wcn.relay.store.NetworkStore;
+import network.wcn.relay.wake.WakeUpPort;
+
+/** Puts a relay together: the network's client, the rules on their thread, and two ports. */
+public final class RelayServer {
+  private static final Duration RECEIPTS_POLL = Duration.ofMillis(20);
+  private static final Duration MAX_RECEIPTS_WAIT = Duration.ofSeconds(2);
+
+  private final EventLoop thread;
+  private final Relay relay;
+  private final TcpListener listener;
+  private volatile int topicCount;
+
+  /**
+   * Starts a relay, which ends with {@code lifecycle}.
+   *
+   * @throws StartException if a port is taken
+   */
+  public RelayServer(RelaySettings settings, ClientApp app, Lifecycle lifecycle) {
+    this.thread =
+        new MultiThreadIoEventLoopGroup(
+                1, Thread.ofPlatform().name("relay").daemon().factory(), NioIoHandler.newFactory())
+            .next();
+    lifecycle.onClose(
+        "relay", () -> thread.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly());
+    Metrics metrics = app.metrics();
+    WallClock clock = networkClock(app.client());
+    Bytes secret = settings.app().network().key().secretBytes();
+    WakeUpPort wakeUps = new WakeUpPort(thread, settings.wakeAddress(), secret, metrics);
+    Executor tasks = task -> thread.execute(FatalErrors.reporting(task));
+    this.relay =
+        new Relay(
+            new Relay.Options(wakeUps.address(), settings.limits(), settings.sweepInterval()),
+            new NetworkStore(app.records(), clock, tasks, metrics),
+            wakeUps,
+            clock);
+    wakeUps.start(relay::wake);
+    metrics.gauge("wcn_relay_topics", () -> topicCount);
+    long tick = Relay.TICK.toMillis();
+    // As a task of its own, a tick that throws does not end the later ones.
+    var _ =
+        thread.scheduleWithFixedDelay(
+            () -> tasks.execute(this::tick), tick, tick, TimeUnit.MILLISECONDS);
+    lifecycle.onClose("receipts", this::awaitReceipts);
+    this.listener =
+        app.listen(
+            "relay-io",
+            new RelayProtocol(
+                relay,
+                tasks,
+                settings.admission(),
+                settings.limits(),
+                clock,
+                Ticker.system(),
+                metrics));
+  }
+
+  /** Expirations are compared between relays, so all use the time of the nodes. */
+  private static WallClock networkClock(WcnClient client) {
+    WallClock machine = WallClock.system();
+    return () -> machine.unixMicros() + TimeUnit.MICROSECONDS.convert(client.clockCorrection());
+  }
+
+  private void tick() {
+    topicCount = relay.topicCount();
+    relay.tick();
+  }
+
+  /** Lets the last acknowledgements reach the network, so that their messages do not come again. */
+  private void awaitReceipts() throws InterruptedException, ExecutionException {
+    Deadline deadline = Deadline.after(Ticker.system(), MAX_RECEIPTS_WAIT);
+    boolean isStoring = true;
+    while (isStoring && deadline.remainingNanos(Ticker.system()) > 0) {
+      long poll = RECEIPTS_POLL.toMillis();
+      isStoring = thread.schedule(relay::isStoringReceipts, poll, TimeUnit.MILLISECONDS).get();
+    }
+  }
+
+  /** Returns the TCP port, also if the system has chosen it. */
+  public int port() {
+    return listener.port();
+  }
+}

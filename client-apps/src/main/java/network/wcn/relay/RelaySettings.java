@@ -1,0 +1,177 @@
+package network.wcn.relay;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import network.wcn.app.base.environment.ConfigurationException;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.clientapp.ClientAppSettings;
+import network.wcn.clientapp.ListenerSettings;
+import network.wcn.relay.protocol.Admission;
+import network.wcn.relay.protocol.Endpoint;
+import network.wcn.relay.rules.Limits;
+
+/**
+ * The settings of a relay.
+ *
+ * @param wakeAddress where other relays reach this one over UDP
+ */
+public record RelaySettings(
+    ClientAppSettings app,
+    Admission admission,
+    Limits limits,
+    InetSocketAddress wakeAddress,
+    Duration sweepInterval) {
+  private static final ListenerSettings.Defaults LISTENER =
+      new ListenerSettings.Defaults("RELAY", 8080, 10_000);
+
+  /** Well below the largest record of the network. */
+  private static final int MAX_MESSAGE_BYTES = 4 << 20;
+
+  private static final SettingType<Endpoint> URL =
+      SettingType.open(
+          "URLs such as wss://relay.example.org",
+          new Endpoint("localhost", 80),
+          text -> Endpoint.of(text).orElseThrow(IllegalArgumentException::new));
+
+  private static final SettingType<String> PROJECT_ID =
+      SettingType.open("project IDs", "", text -> text);
+
+  private static final SettingType<String> ORIGIN =
+      SettingType.open("origins such as https://app.example.org", "", RelaySettings::origin);
+
+  /** Reads the settings; problems are noted in {@code in}. */
+  public static RelaySettings read(Environment in) {
+    ClientAppSettings app = ClientAppSettings.read(in, LISTENER);
+    Admission admission = admission(in);
+    return new RelaySettings(
+        app,
+        admission,
+        limits(in),
+        wakeAddress(in, app.listener(), admission),
+        in.optional(
+            "RELAY_SWEEP_INTERVAL_SECS",
+            SettingType.INTERVAL,
+            "60",
+            "how often each subscribed topic is read again; the longest delay after a lost wake-up"));
+  }
+
+  /**
+   * Returns the settings in {@code variables}.
+   *
+   * @throws ConfigurationException with everything that is wrong
+   */
+  public static RelaySettings from(Map<String, String> variables) {
+    Environment in = new Environment(variables);
+    return in.finishAndWarn(read(in));
+  }
+
+  private static Admission admission(Environment in) {
+    return new Admission(
+        set(in, "RELAY_URLS", URL, "the URLs that clients are given; by default those of loopback"),
+        set(in, "RELAY_PROJECT_IDS", PROJECT_ID, "admits only these project IDs"),
+        set(in, "RELAY_ORIGINS", ORIGIN, "admits only web pages of these origins"),
+        in.optional(
+            "RELAY_CLOCK_TOLERANCE_SECS",
+            SettingType.SECONDS,
+            "3600",
+            "how wrong the times in a client's token may be"));
+  }
+
+  private static <T> Set<T> set(Environment in, String name, SettingType<T> type, String meaning) {
+    return Set.copyOf(in.optional(name, SettingType.listOf(type), meaning).orElse(List.of()));
+  }
+
+  /** Returns an origin as clients send it. Mobile SDKs send the name of their package. */
+  private static String origin(String text) {
+    String origin = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+    boolean lacksScheme = !origin.contains("://") && origin.contains(":");
+    if (lacksScheme || !origin.matches("([a-z][a-z0-9+.-]*://)?[^/*?#]+")) {
+      throw new IllegalArgumentException("an origin has a scheme, and no path or wildcard");
+    }
+    return origin.replaceFirst(origin.startsWith("https:") ? ":443$" : ":80$", "");
+  }
+
+  private static Limits limits(Environment in) {
+    Limits usual = Limits.DEFAULT;
+    return new Limits(
+        limit(
+            in,
+            "RELAY_MAX_MESSAGE_BYTES",
+            usual.maxMessageBytes(),
+            MAX_MESSAGE_BYTES,
+            "the size of a message"),
+        limit(
+            in,
+            "RELAY_MAX_MAILBOX_MESSAGES",
+            usual.maxMailboxMessages(),
+            10_000,
+            "messages that wait in one topic"),
+        limit(in, "RELAY_MAX_SUBSCRIBERS", usual.maxSubscribers(), 10_000, "clients of one topic"),
+        limit(
+            in,
+            "RELAY_MAX_SUBSCRIPTIONS",
+            usual.maxSubscriptions(),
+            1_000_000,
+            "topics of one connection"),
+        limit(
+            in,
+            "RELAY_MAX_REQUESTS_PER_SEC",
+            usual.requestsPerSecond(),
+            1_000_000,
+            "of one connection; ten times as many at once"));
+  }
+
+  private static int limit(Environment in, String name, int usual, int max, String meaning) {
+    return in.optional(name, SettingType.integer(1, max), String.valueOf(usual), meaning);
+  }
+
+  private static InetSocketAddress wakeAddress(
+      Environment in, ListenerSettings listener, Admission admission) {
+    String name = "RELAY_WAKE_ADDRESS";
+    Optional<InetAddress> address =
+        in.optional(
+            name,
+            SettingType.IP_ADDRESS,
+            "where other relays reach this one; by default an address of this machine");
+    if (address.filter(InetAddress::isAnyLocalAddress).isPresent()) {
+      in.problem(name, "names no machine", "the address at which other relays reach this one");
+    }
+    Optional<Integer> port =
+        in.optional(
+            "RELAY_WAKE_PORT", SettingType.PORT, "its UDP port; by default that of `RELAY_PORT`");
+    return new InetSocketAddress(
+        address.orElseGet(() -> usualWakeAddress(listener, admission)),
+        port.orElse(listener.address().getPort()));
+  }
+
+  /** A relay on loopback with a public URL is behind a proxy, and may have peers elsewhere. */
+  private static InetAddress usualWakeAddress(ListenerSettings listener, Admission admission) {
+    InetAddress bound = listener.address().getAddress();
+    boolean isPublic = !admission.urls().stream().allMatch(Endpoint::isLoopback);
+    boolean isUsable = listener.isLoopback() ? !isPublic : !bound.isAnyLocalAddress();
+    return isUsable ? bound : firstAddressOfMachine().orElse(InetAddress.getLoopbackAddress());
+  }
+
+  private static Optional<InetAddress> firstAddressOfMachine() {
+    try {
+      return NetworkInterface.networkInterfaces()
+          .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+          .flatMap(NetworkInterface::inetAddresses)
+          .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+          .min(Comparator.comparing(address -> !(address instanceof Inet4Address)));
+    } catch (SocketException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package network.wcn.relay.delivery;
+
+import java.util.List;
+import java.util.Map;
+import network.wcn.relay.rules.RefusedException;
+import network.wcn.relay.rules.Topic;
+
+/** How a request has ended. */
+public sealed interface Answer {
+  record Done() implements Answer {}
+
+  /**
+   * The result of subscribing to several topics.
+   *
+   * @param refusals of those topics to which the client is not subscribed
+   */
+  record Subscribed(List<Topic> topics, Map<Topic, RefusedException> refusals) implements Answer {}
+
+  record Fetched(List<Delivery> deliveries, boolean hasMore) implements Answer {}
+
+  record Refused(RefusedException refusal) implements Answer {}
+}

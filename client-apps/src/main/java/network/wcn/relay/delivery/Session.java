@@ -1,0 +1,210 @@
+package network.wcn.relay.delivery;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import network.wcn.port.time.WallClock;
+import network.wcn.relay.rules.ClientId;
+import network.wcn.relay.rules.Limits;
+import network.wcn.relay.rules.Message;
+import network.wcn.relay.rules.Outbox;
+import network.wcn.relay.rules.RefusedException;
+import network.wcn.relay.rules.Topic;
+import network.wcn.relay.rules.TopicState;
+import network.wcn.relay.rules.WakeUp;
+
+/** One connection of a client: runs its requests, and pushes its messages. */
+public final class Session {
+  private final ClientId client;
+  private final Connection connection;
+  private final Subscriptions subscriptions;
+  private final Mailboxes mailboxes;
+  private final Limits limits;
+  private final WallClock clock;
+  private final Set<Topic> topics = new LinkedHashSet<>();
+  private final Outbox outbox = new Outbox();
+  private boolean isOpen = true;
+  private boolean isReadingContents;
+
+  /** Holds pushes back, so that a client knows a subscription before its first message. */
+  private boolean isSubscribing;
+
+  Session(
+      ClientId client,
+      Connection connection,
+      Subscriptions subscriptions,
+      Mailboxes mailboxes,
+      Limits limits,
+      WallClock clock) {
+    this.client = client;
+    this.connection = connection;
+    this.subscriptions = subscriptions;
+    this.mailboxes = mailboxes;
+    this.limits = limits;
+    this.clock = clock;
+  }
+
+  /**
+   * Runs a request, and gives its answer to {@code reply}. The next request may begin when the
+   * returned future ends, which never fails.
+   */
+  public CompletableFuture<?> handle(Request request, Consumer<Answer> reply) {
+    return Futures.done()
+        .thenCompose(_ -> run(request))
+        .exceptionally(failure -> new Answer.Refused(Futures.refusalOf(failure)))
+        .thenCompose(answer -> {
+          reply.accept(answer);
+          isSubscribing = false;
+          resume();
+          return Futures.outcome(receiveFetched(answer));
+        });
+  }
+
+  private CompletableFuture<Answer> run(Request request) {
+    return switch (request) {
+      case Request.Publish publish -> done(publish(publish));
+      case Request.Subscribe(var named) -> subscribe(named);
+      case Request.Unsubscribe(var named) ->
+          done(Futures.inParallel(named, topic -> subscriptions.unsubscribe(this, topic)));
+      case Request.Fetch(var named) -> mailboxes.fetch(client, named).thenApply(Answer.class::cast);
+      case Request.Receive(var pushIds) ->
+          done(Futures.inParallel(pushIds.entrySet(), this::receive));
+    };
+  }
+
+  private static CompletableFuture<Answer> done(CompletableFuture<?> work) {
+    return work.thenApply(_ -> new Answer.Done());
+  }
+
+  private CompletableFuture<?> publish(Request.Publish request) {
+    request.publications().forEach(limits::check);
+    isSubscribing = request.subscription().isPresent();
+    return Futures.inOrder(
+            request.subscription().stream().toList(), topic -> subscriptions.subscribe(this, topic))
+        .thenCompose(
+            _ -> Futures.inOrder(request.publications(), each -> mailboxes.publish(client, each)));
+  }
+
+  /** A limit refuses single topics. A failure of the network ends the whole request. */
+  private CompletableFuture<Answer> subscribe(List<Topic> named) {
+    isSubscribing = true;
+    Map<Topic, RefusedException> refusals = new HashMap<>();
+    return Futures.inParallel(
+            new LinkedHashSet<>(named),
+            topic ->
+                Futures.outcome(subscriptions.subscribe(this, topic))
+                    .thenAccept(outcome -> {
+                      if (outcome.isPresent() && outcome.get().kind().isTransient()) {
+                        throw outcome.get();
+                      }
+                      outcome.ifPresent(refusal -> refusals.put(topic, refusal));
+                    }))
+        .thenApply(_ -> new Answer.Subscribed(named, refusals));
+  }
+
+  private CompletableFuture<?> receive(Map.Entry<Topic, Set<Long>> pushIds) {
+    pushIds.getValue().forEach(pushId -> outbox.acknowledge(pushId, clock.unixMicros()));
+    return mailboxes.receive(client, pushIds.getKey(), pushIds.getValue());
+  }
+
+  /** A fetch has no acknowledgement: its messages count as received once they are sent. */
+  private CompletableFuture<?> receiveFetched(Answer answer) {
+    return isOpen && answer instanceof Answer.Fetched fetched
+        ? Futures.inParallel(
+            fetched.deliveries(), each -> mailboxes.receive(client, each.message()))
+        : Futures.done();
+  }
+
+  /** Takes the acknowledgement of a push. If its receipt is lost, the message comes again. */
+  public void acknowledge(long pushId) {
+    Optional<Message> message = outbox.acknowledge(pushId, clock.unixMicros());
+    if (message.isPresent()) {
+      var _ = Futures.outcome(mailboxes.receive(client, message.get()));
+      outbox.topicsToRead().forEach(subscriptions::sweepNow);
+    }
+  }
+
+  void offer(Topic topic, TopicState state) {
+    if (topics.contains(topic)) {
+      outbox.forgetPushed(pushedIn -> !topics.contains(pushedIn), clock.unixMicros());
+      outbox.offerAll(topic, state.waitingFor(client), clock.unixMicros());
+      resume();
+    }
+  }
+
+  void offer(WakeUp wakeUp) {
+    if (outbox.offer(wakeUp)) {
+      resume();
+    } else {
+      subscriptions.sweepNow(wakeUp.message().topic());
+    }
+  }
+
+  /** Pushes what is queued. Call it when the connection has become writable. */
+  public void resume() {
+    if (isReadingContents || isSubscribing || !connection.isWritable()) {
+      return;
+    }
+    List<Message> batch = outbox.nextBatch();
+    if (batch.isEmpty()) {
+      return;
+    }
+    isReadingContents = true;
+    var _ =
+        Futures.outcome(mailboxes.withContents(batch).thenAccept(found -> push(batch, found)))
+            .thenAccept(refusal -> {
+              isReadingContents = false;
+              if (refusal.isPresent()) {
+                batch.forEach(message -> readAgain(message.topic()));
+              }
+              resume();
+            });
+  }
+
+  private void push(List<Message> batch, List<Delivery> found) {
+    for (Delivery delivery : found) {
+      if (outbox.push(delivery.message(), clock.unixMicros())) {
+        connection.push(delivery);
+      }
+    }
+    batch.forEach(outbox::drop);
+  }
+
+  private void readAgain(Topic topic) {
+    outbox.drop(topic);
+    subscriptions.sweepLater(topic);
+  }
+
+  /** Ends the pushes. The client stays subscribed, and its messages wait in the mailbox. */
+  public void close() {
+    isOpen = false;
+    List.copyOf(topics).forEach(topic -> subscriptions.detach(this, topic));
+  }
+
+  void forget(Topic topic) {
+    topics.remove(topic);
+    outbox.drop(topic);
+  }
+
+  ClientId client() {
+    return client;
+  }
+
+  /** Returns the topics that are pushed, which only {@link Subscriptions} changes. */
+  Set<Topic> topics() {
+    return topics;
+  }
+
+  boolean isOpen() {
+    return isOpen;
+  }
+
+  boolean isSubscribing() {
+    return isSubscribing;
+  }
+}

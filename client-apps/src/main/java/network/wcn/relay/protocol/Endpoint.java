@@ -1,0 +1,43 @@
+package network.wcn.relay.protocol;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The host and port of a URL. Clients add slashes, paths and queries to the URL that they were
+ * given, and some change its scheme, so the rest does not count.
+ *
+ * @param host in lower case
+ */
+public record Endpoint(String host, int port) {
+  private static final Map<String, Integer> DEFAULT_PORTS =
+      Map.of("ws", 80, "http", 80, "wss", 443, "https", 443);
+
+  /** Returns the endpoint of a URL of WebSocket or HTTP. */
+  public static Optional<Endpoint> of(String url) {
+    try {
+      URI parsed = new URI(url.toLowerCase(Locale.ROOT));
+      Integer defaultPort = DEFAULT_PORTS.get(String.valueOf(parsed.getScheme()));
+      if (defaultPort == null || parsed.getHost() == null) {
+        return Optional.empty();
+      }
+      int port = parsed.getPort() < 0 ? defaultPort : parsed.getPort();
+      return Optional.of(new Endpoint(parsed.getHost(), port));
+    } catch (URISyntaxException _) {
+      return Optional.empty();
+    }
+  }
+
+  public boolean isLoopback() {
+    return List.of("localhost", "127.0.0.1", "[::1]").contains(host);
+  }
+
+  @Override
+  public String toString() {
+    return host + ":" + port;
+  }
+}

@@ -1,0 +1,28 @@
+package network.wcn.relay.rules;
+
+import java.nio.ByteBuffer;
+import network.wcn.domain.Bytes;
+
+/**
+ * Names a message by its topic, publisher and text, so that a repeated publication is the same
+ * message.
+ *
+ * @param hash 32 bytes
+ */
+public record MessageId(Bytes hash) {
+  /** Clients refuse smaller request IDs. */
+  private static final long MIN_PUSH_ID = 1_000_000_000L;
+
+  /** JavaScript's numbers are exact below this. */
+  private static final long PUSH_ID_END = 1L << 53;
+
+  static MessageId of(Topic topic, ClientId publisher, Bytes text) {
+    return new MessageId(Sha256.of(Bytes.utf8(topic.hex()), publisher.publicKey(), text));
+  }
+
+  /** Returns the ID of the request that pushes this message, the same on every connection. */
+  public long pushId() {
+    long bits = ByteBuffer.wrap(hash.unsafeArray()).getLong();
+    return MIN_PUSH_ID + Math.floorMod(bits, PUSH_ID_END - MIN_PUSH_ID);
+  }
+}

@@ -1,0 +1,23 @@
+package network.wcn.relay.rules;
+
+import java.util.regex.Pattern;
+
+/**
+ * The name under which two peers exchange messages.
+ *
+ * @param hex 64 hex digits, as the client wrote them
+ */
+public record Topic(String hex) {
+  private static final Pattern FORM = Pattern.compile("[0-9a-fA-F]{64}");
+
+  /**
+   * Checks the form.
+   *
+   * @throws RefusedException if it is wrong
+   */
+  public Topic {
+    if (!FORM.matcher(hex).matches()) {
+      throw new RefusedException(Refusal.INVALID_TOPIC, "a topic has 64 hex digits");
+    }
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * The relay's rules: who gets which message, when it leaves the mailbox, and the limits. They have
+ * no clock, threads or I/O; times are microseconds since the Unix epoch. Begin with {@link
+ * network.wcn.relay.rules.TopicState}.
+ */
+@NullMarked
+package network.wcn.relay.rules;
+
+import org.jspecify.annotations.NullMarked;

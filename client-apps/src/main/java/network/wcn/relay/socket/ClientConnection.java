@@ -1,0 +1,261 @@
+package network.wcn.relay.socket;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import network.wcn.clientapp.TcpListener;
+import network.wcn.relay.delivery.Answer;
+import network.wcn.relay.delivery.Connection;
+import network.wcn.relay.delivery.Delivery;
+import network.wcn.relay.delivery.Session;
+import network.wcn.relay.protocol.Inbound;
+import network.wcn.relay.protocol.InboundParser;
+import network.wcn.relay.protocol.Method;
+import network.wcn.relay.protocol.Outbound;
+import network.wcn.relay.rules.ClientId;
+import network.wcn.relay.rules.RateLimit;
+import network.wcn.relay.rules.Refusal;
+import network.wcn.relay.rules.RefusedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The WebSocket of an admitted client. It lives on its event loop, and hands requests and
+ * acknowledgements to its {@link Session} on the relay's thread.
+ *
+ * <p>Requests run one after the other, in their order. While many wait, or the client does not read
+ * what it gets, the socket is not read. So a connection's memory is bounded.
+ */
+final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
+    implements Connection {
+  /** The JavaScript SDK drops a connection after 35 s without a ping. */
+  static final Duration PING_INTERVAL = Duration.ofSeconds(25);
+
+  private static final Logger log = LoggerFactory.getLogger(ClientConnection.class);
+  private static final int MAX_UNANSWERED_PINGS = 2;
+  private static final int MAX_WAITING_BYTES = 64 << 10;
+
+  /** What a request counts beyond the size of its frame. */
+  private static final int REQUEST_OVERHEAD_BYTES = 1024;
+
+  private final RelayProtocol shared;
+  private final ClientId client;
+  private final Channel channel;
+  private final Closing closing;
+  private final Session session;
+  private final RateLimit rate;
+  private final ScheduledFuture<?> pings;
+
+  /** The first one is running if {@link #isRunning}. */
+  private final Deque<Waiting> requests = new ArrayDeque<>(2);
+
+  /** Acknowledgements beyond this number are dropped before they cost the relay's thread. */
+  private final AtomicLong unacknowledged = new AtomicLong();
+
+  private long waitingBytes;
+  private boolean isRunning;
+  private boolean isDraining;
+  private int unansweredPings;
+
+  private record Waiting(Inbound.Call call, int sizeBytes, long sinceNanos) {}
+
+  ClientConnection(RelayProtocol shared, ClientId client, Channel channel, Closing closing) {
+    this.shared = shared;
+    this.client = client;
+    this.channel = channel;
+    this.closing = closing;
+    this.session = shared.relay.open(client, this);
+    this.rate = new RateLimit(shared.limits.requestsPerSecond(), shared.ticker.nanos());
+    long seconds = PING_INTERVAL.toSeconds();
+    this.pings =
+        channel.eventLoop().scheduleWithFixedDelay(this::ping, seconds, seconds, TimeUnit.SECONDS);
+  }
+
+  private void ping() {
+    if (unansweredPings++ < MAX_UNANSWERED_PINGS) {
+      send(new PingWebSocketFrame());
+    } else {
+      shared.metrics.closedForSilence();
+      var _ = channel.close();
+    }
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+    unansweredPings = 0;
+    switch (frame) {
+      case TextWebSocketFrame text -> take(text.text(), text.content().readableBytes());
+      case PingWebSocketFrame ping -> send(new PongWebSocketFrame(ping.content().retain()));
+      case PongWebSocketFrame _ -> {}
+      default -> closing.begin(Closing.UNSUPPORTED_DATA, "this relay takes only text frames");
+    }
+  }
+
+  private void take(String frame, int sizeBytes) {
+    switch (InboundParser.parse(frame)) {
+      case Inbound.Call call -> enqueue(call, sizeBytes + REQUEST_OVERHEAD_BYTES);
+      case Inbound.Acknowledgement(var pushId) -> {
+        if (unacknowledged.get() > 0) {
+          unacknowledged.decrementAndGet();
+          shared.relayThread.execute(() -> session.acknowledge(pushId));
+        }
+      }
+      case Inbound.Malformed malformed -> {
+        shared.metrics.refused(malformed.refusal().kind());
+        send(new TextWebSocketFrame(Outbound.answer(malformed)));
+      }
+      case Inbound.Ignored _ -> {}
+    }
+  }
+
+  private void enqueue(Inbound.Call call, int sizeBytes) {
+    if (isDraining || closing.hasBegun()) {
+      return; // The client repeats it on its next connection.
+    }
+    long now = shared.ticker.nanos();
+    if (!rate.tryTake(call.request().cost(), now)) {
+      refuse(call, "at most " + shared.limits.requestsPerSecond() + " requests a second");
+    } else if (shared.requestBytes.get() > shared.maxRequestBytes) {
+      refuse(call, "the relay is overloaded");
+    } else {
+      shared.requestBytes.addAndGet(sizeBytes);
+      waitingBytes += sizeBytes;
+      requests.add(new Waiting(call, sizeBytes, now));
+      proceed();
+    }
+  }
+
+  private void refuse(Inbound.Call call, String reason) {
+    reply(call, new Answer.Refused(new RefusedException(Refusal.TOO_MANY_REQUESTS, reason)));
+  }
+
+  /** Begins the next request if it may. Those of a client that has left still run. */
+  private void proceed() {
+    if (!isRunning && !requests.isEmpty() && (channel.isWritable() || !channel.isActive())) {
+      isRunning = true;
+      Waiting next = requests.getFirst();
+      shared.relayThread.execute(() -> run(next));
+    }
+    if (isDraining && requests.isEmpty()) {
+      closing.begin(Closing.GOING_AWAY, "this relay is ending; connect again");
+    }
+    channel.config().setAutoRead(channel.isWritable() && waitingBytes < MAX_WAITING_BYTES);
+  }
+
+  /** Runs on the relay's thread. */
+  private void run(Waiting request) {
+    Inbound.Call call = request.call();
+    Consumer<Answer> reply =
+        answer -> {
+          shared.metrics.answered(call.method(), shared.ticker.nanos() - request.sinceNanos());
+          reply(call, answer);
+        };
+    var _ =
+        session
+            .handle(call.request(), reply)
+            .whenCompleteAsync((_, _) -> finish(), channel.eventLoop());
+  }
+
+  private void finish() {
+    int sizeBytes = requests.removeFirst().sizeBytes();
+    shared.requestBytes.addAndGet(-sizeBytes);
+    waitingBytes -= sizeBytes;
+    isRunning = false;
+    if (!channel.config().isAutoRead()) {
+      unansweredPings = 0; // The pongs may be waiting behind further requests.
+    }
+    proceed();
+  }
+
+  private void reply(Inbound.Call call, Answer answer) {
+    send(new TextWebSocketFrame(Outbound.answer(client, call.id(), call.method(), answer)));
+    Optional<RefusedException> refusal = Outbound.refusal(call.method(), answer);
+    refusal.ifPresent(refused -> shared.metrics.refused(refused.kind()));
+    // The JavaScript SDK ignores this error, and would wait for messages forever.
+    if (call.method() == Method.BATCH_SUBSCRIBE
+        && refusal.filter(refused -> refused.kind().isTransient()).isPresent()) {
+      String reason = String.valueOf(refusal.get().getMessage());
+      channel.eventLoop().execute(() -> closing.begin(Closing.TRY_AGAIN_LATER, reason));
+    }
+  }
+
+  @Override
+  public boolean isWritable() {
+    return channel.isWritable();
+  }
+
+  @Override
+  public void push(Delivery delivery) {
+    unacknowledged.incrementAndGet();
+    shared.metrics.pushed();
+    send(new TextWebSocketFrame(Outbound.push(client, delivery)));
+  }
+
+  /** Any thread may send. Nothing follows a close frame. */
+  private void send(WebSocketFrame frame) {
+    if (closing.hasBegun()) {
+      frame.release();
+    } else {
+      var _ = channel.writeAndFlush(frame);
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (channel.isWritable()) {
+      unansweredPings = 0;
+      shared.relayThread.execute(session::resume);
+    }
+    proceed();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event == TcpListener.Event.DRAIN) {
+      isDraining = true;
+      proceed();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    pings.cancel(false);
+    shared.relayThread.execute(session::close);
+    proceed();
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    int code =
+        switch (cause) {
+          case TooLongFrameException _ -> Closing.TOO_LARGE;
+          case CorruptedWebSocketFrameException corrupted -> corrupted.closeStatus().code();
+          default -> 0;
+        };
+    if (code == Closing.TOO_LARGE) {
+      closing.begin(code, "a message has at most " + shared.limits.maxMessageBytes() + " bytes");
+    } else if (code != 0) {
+      closing.begin(code, String.valueOf(cause.getMessage()));
+    } else {
+      boolean isClients = cause instanceof IOException || cause.getCause() instanceof IOException;
+      log.atLevel(isClients ? Level.DEBUG : Level.WARN).setCause(cause).log("A connection failed");
+      var _ = context.close();
+    }
+  }
+}

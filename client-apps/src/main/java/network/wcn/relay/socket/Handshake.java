@@ -1,0 +1,166 @@
+package network.wcn.relay.socket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import network.wcn.clientapp.TcpListener;
+import network.wcn.relay.protocol.NotAdmittedException;
+import network.wcn.relay.protocol.NotAdmittedException.Reason;
+import network.wcn.relay.rules.ClientId;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the HTTP request of a new connection, checks its token, and switches to WebSocket. */
+final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final String BEARER = "Bearer ";
+
+  private final RelayProtocol shared;
+  private @Nullable ScheduledFuture<?> timeout;
+
+  Handshake(RelayProtocol shared) {
+    this.shared = shared;
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    timeout =
+        context.executor().schedule(() -> close(context), TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    if (timeout != null) {
+      timeout.cancel(false);
+    }
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+    if (request.decoderResult().isFailure()) {
+      reply(context, HttpResponseStatus.BAD_REQUEST, "The request is malformed or too long.");
+      return;
+    }
+    if (!request.headers().contains(HttpHeaderNames.UPGRADE, "websocket", true)
+        || !request.headers().contains(HttpHeaderNames.SEC_WEBSOCKET_VERSION, "13", false)) {
+      reply(
+          context,
+          HttpResponseStatus.UPGRADE_REQUIRED,
+          "This is a WalletConnect relay: give its URL to an SDK as relayUrl."
+              + " A proxy in front must pass WebSocket upgrades on.");
+      return;
+    }
+    try {
+      open(context, request, new QueryStringDecoder(request.uri()).parameters());
+    } catch (IllegalArgumentException | WebSocketHandshakeException _) {
+      reply(context, HttpResponseStatus.BAD_REQUEST, "The URL or the upgrade is malformed.");
+    }
+  }
+
+  private void open(
+      ChannelHandlerContext context, FullHttpRequest request, Map<String, List<String>> query) {
+    String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
+    boolean isBearer = authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
+    try {
+      ClientId client =
+          shared.admission.admit(
+              isBearer ? authorization.substring(BEARER.length()) : parameter(query, "auth"),
+              parameter(query, "projectId"),
+              request.headers().get(HttpHeaderNames.ORIGIN, ""),
+              shared.clock.unixSeconds());
+      Closing closing = upgrade(context, request);
+      context
+          .pipeline()
+          .addLast(
+              new Utf8FrameValidator(/* closeOnProtocolViolation= */ false),
+              new WebSocketFrameAggregator(shared.maxFrameBytes()),
+              new ClientConnection(shared, client, context.channel(), closing))
+          .remove(this);
+    } catch (NotAdmittedException refusal) {
+      shared.metrics.notAdmitted(refusal.reason());
+      refuse(context, request, refusal, parameter(query, "useOnCloseEvent").equals("true"));
+    }
+  }
+
+  /** A browser cannot see an HTTP status, and the JavaScript SDK would try again at once. */
+  private void refuse(
+      ChannelHandlerContext context,
+      FullHttpRequest request,
+      NotAdmittedException refusal,
+      boolean wantsCloseFrame) {
+    String why = String.valueOf(refusal.getMessage());
+    if (wantsCloseFrame) {
+      upgrade(context, request).begin(Closing.NOT_ADMITTED, why);
+      return;
+    }
+    boolean isForbidden = refusal.reason() == Reason.PROJECT || refusal.reason() == Reason.ORIGIN;
+    reply(
+        context, isForbidden ? HttpResponseStatus.FORBIDDEN : HttpResponseStatus.UNAUTHORIZED, why);
+  }
+
+  private Closing upgrade(ChannelHandlerContext context, FullHttpRequest request) {
+    WebSocketDecoderConfig frames =
+        WebSocketDecoderConfig.newBuilder()
+            .maxFramePayloadLength(shared.maxFrameBytes())
+            .closeOnProtocolViolation(false)
+            .build();
+    var _ =
+        new WebSocketServerHandshaker13(request.uri(), null, frames)
+            .handshake(context.channel(), request);
+    Closing closing = new Closing(context.channel());
+    context.pipeline().addLast(closing);
+    return closing;
+  }
+
+  private static void close(ChannelHandlerContext context) {
+    var _ = context.close();
+  }
+
+  private static String parameter(Map<String, List<String>> query, String name) {
+    return query.getOrDefault(name, List.of("")).getFirst();
+  }
+
+  private static void reply(ChannelHandlerContext context, HttpResponseStatus status, String text) {
+    ByteBuf body = Unpooled.copiedBuffer(text + "\n", UTF_8);
+    FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
+    response
+        .headers()
+        .set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8")
+        .set(HttpHeaderNames.CONNECTION, "close")
+        .setInt(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
+    var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event == TcpListener.Event.DRAIN) {
+      close(context);
+    }
+  }
+
+  /** A reset or a failed TLS handshake: nothing that an operator could mend. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    close(context);
+  }
+}

@@ -1,0 +1,83 @@
+package network.wcn.relay.socket;
+
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpServerCodec;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.clientapp.TcpListener;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.relay.delivery.Relay;
+import network.wcn.relay.protocol.Admission;
+import network.wcn.relay.rules.Limits;
+
+/** Makes the handlers of a new connection, and holds what all connections share. */
+public final class RelayProtocol implements TcpListener.Protocol {
+  private static final int MAX_REQUEST_LINE_BYTES = 8192;
+  private static final int MAX_HEADER_BYTES = 16_384;
+
+  /** Room in a frame for what surrounds its messages. */
+  private static final int FRAME_OVERHEAD_BYTES = 64 << 10;
+
+  final Relay relay;
+  final Executor relayThread;
+  final Admission admission;
+  final Limits limits;
+  final WallClock clock;
+  final Ticker ticker;
+  final RelayMetrics metrics;
+
+  /** The size of all requests that wait or run. Those beyond an eighth of the heap are refused. */
+  final AtomicLong requestBytes = new AtomicLong();
+
+  final long maxRequestBytes = Runtime.getRuntime().maxMemory() / 8;
+
+  /** Serves {@code relay}, which is called only on {@code relayThread}. */
+  public RelayProtocol(
+      Relay relay,
+      Executor relayThread,
+      Admission admission,
+      Limits limits,
+      WallClock clock,
+      Ticker ticker,
+      Metrics metrics) {
+    this.relay = relay;
+    this.relayThread = relayThread;
+    this.admission = admission;
+    this.limits = limits;
+    this.clock = clock;
+    this.ticker = ticker;
+    this.metrics = new RelayMetrics(metrics);
+  }
+
+  @Override
+  public void serve(SocketChannel connection) {
+    serve(connection.pipeline());
+  }
+
+  void serve(ChannelPipeline pipeline) {
+    pipeline.addLast(
+        new HttpServerCodec(MAX_REQUEST_LINE_BYTES, MAX_HEADER_BYTES, MAX_HEADER_BYTES),
+        new HttpObjectAggregator(0),
+        new Handshake(this));
+  }
+
+  /** An approval has two messages. Below this size, a message that is too large gets an error. */
+  int maxFrameBytes() {
+    return 2 * limits.maxMessageBytes() + FRAME_OVERHEAD_BYTES;
+  }
+
+  @Override
+  public String refusal() {
+    return """
+    HTTP/1.1 503 Service Unavailable\r
+    Retry-After: 5\r
+    Connection: close\r
+    \r
+    This relay has too many connections.
+    """;
+  }
+}

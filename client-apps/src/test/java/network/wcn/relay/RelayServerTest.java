@@ -1,0 +1,251 @@
+package network.wcn.relay;
+
+import static network.wcn.app.node.service.LocalNetwork.await;
+import static network.wcn.relay.TestClient.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.http.WebSocketHandshakeException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import network.wcn.client.InMemoryNetwork;
+import network.wcn.clientapp.AppNetwork;
+import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Relays with real sockets, on a network in memory. */
+@Timeout(120)
+class RelayServerTest {
+  private static final String TOPIC = "a".repeat(64);
+  private static final String OTHER = "b".repeat(64);
+  private static final SecretKey APP = SecretKey.random();
+  private static final SecretKey WALLET = SecretKey.random();
+
+  private final InMemoryNetwork network = new InMemoryNetwork();
+  private final Map<String, String> variables = AppNetwork.offlineVariables();
+  private final List<TestRelay> relays = new ArrayList<>();
+
+  private TestRelay start(String... settings) {
+    for (String setting : settings) {
+      variables.put(
+          setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+    }
+    variables.put("RELAY_SWEEP_INTERVAL_SECS", "3600");
+    relays.add(new TestRelay(variables, _ -> network.connect()));
+    return relays.getLast();
+  }
+
+  @AfterEach
+  void stop() {
+    relays.forEach(TestRelay::close);
+  }
+
+  private static String error(JsonNode answer) {
+    return answer.at("/error/data").asText();
+  }
+
+  @Test
+  void anAppAndAWalletOnTwoRelaysMakeASession() throws InterruptedException {
+    TestRelay first = start();
+    TestClient app = new TestClient(first.url(), APP);
+    TestClient wallet = new TestClient(start().url(), WALLET);
+
+    assertEquals(
+        json("{'id':'1766755200000123456','jsonrpc':'2.0','result':true}"),
+        app.call(
+            "wc_proposeSession",
+            "{'pairingTopic':'" + TOPIC + "','sessionProposal':'grüß 👋','attestation':'jwt'}"));
+    String subscription = wallet.subscribe(TOPIC).path("result").asText();
+    JsonNode proposal = wallet.nextPush().path("params");
+    assertEquals(subscription, proposal.path("id").asText());
+    assertEquals(
+        json("{'topic':'" + TOPIC + "','message':'grüß 👋','tag':1100,'attestation':'jwt'}"),
+        ((ObjectNode) proposal.path("data")).without("publishedAt"));
+
+    wallet.call(
+        "wc_approveSession",
+        "{'pairingTopic':'%s','sessionTopic':'%s','sessionProposalResponse':'yes','sessionSettlementRequest':'settle'}"
+            .formatted(TOPIC, OTHER));
+    assertEquals(1101, app.receive().path("tag").asInt());
+    app.subscribe(OTHER);
+    assertEquals("settle", app.receiveText());
+    String large = "x".repeat(1 << 20);
+    app.publish(OTHER, large);
+    assertEquals(large, wallet.receiveText());
+    await(() -> first.metric("wcn_relay_wake_ups_sent_total{outcome=\"confirmed\"}") == 1);
+  }
+
+  @Test
+  void anEndingRelaySendsClientsOnAndKeepsTheirAcknowledgements() throws InterruptedException {
+    TestRelay ending = start();
+    TestRelay other = start();
+    TestClient app = new TestClient(other.url(), APP);
+    TestClient wallet = new TestClient(ending.url(), WALLET);
+    wallet.subscribe(TOPIC);
+    app.publish(TOPIC, "acknowledged");
+    app.publish(TOPIC, "only seen");
+    wallet.receive();
+    wallet.nextPush();
+
+    ending.close();
+    assertEquals("1001 this relay is ending; connect again", wallet.closed.join());
+    app.publish(TOPIC, "while offline");
+
+    TestClient again = new TestClient(other.url(), WALLET);
+    again.call("irn_batchSubscribe", "{'topics':['" + TOPIC + "']}");
+    assertEquals(
+        List.of("only seen", "while offline"), List.of(again.receiveText(), again.receiveText()));
+    await(() -> other.metric("wcn_relay_wake_ups_sent_total{outcome=\"unanswered\"}") >= 1);
+  }
+
+  @Test
+  void fetchingTakesPagesAndReceiptsCountOnAnyConnection() throws InterruptedException {
+    TestRelay relay = start();
+    TestClient app = new TestClient(relay.url(), APP);
+    TestClient wallet = new TestClient(relay.url(), WALLET);
+    app.call(
+        "irn_batchPublish",
+        IntStream.range(0, 102)
+            .mapToObj(n -> "{'topic':'%s','message':'m%d','ttl':30}".formatted(TOPIC, n))
+            .collect(Collectors.joining(",", "{'messages':[", "]}")));
+    wallet.subscribe(TOPIC);
+    JsonNode pushId = wallet.nextPush().path("id");
+
+    TestClient later = new TestClient(relay.url(), WALLET);
+    later.call(
+        "irn_batchReceive",
+        "{'receipts':[{'topic':'%s','message_id':%s}]}".formatted(TOPIC, pushId));
+    JsonNode page = later.call("irn_fetchMessages", "{'topic':'" + TOPIC + "'}").path("result");
+    assertEquals("m1", page.at("/messages/0/message").asText());
+    assertTrue(page.path("hasMore").asBoolean());
+    page = later.call("irn_batchFetchMessages", "{'topics':['" + TOPIC + "']}").path("result");
+    assertEquals(List.of("m101"), page.findValuesAsText("message"));
+    assertFalse(page.path("hasMore").asBoolean());
+  }
+
+  @Test
+  void eachLimitIsNamedAndNothingBeyondItIsKept() throws InterruptedException {
+    TestRelay relay =
+        start(
+            "RELAY_MAX_MAILBOX_MESSAGES=1",
+            "RELAY_MAX_MESSAGE_BYTES=5",
+            "RELAY_MAX_SUBSCRIBERS=1",
+            "RELAY_MAX_SUBSCRIPTIONS=1");
+    TestClient app = new TestClient(relay.url(), APP);
+    TestClient wallet = new TestClient(relay.url(), WALLET);
+    assertEquals("PayloadSizeExceeded", error(app.publish(TOPIC, "123456")));
+    assertEquals("", error(app.publish(TOPIC, "12345")));
+    assertEquals("MailboxLimitExceeded", error(app.publish(TOPIC, "more")));
+    JsonNode fetched = wallet.call("irn_fetchMessages", "{'topic':'" + TOPIC + "'}");
+    assertEquals(List.of("12345"), fetched.findValuesAsText("message"));
+
+    wallet.subscribe(TOPIC);
+    assertEquals(
+        "a topic has at most 1 subscribers", app.subscribe(TOPIC).at("/error/message").asText());
+    JsonNode batch =
+        wallet.call("irn_batchSubscribeBlocking", "{'topics':['%s','%s']}".formatted(TOPIC, OTHER));
+    assertEquals(64, batch.at("/result/0/id").asText().length());
+    assertEquals(
+        "a connection has at most 1 subscriptions", batch.at("/result/1/error/message").asText());
+    wallet.call("irn_unsubscribe", "{'topic':'" + TOPIC + "','id':'invented'}");
+    assertEquals("", error(app.subscribe(TOPIC)));
+
+    app.send("x".repeat(70_000));
+    assertEquals("1009 a message has at most 5 bytes", app.closed.join());
+    wallet.socket.sendBinary(ByteBuffer.allocate(1), true).join();
+    assertEquals("1003 this relay takes only text frames", wallet.closed.join());
+  }
+
+  @Test
+  void aClientBeyondItsRateIsRefusedAlone() throws InterruptedException {
+    TestRelay relay = start("RELAY_MAX_REQUESTS_PER_SEC=1");
+    TestClient app = new TestClient(relay.url(), APP);
+    String message = "{'topic':'" + TOPIC + "','message':'m','ttl':30}";
+    app.call(
+        "irn_batchPublish",
+        "{'messages':[" + String.join(",", Collections.nCopies(200, message)) + "]}");
+    assertEquals("TooManyRequests", error(app.publish(TOPIC, "more")));
+    assertEquals("", error(new TestClient(relay.url(), WALLET).publish(TOPIC, "other")));
+  }
+
+  @Test
+  void aFailingNetworkIsAnErrorAndEndsAResubscribingConnection() throws InterruptedException {
+    TestClient app = new TestClient(start().url(), APP);
+    network.setAvailable(false);
+    assertEquals("StorageError", error(app.publish(TOPIC, "m")));
+    assertEquals(
+        "StorageError", error(app.call("irn_batchSubscribe", "{'topics':['" + TOPIC + "']}")));
+    assertEquals("1013 the relay's network has failed: NETWORK", app.closed.join());
+  }
+
+  @Test
+  void aClientThatDoesNotReadHoldsUpNobodyAndLosesNothing() throws InterruptedException {
+    TestRelay relay = start();
+    TestClient app = new TestClient(relay.url(), APP);
+    TestClient slow = new TestClient(relay.url(), WALLET);
+    TestClient fast = new TestClient(relay.url(), SecretKey.random());
+    slow.subscribe(TOPIC);
+    fast.subscribe(TOPIC);
+    slow.setReading(false);
+    int count = 40;
+    for (int n = 0; n < count; n++) {
+      app.publish(TOPIC, n + " ".repeat(400_000));
+      assertEquals(String.valueOf(n), fast.receiveText().strip());
+    }
+    assertTrue(relay.metric("wcn_relay_pushes_total") < 2 * count, "the rest waits in the mailbox");
+
+    slow.setReading(true);
+    for (int n = 0; n < count; n++) {
+      assertEquals(String.valueOf(n), slow.receiveText().strip());
+    }
+  }
+
+  @Test
+  void aRefusedClientGetsAStatusOrACloseFrameAsItWishes() throws InterruptedException {
+    String url = start("RELAY_PROJECT_IDS=ours", "RELAY_ORIGINS=https://App.example.org/").url();
+    Map<String, String> bearer = Map.of("Authorization", "Bearer " + TestTokens.of(APP, url));
+    assertEquals(401, status(url + "?projectId=ours", Map.of()));
+    assertEquals(403, status(url + "?projectId=theirs", bearer));
+    assertEquals(403, status(url + "?projectId=ours", Map.of("Origin", "https://example.org")));
+    assertEquals(401, status(url + "?projectId=ours", Map.of("Origin", "https://app.example.org")));
+    assertEquals(
+        "3000 this relay does not admit the projectId",
+        new TestClient(url + "?useOnCloseEvent=true", bearer).closed.join());
+    assertEquals("", error(new TestClient(url + "?projectId=ours", bearer).subscribe(TOPIC)));
+  }
+
+  private static int status(String address, Map<String, String> headers) {
+    Throwable refusal =
+        assertThrows(CompletionException.class, () -> new TestClient(address, headers)).getCause();
+    return assertInstanceOf(WebSocketHandshakeException.class, refusal).getResponse().statusCode();
+  }
+
+  @Test
+  void aMalformedFrameIsAnsweredAndTheConnectionGoesOn() throws InterruptedException {
+    TestClient app = new TestClient(start().url(), APP);
+    app.send("{");
+    assertEquals(
+        json(
+            "{'id':0,'jsonrpc':'2.0','error':{'code':-32600,'message':'the frame is not JSON','data':'Serialization'}}"),
+        app.nextAnswer());
+    app.send(
+        "{'id':18446744073709551615,'jsonrpc':'2.0','method':'wc_createTopic','params':{'topic':'"
+            + TOPIC
+            + "'}}");
+    assertEquals(
+        json("{'id':18446744073709551615,'jsonrpc':'2.0','result':true}"), app.nextAnswer());
+  }
+}

@@ -1,0 +1,62 @@
+package network.wcn.relay.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import org.junit.jupiter.api.Test;
+
+class LimitsTest {
+  private static final ClientId CLIENT = new ClientId(Bytes.utf8("client"));
+
+  private static Publication publication(String text, long ttlSeconds) {
+    return new Publication(
+        new Topic("a".repeat(64)), new Content(Bytes.utf8(text), 0, Bytes.empty()), ttlSeconds);
+  }
+
+  private static Refusal refusal(long ttlSeconds) {
+    return assertThrows(
+            RefusedException.class, () -> Limits.DEFAULT.check(publication("m", ttlSeconds)))
+        .kind();
+  }
+
+  @Test
+  void aMessageLivesFrom30SecondsTo30Days() {
+    Limits.DEFAULT.check(publication("m", 30));
+    Limits.DEFAULT.check(publication("m", 2_592_000));
+    assertEquals(Refusal.TTL_TOO_SHORT, refusal(29));
+    assertEquals(Refusal.TTL_TOO_LONG, refusal(2_592_001));
+  }
+
+  @Test
+  void receiptsCannotGrowWithoutBound() {
+    List<Receipt> receipts =
+        IntStream.range(0, 11)
+            .mapToObj(n -> Message.of(publication("m" + n, 30), CLIENT, 0).receiptOf(CLIENT))
+            .toList();
+    Limits one = new Limits(10, 1, 1, 1, 1);
+    assertTrue(
+        new TopicState(List.of(), receipts.subList(0, 10), List.of()).overflow(one).isEmpty());
+    assertTrue(new TopicState(List.of(), receipts, List.of()).overflow(one).isPresent());
+  }
+
+  @Test
+  void aBatchOverdrawsTheRateAndTimePaysItBack() {
+    RateLimit rate = new RateLimit(2, 0);
+    assertTrue(rate.tryTake(25, 0));
+    assertFalse(rate.tryTake(1, 2_900_000_000L));
+    assertTrue(rate.tryTake(1, 3_100_000_000L));
+  }
+
+  @Test
+  void pushIdsAreExactInJavaScriptAndLargeEnoughForRust() {
+    for (int n = 0; n < 1000; n++) {
+      long id = Message.of(publication("m" + n, 30), CLIENT, 0).id().pushId();
+      assertTrue(id >= 1_000_000_000L && id < 1L << 53, String.valueOf(id));
+    }
+  }
+}
