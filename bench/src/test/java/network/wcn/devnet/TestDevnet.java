@@ -36,7 +36,8 @@ final class TestDevnet implements AutoCloseable {
     PackedServers.prepare();
     this.directory = directory;
     this.devnet = new Devnet(directory);
-    String port = String.valueOf(TestPorts.reserve(TestPorts.MAX_COUNT));
+    String port =
+        String.valueOf(TestPorts.reserve(TestPorts.MAX_COUNT) + DevnetApps.PORTS_BELOW_BASE);
     CommandRun _ =
         devnet(
             Stream.concat(Stream.of("--detach", "--base-port", port), Stream.of(options))
@@ -157,7 +158,7 @@ final class TestDevnet implements AutoCloseable {
   }
 
   /** Returns the sum of a metric over its labels; 0 while there is none. */
-  private static double metric(DevnetFile.NamedServer server, String name) {
+  static double metric(DevnetFile.NamedServer server, String name) {
     return Devnet.page(server.server().metricsPort(), "/metrics")
         .map(reply -> new PrometheusText(reply.body().toUtf8()).values(name).sum())
         .orElse(0.0);

@@ -50,6 +50,11 @@ public final class Devnet {
         .toList();
   }
 
+  /** Returns the servers that are clients of the network. */
+  List<ServerName> apps() {
+    return new DevnetApps(network.read()).names();
+  }
+
   public List<ProcessHandle> processes() {
     return List.copyOf(running().values());
   }
@@ -137,6 +142,10 @@ public final class Devnet {
       start(ServerName.ORACLE);
       progress.accept(line(began, "the oracle is ready"));
     }
+    if (!apps().isEmpty()) {
+      start(apps());
+      progress.accept(line(began, "ready: " + String.join(", ", file.apps())));
+    }
   }
 
   private static void installAnvil() {
@@ -169,7 +178,7 @@ public final class Devnet {
         .forEach(port -> taken.addAll(MachineChecks.takenPorts(port)));
     file.findIncentives()
         .ifPresent(own -> taken.addAll(MachineChecks.takenPorts(own.oraclePort())));
-    for (NamedServer named : file.servers()) {
+    for (NamedServer named : Stream.concat(file.servers().stream(), new DevnetApps(file).servers().stream()).toList()) {
       DevnetFile.Server server = named.server();
       taken.addAll(
           MachineChecks.takenPorts(
@@ -203,7 +212,8 @@ public final class Devnet {
 
   /** Ends nodes, databases and the chain, in this order; returns how many had to be forced. */
   int stop() {
-    return stop(List.of(ServerName.ORACLE))
+    return stop(apps())
+        + stop(List.of(ServerName.ORACLE))
         + stop(servers())
         + processes.stopSetAside(STOP_TIMEOUT)
         + stop(infrastructure());

@@ -64,6 +64,11 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       description = "Add stake, rewards and an oracle, for good; see next-epoch.")
   private boolean hasIncentives;
 
+  @Option(
+      names = "--relay",
+      description = "Add two relays for WalletConnect apps and wallets, for good; see examples/relay.")
+  private boolean hasRelays;
+
   @Option(names = "--detach", description = "Return when the network is ready; it goes on.")
   private boolean detach;
 
@@ -144,6 +149,9 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     }
     if (hasIncentives && devnet.network().read().findIncentives().isEmpty()) {
       devnet.network().update(file -> file.withIncentives(DevnetIncentives.draw(file)));
+    }
+    if (hasRelays) {
+      devnet.network().update(file -> file.withApps(DevnetApps.RELAYS));
     }
     warnOfLittleMemory(devnet.network().read().memoryMib());
     new DevnetSession(devnet, place, place.directory()).run(detach);

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param incentives absent on a network without rewards
  * @param replicas of each shard in the first placement; absent if the network begins with strategy
  *     0
+ * @param apps the names of its servers that are clients of the network, such as {@code relay-1}
  */
 public record DevnetFile(
     Chain chain,
@@ -41,7 +42,8 @@ public record DevnetFile(
     List<Operator> operators,
     int memoryMib,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Incentives incentives,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer replicas) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer replicas,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> apps) {
   /** The file's name in a network's directory. */
   public static final String NAME = "devnet.json";
 
@@ -53,12 +55,13 @@ public record DevnetFile(
 
   public DevnetFile {
     operators = List.copyOf(operators);
+    apps = List.copyOf(apps);
   }
 
   /** Makes the file of a network without rewards. */
   public DevnetFile(
       Chain chain, String encryptionKey, Client client, List<Operator> operators, int memoryMib) {
-    this(chain, encryptionKey, client, operators, memoryMib, null, null);
+    this(chain, encryptionKey, client, operators, memoryMib, null, null, List.of());
   }
 
   /**
@@ -248,12 +251,18 @@ public record DevnetFile(
   public record NamedServer(ServerName name, Server server) {}
 
   public DevnetFile withMemory(int mib) {
-    return new DevnetFile(chain, encryptionKey, client, operators, mib, incentives, replicas);
+    return new DevnetFile(chain, encryptionKey, client, operators, mib, incentives, replicas, apps);
   }
 
   DevnetFile withReplicas(Optional<Integer> count) {
     return new DevnetFile(
-        chain, encryptionKey, client, operators, memoryMib, incentives, count.orElse(null));
+        chain, encryptionKey, client, operators, memoryMib, incentives, count.orElse(null), apps);
+  }
+
+  /** Returns this file with these apps too. */
+  DevnetFile withApps(List<ServerName> more) {
+    List<String> all = Stream.concat(apps.stream(), more.stream().map(ServerName::toString)).distinct().toList();
+    return new DevnetFile(chain, encryptionKey, client, operators, memoryMib, incentives, replicas, all);
   }
 
   Optional<Incentives> findIncentives() {
@@ -261,7 +270,7 @@ public record DevnetFile(
   }
 
   DevnetFile withIncentives(Incentives other) {
-    return new DevnetFile(chain, encryptionKey, client, operators, memoryMib, other, replicas);
+    return new DevnetFile(chain, encryptionKey, client, operators, memoryMib, other, replicas, apps);
   }
 
   /**
@@ -296,7 +305,8 @@ public record DevnetFile(
         changed,
         memoryMib / operators.size() * changed.size(),
         incentives,
-        replicas);
+        replicas,
+        apps);
   }
 
   /** Returns this file with the database of operator {@code number} on three other ports. */
@@ -324,7 +334,7 @@ public record DevnetFile(
   }
 
   public NamedServer find(ServerName name) {
-    return Stream.of(servers(), infrastructure(), oracle().stream().toList())
+    return Stream.of(servers(), infrastructure(), oracle().stream().toList(), new DevnetApps(this).servers())
         .flatMap(List::stream)
         .filter(server -> server.name().equals(name))
         .findFirst()

@@ -62,13 +62,15 @@ final class DevnetSession {
             ? ""
             : " --config " + file;
     Optional<String> page = statusPage();
+    List<String> relays = new DevnetApps(devnet.network().read()).relayUrls();
     output.answer(
         String.format(
-                "ready in %.1f s; %s says how to reach it.%n%sTry:%n%n"
+                "ready in %.1f s; %s says how to reach it.%n%s%sTry:%n%n"
                     + "  ./wcn client set%s greeting hello%n  ./wcn client get%s greeting%n"
                     + "  ./wcn status%s%n%s",
                 seconds,
                 file,
+                relays.isEmpty() ? "" : "Relays: " + String.join(" and ", relays) + "\n",
                 page.map(url -> "Watch it at " + url + ". ").orElse(""),
                 config,
                 config,
@@ -80,6 +82,7 @@ final class DevnetSession {
             .put("ready", true)
             .put("seconds", seconds)
             .put("status_page", page)
+            .put("relays", relays)
             .put("config", file.toAbsolutePath()));
   }
 

@@ -178,6 +178,10 @@ public final class NetworkChanges {
       }
       wcn("operator", "maintenance", "finish", "--as", own);
     }
+    for (ServerName name : devnet.apps()) {
+      output.printText("restarting " + name);
+      devnet.restart(name);
+    }
   }
 
   private Optional<OperatorId> holder() {

@@ -66,7 +66,7 @@ final class ServerCommand {
         switch (name.role()) {
           case CHAIN -> flags(CHAIN_HEAP_MIB, memory.directMiB());
           case VOTER, WAN -> flags(INFRASTRUCTURE_MIB, INFRASTRUCTURE_MIB);
-          case DATABASE, NODE, ORACLE -> flags(memory.heapMiB(), memory.directMiB());
+          case DATABASE, NODE, ORACLE, RELAY -> flags(memory.heapMiB(), memory.directMiB());
         });
     command.addAll(classArchive(name));
     Optional.ofNullable(System.getenv("JAVA_OPTS"))
@@ -80,6 +80,7 @@ final class ServerCommand {
           case VOTER -> List.of("network.wcn.app.voter.Main");
           case DATABASE -> List.of("network.wcn.app.db.Main");
           case NODE -> List.of("network.wcn.app.node.Main");
+          case RELAY -> List.of("network.wcn.relay.Main");
           case ORACLE -> List.of("network.wcn.app.node.Main", "oracle", "run");
         });
     return command;
@@ -98,7 +99,7 @@ final class ServerCommand {
         switch (name.role()) {
           case CHAIN, VOTER, WAN -> "chain";
           case DATABASE -> "db";
-          case NODE, ORACLE -> "node";
+          case NODE, ORACLE, RELAY -> "node";
         };
     List<String> flags = new ArrayList<>();
     flags.add("-XX:SharedArchiveFile=" + ProjectDirectory.buildDirectory().resolve(kind + ".jsa"));
@@ -106,6 +107,7 @@ final class ServerCommand {
     if (name.operator() <= 1
         && name.index() <= 1
         && !name.isOracle()
+        && name.role() != ServerName.Role.RELAY
         && !name.equals(ServerName.WAN)) {
       flags.add("-XX:+AutoCreateSharedArchive");
     }
@@ -147,6 +149,7 @@ final class ServerCommand {
       case CHAIN, WAN -> {}
       case VOTER -> putVoter(settings, file.find(name).server());
       case ORACLE -> putOracle(settings);
+      case RELAY -> new DevnetApps(file).putRelay(settings, name);
       case DATABASE, NODE -> putOperatorServer(settings, name, program);
     }
     return settings;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * {@code chain}.
  *
  * @param operator the operator's number, from 1 on; 0 if the process belongs to none
- * @param index the number of a node or a voter, from 1 on; else 0
+ * @param index the number of a node, a voter or a relay, from 1 on; else 0
  */
 public record ServerName(Role role, int operator, int index) {
   public static final ServerName CHAIN = new ServerName(Role.CHAIN, 0, 0);
@@ -21,6 +21,7 @@ public record ServerName(Role role, int operator, int index) {
 
   private static final Pattern OF_OPERATOR =
       Pattern.compile("([1-9][0-9]{0,3})/(?:db|node-([1-9][0-9]{0,3}))");
+  private static final Pattern RELAY = Pattern.compile("relay-([1-9])");
   private static final Pattern VOTER = Pattern.compile("voter-([1-9])");
 
   /** What a process does. */
@@ -30,7 +31,8 @@ public record ServerName(Role role, int operator, int index) {
     WAN,
     DATABASE,
     NODE,
-    ORACLE
+    ORACLE,
+    RELAY
   }
 
   public static ServerName database(int operator) {
@@ -43,6 +45,10 @@ public record ServerName(Role role, int operator, int index) {
 
   static ServerName voter(int number) {
     return new ServerName(Role.VOTER, 0, number);
+  }
+
+  static ServerName relay(int number) {
+    return new ServerName(Role.RELAY, 0, number);
   }
 
   /**
@@ -63,6 +69,10 @@ public record ServerName(Role role, int operator, int index) {
     Matcher voter = VOTER.matcher(text);
     if (voter.matches()) {
       return voter(Integer.parseInt(voter.group(1)));
+    }
+    Matcher relay = RELAY.matcher(text);
+    if (relay.matches()) {
+      return relay(Integer.parseInt(relay.group(1)));
     }
     Matcher name = OF_OPERATOR.matcher(text);
     if (!name.matches()) {
@@ -105,6 +115,7 @@ public record ServerName(Role role, int operator, int index) {
       case DATABASE -> operator + "/db";
       case NODE -> operator + "/node-" + index;
       case ORACLE -> "oracle";
+      case RELAY -> "relay-" + index;
     };
   }
 }

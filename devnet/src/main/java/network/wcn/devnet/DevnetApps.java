@@ -1,0 +1,67 @@
+package network.wcn.devnet;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import network.wcn.devnet.DevnetFile.NamedServer;
+
+/**
+ * The servers of a devnet that are clients of its network. Their ports lie below the base port,
+ * since operators that join take those above: each has one for its clients, and the next for
+ * metrics.
+ */
+record DevnetApps(DevnetFile file) {
+  static final List<ServerName> RELAYS = List.of(ServerName.relay(1), ServerName.relay(2));
+
+  static final int PORTS_BELOW_BASE = 10;
+
+  List<ServerName> names() {
+    return file.apps().stream().map(ServerName::parse).toList();
+  }
+
+  List<NamedServer> servers() {
+    return names().stream().map(name -> new NamedServer(name, server(name))).toList();
+  }
+
+  private DevnetFile.Server server(ServerName name) {
+    int port = port(name);
+    String dir = Path.of(file.chain().dir()).resolveSibling(name.toString()).toString();
+    DevnetFile.Client client = file.client();
+    return new DevnetFile.Server(
+        client.peerId(), client.secretKey(), DevnetPlan.LOOPBACK, port, port, port + 1, dir);
+  }
+
+  private int port(ServerName name) {
+    return file.chain().port() - PORTS_BELOW_BASE + 2 * (name.index() - 1);
+  }
+
+  /** Returns what SDKs take as {@code relayUrl}, for each relay. */
+  List<String> relayUrls() {
+    return names().stream()
+        .filter(RELAYS::contains)
+        .map(name -> "ws://" + DevnetPlan.LOOPBACK + ":" + port(name))
+        .toList();
+  }
+
+  /** Adds the variables of a relay. */
+  void putRelay(Map<String, String> settings, ServerName name) {
+    putClient(settings, name);
+    settings.put("RELAY_PORT", String.valueOf(port(name)));
+  }
+
+  /** An app is the devnet's client, in the namespace that {@code wcn client} uses. */
+  private void putClient(Map<String, String> settings, ServerName name) {
+    settings.put(
+        "WCN_NODES",
+        file.operators().stream()
+            .map(operator -> operator.nodes().getFirst())
+            .map(node -> node.peerId() + "@" + node.address() + ":" + node.primaryPort())
+            .collect(Collectors.joining(",")));
+    settings.put("WCN_CLIENT_SECRET_KEY", file.client().secretKey());
+    settings.put("WCN_CLUSTER_SMART_CONTRACT_ENCRYPTION_KEY", file.encryptionKey());
+    settings.put("WCN_NAMESPACE", file.client().namespaces().getFirst());
+    settings.put("METRICS_SERVER_PORT", String.valueOf(server(name).metricsPort()));
+    settings.put("EVENT_LOOPS", "1");
+  }
+}
