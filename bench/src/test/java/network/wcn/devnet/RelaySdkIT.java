@@ -1,0 +1,72 @@
+package network.wcn.devnet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.anvil.NpmPackages;
+import network.wcn.cli.Main;
+import network.wcn.tck.process.ChildProcess;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the tests of {@code examples/relay}: WalletConnect's JavaScript SDK in Node.js and in
+ * Chromium, on a devnet with two relays. All of it runs in a network namespace that has only
+ * loopback, because the SDK's defaults name public servers.
+ */
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+class RelaySdkIT {
+  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path EXAMPLE = ROOT.resolve("examples/relay");
+  private static final String ONLY_LOOPBACK =
+      """
+      ip link set lo up
+      export CHROMIUM=$(command -v chromium || command -v chromium-browser)
+      exec node --test-force-exit test/relay.test.mjs
+      """;
+
+  @TempDir private Path copy = Path.of("");
+
+  @BeforeEach
+  void copyTheExample() throws IOException {
+    for (String folder : List.of("", "test")) {
+      Path target = Files.createDirectories(copy.resolve(folder));
+      try (Stream<Path> files = Files.list(EXAMPLE.resolve(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Files.copy(file, target.resolve(file.getFileName()));
+        }
+      }
+    }
+    Files.createSymbolicLink(copy.resolve("node_modules"), NpmPackages.install(ROOT, EXAMPLE));
+  }
+
+  @Test
+  void theTypesOfTheExampleAreRight() throws IOException, InterruptedException {
+    ChildProcess.run(
+        new ProcessBuilder("node", "node_modules/typescript/bin/tsc").directory(copy.toFile()));
+  }
+
+  @Test
+  void theSdkPairsAndSignsInABrowserAndWhileServersAreKilled()
+      throws IOException, InterruptedException {
+    ProcessBuilder tests =
+        new ProcessBuilder("unshare", "--net", "--map-root-user", "sh", "-ec", ONLY_LOOPBACK)
+            .directory(copy.toFile());
+    List<String> wcn = ChildProcess.java(Main.class).command();
+    wcn.add(1, "-Djava.library.path=" + System.getProperty("java.library.path"));
+    tests.environment().put("WCN", new ObjectMapper().writeValueAsString(wcn));
+
+    try (ChildProcess run = ChildProcess.start(tests)) {
+      int status = run.awaitExit();
+      run.lines().forEach(System.out::println);
+      assertEquals(0, status, String.join("\n", run.lines()));
+    }
+  }
+}
