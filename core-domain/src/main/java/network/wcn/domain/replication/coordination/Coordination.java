@@ -13,8 +13,9 @@ import network.wcn.domain.replication.StorageResponse;
  * <p>The caller carries out the effects and reports their results. Every {@link
  * CoordinatorEffect.Ask} must be reported exactly once through {@link #onReply}, at the latest with
  * a failure when its time is over; every {@link CoordinatorEffect.WakeAfter} through {@link
- * #onWake}. Exactly one {@link CoordinatorEffect.Answer} comes out, maybe followed by repairs of
- * replicas that lag. Used by one thread at a time.
+ * #onWake}, unless the answer comes out between the two: then it no longer matters. Exactly one
+ * {@link CoordinatorEffect.Answer} comes out, maybe followed by repairs of replicas that lag. Used
+ * by one thread at a time.
  */
 public abstract sealed class Coordination
     permits WriteCoordination, SetExpCoordination, RecordReadCoordination, MapReadCoordination {

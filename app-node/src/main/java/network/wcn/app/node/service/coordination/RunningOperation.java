@@ -2,6 +2,7 @@ package network.wcn.app.node.service.coordination;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -46,6 +47,8 @@ final class RunningOperation {
 
   @GuardedBy("this")
   private boolean isBusy;
+
+  private final List<Alarm> alarms = new ArrayList<>(2);
 
   /** The latest request and its payload, which usually goes to several replicas. */
   private @Nullable StorageRequest lastRequest;
@@ -132,10 +135,13 @@ final class RunningOperation {
         if (response instanceof StorageResponse.Refused) {
           counters.refusals().increment();
         }
+        alarms.forEach(Alarm::cancel);
         client.accept(response);
       }
-      case CoordinatorEffect.WakeAfter(int wake, var delay) ->
-          timer.after(delay, () -> happened(new Event.Wake(wake)));
+      case CoordinatorEffect.WakeAfter(int wake, var delay) -> {
+        alarms.add(new Alarm(this, wake));
+        timer.after(delay, alarms.getLast());
+      }
     }
   }
 
@@ -146,6 +152,32 @@ final class RunningOperation {
       lastPayload = StorageCodec.encodeRequest(request);
     }
     return lastPayload;
+  }
+
+  /**
+   * Wakes an operation. It is cancelled with the answer: until its time it would keep the values
+   * and pages of the operation in memory, and every garbage collection would copy them.
+   */
+  private static final class Alarm implements Runnable {
+    private final int wake;
+    private volatile @Nullable RunningOperation operation;
+
+    Alarm(RunningOperation operation, int wake) {
+      this.operation = operation;
+      this.wake = wake;
+    }
+
+    void cancel() {
+      operation = null;
+    }
+
+    @Override
+    public void run() {
+      RunningOperation waiting = operation;
+      if (waiting != null) {
+        waiting.happened(new Event.Wake(wake));
+      }
+    }
   }
 
   private final class Call implements OperatorLink.Listener {
