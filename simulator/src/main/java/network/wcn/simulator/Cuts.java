@@ -67,6 +67,7 @@ final class Cuts {
   private void read(SimulatedNode node, Operation read, int attempt) {
     node.coordinate(
         read,
+        false,
         response -> {
           if (response instanceof StorageResponse.Refused(Refusal refusal)) {
             if (attempt == MAX_ATTEMPTS) {

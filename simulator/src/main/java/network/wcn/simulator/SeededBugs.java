@@ -318,7 +318,7 @@ public final class SeededBugs {
               "mapsAreNotRepairedBehindAnAnswer",
               2,
               "DelayedMapRepair",
-              "if (context.budget().tryBegin()) {",
+              "if (!context.isOverloaded() && context.budget().tryBegin()) {",
               "if (segment == null) {"),
           bug(
               "mapsAreNotRepairedWhereFieldsWereDeleted",

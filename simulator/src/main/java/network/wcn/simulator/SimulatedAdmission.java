@@ -55,15 +55,16 @@ final class SimulatedAdmission {
             OperationCost.of(operation), cost -> new AdmissionQueue<>(cost, world.nowNanos()));
     Call call = new Call(connection, operation, answer);
     if (queue.admit(connection, call, world.nowNanos())) {
-      start(queue, call);
+      start(queue, call, false);
     }
     checkLaterIfAnyWaits();
   }
 
-  private void start(AdmissionQueue<Object, Call> queue, Call call) {
+  private void start(AdmissionQueue<Object, Call> queue, Call call, boolean hasWaited) {
     long startNanos = world.nowNanos();
     node.coordinate(
         call.operation(),
+        hasWaited,
         response -> {
           queue.answered(call.connection(), world.nowNanos() - startNanos, world.nowNanos());
           call.answer().accept(response);
@@ -74,7 +75,7 @@ final class SimulatedAdmission {
 
   private void carryOut(AdmissionQueue<Object, Call> queue, AdmissionQueue.Decision<Call> next) {
     if (next.isAdmitted()) {
-      start(queue, next.operation());
+      start(queue, next.operation(), true);
     } else {
       next.operation().answer().accept(StorageResponse.of(AdmissionQueue.OVERLOADED));
     }

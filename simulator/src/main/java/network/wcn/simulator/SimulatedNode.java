@@ -327,8 +327,8 @@ final class SimulatedNode {
   }
 
   /** Coordinates an operation; {@code answer} hears nothing if this node crashes meanwhile. */
-  void coordinate(Operation operation, Consumer<StorageResponse> answer) {
-    CoordinationContext context = context(operation);
+  void coordinate(Operation operation, boolean hasWaited, Consumer<StorageResponse> answer) {
+    CoordinationContext context = context(operation).withOverload(hasWaited);
     coordinate(operation, world.readsAskAll() ? context.forRepair() : context, answer);
   }
 

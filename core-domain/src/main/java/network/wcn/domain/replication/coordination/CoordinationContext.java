@@ -16,17 +16,44 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * @param quorum the replicas of the shard, and which of them are enough
  * @param plan which replicas of the primary set a read asks, and when
  * @param budget limits repairs in the background; shared by all operations of a node
+ * @param isOverloaded whether the operation had to wait for its turn. A read of a map then waits
+ *     longer for replicas before it asks again, and starts no repair in the background
  */
 public record CoordinationContext(
-    long keyspaceVersion, long nowUnixSeconds, Quorum quorum, ReadPlan plan, RepairBudget budget) {
+    long keyspaceVersion,
+    long nowUnixSeconds,
+    Quorum quorum,
+    ReadPlan plan,
+    RepairBudget budget,
+    boolean isOverloaded) {
   public CoordinationContext {
     plan = quorum instanceof JointQuorum joint ? joint.adapt(plan) : plan;
+  }
+
+  /** Makes the context of an operation that starts at once. */
+  public CoordinationContext(
+      long keyspaceVersion,
+      long nowUnixSeconds,
+      Quorum quorum,
+      ReadPlan plan,
+      RepairBudget budget) {
+    this(keyspaceVersion, nowUnixSeconds, quorum, plan, budget, false);
+  }
+
+  public CoordinationContext withOverload(boolean hasWaited) {
+    return new CoordinationContext(
+        keyspaceVersion, nowUnixSeconds, quorum, plan, budget, hasWaited);
   }
 
   /** Returns this context for a read that is made to repair all replicas that lag. */
   public CoordinationContext forRepair() {
     return new CoordinationContext(
-        keyspaceVersion, nowUnixSeconds, quorum, ReadPlan.ofAll(plan.order()), budget);
+        keyspaceVersion,
+        nowUnixSeconds,
+        quorum,
+        ReadPlan.ofAll(plan.order()),
+        budget,
+        isOverloaded);
   }
 
   /**

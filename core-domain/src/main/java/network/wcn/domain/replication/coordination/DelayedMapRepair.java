@@ -40,9 +40,9 @@ final class DelayedMapRepair {
     this.calls = calls;
   }
 
-  /** Sets the timer, if the budget allows another repair. */
+  /** Sets the timer, if the node has capacity and its budget allows another repair. */
   void plan() {
-    if (context.budget().tryBegin()) {
+    if (!context.isOverloaded() && context.budget().tryBegin()) {
       wake = calls.wakeAfter(DELAY);
     }
   }

@@ -54,6 +54,12 @@ final class DigestComparison {
   /** How long to wait for replicas that could still make a quorum of equal digests. */
   private static final Duration SETTLING = Duration.ofMillis(25);
 
+  /**
+   * The same under overload, where replies queue. To ask all replicas again instead would triple
+   * the calls, and make the replicas slower still.
+   */
+  private static final Duration SETTLING_UNDER_OVERLOAD = Duration.ofMillis(500);
+
   private static final int MAX_ATTEMPTS = 2;
   private static final int NO_WAKE = -1;
 
@@ -313,7 +319,8 @@ final class DigestComparison {
 
   private void waitOnce() {
     if (settlingWake == NO_WAKE) {
-      settlingWake = calls.wakeAfter(SETTLING);
+      settlingWake =
+          calls.wakeAfter(calls.context().isOverloaded() ? SETTLING_UNDER_OVERLOAD : SETTLING);
     }
   }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -88,6 +89,21 @@ class MapReadCoordinationTest {
     group.deliver(0, 1, 2, 3);
 
     assertEquals(List.of("f0", "f1", "new"), fields(group.answer()));
+  }
+
+  @Test
+  void underOverloadSlowReplicasAndAWriteInFlightCostNoFurtherCalls() {
+    ReplicaGroup group = groupWith(2);
+    group.store(field("new"), value("v", 9), 0, 2, 3, 4);
+    group.overload();
+
+    group.beginWithThree(HCARD);
+    group.deliver(0, 1, 2);
+    group.pass(Duration.ofMillis(200));
+    group.settle();
+
+    assertEquals(new Answer.Cardinality(3), group.answer());
+    assertEquals(5, group.sent().size());
   }
 
   @Test

@@ -67,6 +67,7 @@ public final class ReplicaGroup {
   private final List<CoordinatorEffect.Ask> sent = new ArrayList<>();
   private final List<StorageResponse> responses = new ArrayList<>();
   private final Set<Integer> withoutScopes = new HashSet<>();
+  private boolean isOverloaded;
   private PageLimits limits = PageLimits.DEFAULT;
   private Optional<StorageResponse> answer = Optional.empty();
   private Optional<Coordination> coordination = Optional.empty();
@@ -189,7 +190,8 @@ public final class ReplicaGroup {
 
   private void begin(Operation operation, Quorum quorum, ReadPlan plan, RepairBudget budget) {
     Coordination begun =
-        Coordination.of(operation, new CoordinationContext(1, NOW, quorum, plan, budget));
+        Coordination.of(
+            operation, new CoordinationContext(1, NOW, quorum, plan, budget, isOverloaded));
     coordination = Optional.of(begun);
     take(begun.begin());
   }
@@ -292,6 +294,20 @@ public final class ReplicaGroup {
   void ignoreScopes(int... indexes) {
     for (int index : indexes) {
       withoutScopes.add(index);
+    }
+  }
+
+  /** Lets operations begin as those that had to wait for their turn. */
+  void overload() {
+    isOverloaded = true;
+  }
+
+  /** Lets so much time pass: the wakes with no longer a delay come. */
+  void pass(Duration time) {
+    for (CoordinatorEffect.WakeAfter due : List.copyOf(wakes)) {
+      if (due.delay().compareTo(time) <= 0 && wakes.remove(due)) {
+        take(coordination.orElseThrow().onWake(due.wake()));
+      }
     }
   }
 

@@ -32,8 +32,13 @@ final class AdmissionControl {
 
   /** Runs an operation. */
   interface Work {
-    /** Starts it without blocking; {@code client} gets its response, once. */
-    void start(Consumer<StorageResponse> client);
+    /**
+     * Starts it without blocking.
+     *
+     * @param client gets its response, once
+     * @param hasWaited whether there was no room for it when it came
+     */
+    void start(Consumer<StorageResponse> client, boolean hasWaited);
   }
 
   private record Pending(InboundCall call, Work work) {}
@@ -70,7 +75,7 @@ final class AdmissionControl {
   void submit(InboundCall call, Work work) {
     Pending pending = new Pending(call, work);
     if (admit(pending)) {
-      start(pending);
+      start(pending, false);
     }
   }
 
@@ -100,7 +105,7 @@ final class AdmissionControl {
     return overdue;
   }
 
-  private void start(Pending pending) {
+  private void start(Pending pending, boolean hasWaited) {
     InboundCall call = pending.call;
     if (call.isAbandoned() || call.deadline().hasPassed(ticker)) {
       abandoned.increment();
@@ -110,12 +115,14 @@ final class AdmissionControl {
     long startNanos = ticker.nanos();
     AtomicBoolean hasEnded = new AtomicBoolean();
     try {
-      pending.work.start(response -> {
-        Bytes encoded = StorageCodec.encodeResponse(response);
-        if (!hasEnded.getAndSet(true)) {
-          answer(call, encoded, startNanos);
-        }
-      });
+      pending.work.start(
+          response -> {
+            Bytes encoded = StorageCodec.encodeResponse(response);
+            if (!hasEnded.getAndSet(true)) {
+              answer(call, encoded, startNanos);
+            }
+          },
+          hasWaited);
     } catch (RuntimeException bug) {
       log.error("Starting an operation failed", bug);
       if (!hasEnded.getAndSet(true)) {
@@ -177,7 +184,7 @@ final class AdmissionControl {
   private void carryOut(AdmissionQueue.Decision<Pending> decision) {
     waits.observe(decision.waitedNanos() / NANOS_PER_SECOND);
     if (decision.isAdmitted()) {
-      start(decision.operation());
+      start(decision.operation(), true);
     } else {
       refused.increment();
       StorageResponse refusal = StorageResponse.of(AdmissionQueue.OVERLOADED);

@@ -124,9 +124,10 @@ public final class CoordinatorService implements RpcService {
         };
     admission.submit(
         call,
-        client ->
-            begin(
-                operation, context(view, operation, clock.unixMicros()), call.deadline(), client));
+        (client, hasWaited) -> {
+          CoordinationContext context = context(view, operation, clock.unixMicros());
+          begin(operation, context.withOverload(hasWaited), call.deadline(), client);
+        });
   }
 
   /**

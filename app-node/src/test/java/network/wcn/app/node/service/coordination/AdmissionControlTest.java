@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -46,15 +47,22 @@ class AdmissionControlTest {
     timer.close();
   }
 
-  private RecordedCall submit(Duration timeout, AdmissionControl.Work work) {
+  private final List<Boolean> haveWaited = new CopyOnWriteArrayList<>();
+
+  private RecordedCall submit(Duration timeout, Consumer<Consumer<StorageResponse>> work) {
     RecordedCall call =
         new RecordedCall(
             CLIENT, StorageMethod.HCARD, Bytes.empty(), Deadline.after(ticker, timeout));
-    admission.submit(call, work);
+    admission.submit(
+        call,
+        (client, hasWaited) -> {
+          haveWaited.add(hasWaited);
+          work.accept(client);
+        });
     return call;
   }
 
-  private RecordedCall submit(AdmissionControl.Work work) {
+  private RecordedCall submit(Consumer<Consumer<StorageResponse>> work) {
     return submit(Duration.ofSeconds(10), work);
   }
 
@@ -85,6 +93,17 @@ class AdmissionControlTest {
 
     assertEquals(StorageResponse.of(AdmissionQueue.OVERLOADED), waiting.getFirst().response());
     assertTrue(metric("wcn_node_overload_refusals") > 0);
+  }
+
+  @Test
+  void anOperationLearnsWhetherItHadToWait() {
+    useAllRoom();
+    assertFalse(haveWaited.contains(true));
+    submit(running::add);
+
+    running.remove().accept(COUNT);
+
+    assertTrue(haveWaited.getLast());
   }
 
   @Test
