@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import network.wcn.adapter.raft.VoterStatus.Phase;
 import network.wcn.adapter.raft.VoterStatus.Standing;
+import network.wcn.domain.group.Candidacy;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.group.FoundingRules;
 import network.wcn.domain.group.FoundingRules.Choice;
 import network.wcn.domain.group.FoundingRules.Report;
 import network.wcn.domain.group.GroupState;
+import network.wcn.domain.identity.PeerId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * the directory is                  the voter
  * of another founding               stays out until its operator moves the directory away
  * initialised                       agrees on a founding with the other first voters
+ * empty, and there is a genesis     founds with all other first voters, or joins: see {@link Candidacy}
  * whole                             starts
  * flawed, but has lost nothing      joins anew if the others have a majority, else repairs it
  * empty, or has lost something      joins anew, once the others have a majority
@@ -135,6 +139,9 @@ final class Admission {
     if (directory.founding().isPresent()) {
       return Standing.RUNNING;
     }
+    if (directory.candidacy().isPresent()) {
+      return foundFromGenesis(directory.candidacy().get(), others);
+    }
     return switch (FoundingRules.choose(
         config.self().peer(), config.voters().size(), reports(others))) {
       case Choice.Adopt(Founding founding) -> begin(founding.id());
@@ -145,6 +152,40 @@ final class Admission {
               Phase.FOUNDING,
               "it waits for most of the voters; run wcn voter init on each, and start them");
     };
+  }
+
+  private Standing foundFromGenesis(Candidacy own, List<VoterHealth> others) throws IOException {
+    return switch (own.next(VoterAddress.peers(config.others()), reports(others))) {
+      case Candidacy.Step.Adopt(Candidacy founding) -> begin(founding);
+      case Candidacy.Step.Found(Candidacy founding) -> {
+        Optional<String> objection = config.firstView().orElseThrow().objection().get();
+        yield objection.isPresent()
+            ? new Standing(Phase.FOUNDING, objection.get())
+            : begin(founding);
+      }
+      case Candidacy.Step.Join _ -> join(VoterHealth.majorityOf(others), Optional.empty());
+      case Candidacy.Step.Wait(List<PeerId> missing, List<PeerId> ofOtherGenesis) ->
+          new Standing(
+              Phase.FOUNDING,
+              ofOtherGenesis.isEmpty()
+                  ? "a network is founded once all of its first voters run with an empty directory and its genesis; it waits for "
+                      + hosts(missing)
+                  : "RAFT_GENESIS or RAFT_VOTERS differ at "
+                      + hosts(ofOtherGenesis)
+                      + "; give all first voters the same");
+    };
+  }
+
+  private String hosts(List<PeerId> peers) {
+    return config.others().stream()
+        .filter(other -> peers.contains(other.peer()))
+        .map(VoterAddress::hostAndPort)
+        .collect(Collectors.joining(", "));
+  }
+
+  private Standing begin(Candidacy founding) throws IOException {
+    directory.save(founding);
+    return begin(founding.foundingId());
   }
 
   private Standing begin(UUID founding) throws IOException {
@@ -166,6 +207,9 @@ final class Admission {
     } else if (damage.isPresent()) {
       next =
           "It joins anew once the other voters have a majority. If they cannot, restore the group from wcn voter export";
+    } else if (config.firstView().isPresent()) {
+      next =
+          "The network exists, so it joins once the other voters have a majority. If they cannot, restore the group from wcn voter export";
     } else {
       next = "It joins once the other voters have a majority. A new group needs wcn voter init";
     }
@@ -180,9 +224,10 @@ final class Admission {
                     new Report(
                         other.address().peer(),
                         status.founding(),
-                        status.standing().phase() == Phase.FOUNDING,
+                        status.standing().phase() == Phase.FOUNDING && status.candidacy().isEmpty(),
                         status.hasQuorum(),
-                        status.network().isPresent())))
+                        status.network().isPresent(),
+                        status.candidacy())))
         .toList();
   }
 }

@@ -2,12 +2,16 @@ package network.wcn.adapter.raft;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.group.Command;
 import network.wcn.domain.group.Outcome;
@@ -36,20 +40,58 @@ final class GroupClient implements AutoCloseable {
   private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
   private static final int MAX_NONCE_CONFLICTS = 100;
 
-  private final List<VoterLink> voters;
+  private final List<VoterAddress> configured;
   private final Duration timeout;
   private final Metrics.Counter failures;
   private final Ticker ticker = Ticker.system();
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile int preferred;
 
+  /** The configured voters, then the other members that are known. Replaced as a whole. */
+  private volatile Map<VoterAddress, VoterLink> links = Map.of();
+
   GroupClient(List<VoterAddress> voters, Duration timeout, Metrics metrics) {
     if (voters.isEmpty()) {
       throw new IllegalArgumentException("a group needs at least 1 voter, got none");
     }
-    this.voters = voters.stream().map(VoterLink::to).toList();
+    this.configured = List.copyOf(voters);
     this.timeout = timeout;
     this.failures = metrics.counter("wcn_raft_client_failures_total");
+    useMembers(List.of());
+  }
+
+  /** Asks these voters, too, in place of the members that were known before. */
+  synchronized void useMembers(List<VoterAddress> members) {
+    if (isClosed()) {
+      return;
+    }
+    Map<VoterAddress, VoterLink> former = new HashMap<>(links);
+    Map<VoterAddress, VoterLink> next = new LinkedHashMap<>();
+    // Sorted, so that a new leader does not change the order.
+    Stream.concat(
+            configured.stream(),
+            members.stream().sorted(Comparator.comparing(VoterAddress::toString)))
+        .distinct()
+        .forEach(voter ->
+            next.put(
+                voter,
+                Objects.requireNonNullElseGet(former.remove(voter), () -> VoterLink.to(voter))));
+    links = next;
+    former.values().forEach(VoterLink::close);
+  }
+
+  /**
+   * Asks the group who votes now, so that it is still reached when the configured voters are gone.
+   */
+  void learnMembers() {
+    if (ask(new Request.Describe()) instanceof Reply.Description(VoterStatus status)
+        && status.hasQuorum()) {
+      useMembers(status.members());
+    }
+  }
+
+  List<VoterAddress> voters() {
+    return List.copyOf(links.keySet());
   }
 
   /** Returns the first answer of a voter that has a majority behind it. */
@@ -57,6 +99,7 @@ final class GroupClient implements AutoCloseable {
     Deadline deadline = Deadline.after(ticker, timeout);
     Map<VoterLink, String> reasons = new LinkedHashMap<>();
     do {
+      List<VoterLink> voters = List.copyOf(links.values());
       int first = preferred;
       for (int i = 0; i < voters.size() && !isClosed(); i++) {
         int index = (first + i) % voters.size();
@@ -185,8 +228,8 @@ final class GroupClient implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     closed.countDown();
-    voters.forEach(VoterLink::close);
+    links.values().forEach(VoterLink::close);
   }
 }

@@ -9,6 +9,8 @@ import network.wcn.adapter.raft.VoterStatus.Phase;
 import network.wcn.adapter.raft.VoterStatus.Standing;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.group.GroupState;
+import network.wcn.domain.group.Outcome;
+import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -50,6 +52,7 @@ final class Participation implements AutoCloseable {
     this.directory = directory;
     this.setup = setup;
     this.membership = new Membership(config, setup);
+    directory.prepareCandidacy(config.firstView().map(first -> first.digest(config.voters())));
     this.admission = new Admission(config, directory, membership);
     this.storedView = VoterDirectory.export(config.directory());
     this.standing = starting();
@@ -130,6 +133,21 @@ final class Participation implements AutoCloseable {
     readDirectory();
   }
 
+  /** For a replica with a majority: gives the group its network if that is still to be done. */
+  void finishFounding(Replica running) throws IOException {
+    Optional<FirstView> first = config.firstView().filter(_ -> directory.candidacy().isPresent());
+    if (first.isPresent() && running.applied().state().isEmpty()) {
+      long now = WallClock.system().unixSeconds();
+      if (running.append(new LedgerStateMachine.Entry(now, first.get().foundingCommand(now)))
+          instanceof Outcome.Applied) {
+        log.atInfo()
+            .addKeyValue("network", first.get().genesis().network())
+            .log("The network is founded");
+      }
+    }
+    directory.endFounding();
+  }
+
   /** For the leader: removes the members that the owner has left out. */
   void removeOthers(Replica leader) throws IOException {
     membership.removeOthers(
@@ -158,7 +176,8 @@ final class Participation implements AutoCloseable {
         view.map(known -> known.view().version()).orElse(BigInteger.ZERO),
         directory.founding().map(id -> new Founding(id, state.map(GroupState::group))),
         standing(),
-        running.map(Replica::committed).orElse(Map.of()));
+        running.map(Replica::committed).orElse(Map.of()),
+        directory.candidacy());
   }
 
   @Override

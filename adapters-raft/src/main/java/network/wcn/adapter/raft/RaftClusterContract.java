@@ -107,6 +107,19 @@ public final class RaftClusterContract implements ClusterContract {
     throw new ChainException("a voter does not describe itself");
   }
 
+  /**
+   * Returns the voters that are asked: the configured ones, and the members that a subscription has
+   * found.
+   */
+  public List<VoterAddress> voters() {
+    return group.voters();
+  }
+
+  /** Asks these voters, too, until a subscription has found the present members. */
+  public void alsoAsk(List<VoterAddress> members) {
+    group.useMembers(members);
+  }
+
   @Override
   public void close() {
     group.close();

@@ -7,6 +7,8 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.cluster.ClusterContract.EventListener;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +16,7 @@ import org.slf4j.LoggerFactory;
 final class RaftSubscription implements ClusterContract.Subscription {
   private static final Logger log = LoggerFactory.getLogger(RaftSubscription.class);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+  private static final Duration MEMBERS_INTERVAL = Duration.ofSeconds(5);
 
   private final GroupClient group;
   private final OperatorId network;
@@ -42,6 +45,8 @@ final class RaftSubscription implements ClusterContract.Subscription {
 
   private void follow() {
     boolean hasFailed = false;
+    Ticker ticker = Ticker.system();
+    Deadline nextMembers = Deadline.after(ticker, Duration.ZERO);
     while (!isClosed && !group.isClosed()) {
       try {
         if (hasFailed) {
@@ -53,6 +58,10 @@ final class RaftSubscription implements ClusterContract.Subscription {
         deliver(state);
         seen = Optional.of(state);
         hasFailed = false;
+        if (nextMembers.hasPassed(ticker)) {
+          group.learnMembers();
+          nextMembers = Deadline.after(ticker, MEMBERS_INTERVAL);
+        }
       } catch (ChainException e) {
         if (!hasFailed && !group.isClosed()) {
           log.atWarn()

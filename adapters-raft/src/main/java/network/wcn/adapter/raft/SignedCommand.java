@@ -11,6 +11,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
+import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.Hash;
 import org.web3j.crypto.Sign;
 import org.web3j.utils.Numeric;
@@ -26,6 +27,13 @@ record SignedCommand(Command command, Bytes signature) {
 
   static SignedCommand sign(Command command, AccountSigner signer) {
     return new SignedCommand(command, signer.signDigest(digestOf(command)));
+  }
+
+  static SignedCommand sign(Command command, ECKeyPair key) {
+    Sign.SignatureData parts = Sign.signMessage(digestOf(command).toArray(), key, false);
+    return new SignedCommand(
+        command,
+        Bytes.of(parts.getR()).concat(Bytes.of(parts.getS())).concat(Bytes.of(parts.getV())));
   }
 
   /** Returns what is signed, and what identifies the command. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import network.wcn.adapter.raft.VoterStatus.Phase;
 import network.wcn.adapter.raft.VoterStatus.Standing;
+import network.wcn.domain.group.Candidacy;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.wire.postcard.PostcardReader;
@@ -41,6 +42,16 @@ final class StatusCodec {
           LedgerCodec.put(out, member.getKey());
           out.u64(member.getValue());
         });
+    out.option(status.candidacy(), StatusCodec::put);
+  }
+
+  static void put(PostcardWriter out, Candidacy candidacy) {
+    out.bytes(candidacy.genesis());
+    out.list(candidacy.tickets(), (_, ticket) -> out.string(ticket.toString()));
+  }
+
+  static Candidacy candidacy(PostcardReader in) {
+    return new Candidacy(in.bytes(), in.list(1, _ -> UUID.fromString(in.string())));
   }
 
   static VoterStatus description(PostcardReader in) {
@@ -52,7 +63,8 @@ final class StatusCodec {
         LedgerCodec.number(in),
         Optional.empty(),
         Standing.RUNNING,
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 
   static VoterStatus status(PostcardReader in) {
@@ -61,7 +73,8 @@ final class StatusCodec {
             in.option(
                 _ -> new Founding(UUID.fromString(in.string()), in.option(PostcardReader::bytes))),
             new Standing(Phase.valueOf(in.string()), in.string()),
-            committed(in));
+            committed(in),
+            in.option(StatusCodec::candidacy));
   }
 
   private static Map<PeerId, Long> committed(PostcardReader in) {

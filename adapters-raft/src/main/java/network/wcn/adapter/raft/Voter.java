@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import network.wcn.adapter.raft.VoterStatus.Phase;
 import network.wcn.domain.group.GroupState;
@@ -41,6 +42,12 @@ public final class Voter implements AutoCloseable {
   private final Ticker ticker = Ticker.system();
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean hasQuorum;
+
+  /**
+   * Who votes, as another voter has said while this one has no majority; its settings may be older.
+   */
+  private volatile List<VoterAddress> membersOfOthers = List.of();
+
   private volatile Optional<ViewBackup> exported = Optional.empty();
 
   @GuardedBy("this")
@@ -161,7 +168,8 @@ public final class Voter implements AutoCloseable {
     return VoterRules.admitted(
                 config.self().peer(), namedByOwner, VoterAddress.peers(config.voters()))
             .contains(peer)
-        || VoterAddress.peers(members()).contains(peer);
+        || VoterAddress.peers(members()).contains(peer)
+        || VoterAddress.peers(membersOfOthers).contains(peer);
   }
 
   private void watch() {
@@ -216,7 +224,7 @@ public final class Voter implements AutoCloseable {
     Optional<Replica> current = replica();
     if (current.isEmpty()) {
       exported = Optional.empty();
-      List<VoterHealth> others = VoterProbe.ask(config.others());
+      List<VoterHealth> others = askOthers();
       if (closed.getCount() > 0) {
         participation.tryToStart(others);
       }
@@ -232,14 +240,28 @@ public final class Voter implements AutoCloseable {
         running.reconnect();
         nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);
       }
-      participation.seekMajority(running, VoterProbe.ask(config.others()));
+      participation.seekMajority(running, askOthers());
       return;
     }
     nextReconnect = Deadline.after(ticker, RECONNECT_INTERVAL);
-    directory.endFounding();
+    membersOfOthers = List.of();
+    participation.finishFounding(running);
     if (running.isLeader()) {
       participation.removeOthers(running);
     }
+  }
+
+  /** Asks the voters in the settings, and the members that they do not name. */
+  private List<VoterHealth> askOthers() {
+    List<VoterHealth> others =
+        VoterProbe.ask(
+            Stream.of(config.voters(), members(), config.locate(membersOfOthers))
+                .flatMap(List::stream)
+                .filter(voter -> !voter.equals(config.self()))
+                .distinct()
+                .toList());
+    VoterHealth.majorityOf(others).ifPresent(group -> membersOfOthers = group.members());
+    return others;
   }
 
   /** Takes the members, the leader first; none without a majority. */

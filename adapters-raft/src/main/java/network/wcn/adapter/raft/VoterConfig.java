@@ -16,13 +16,15 @@ import network.wcn.wire.identity.SecretKey;
  * @param voters this voter and the others
  * @param founder the only account that may deploy or import a network while the group has none
  * @param bindAddress of both ports; all addresses if empty
+ * @param firstView of one of the first voters of a group that founds itself
  */
 public record VoterConfig(
     SecretKey key,
     Path directory,
     List<VoterAddress> voters,
     OperatorId founder,
-    Optional<InetAddress> bindAddress) {
+    Optional<InetAddress> bindAddress,
+    Optional<FirstView> firstView) {
   /**
    * Checks the voters.
    *
@@ -39,6 +41,20 @@ public record VoterConfig(
     if (!peers.contains(key.peerId())) {
       throw new IllegalArgumentException("this voter, " + key.peerId() + ", is not named");
     }
+  }
+
+  /** Makes the settings of a voter without a genesis. */
+  public VoterConfig(
+      SecretKey key,
+      Path directory,
+      List<VoterAddress> voters,
+      OperatorId founder,
+      Optional<InetAddress> bindAddress) {
+    this(key, directory, voters, founder, bindAddress, Optional.empty());
+  }
+
+  public VoterConfig withFirstView(Optional<FirstView> next) {
+    return new VoterConfig(key, directory, voters, founder, bindAddress, next);
   }
 
   public VoterAddress self() {

@@ -14,11 +14,14 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.group.Candidacy;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.group.LogProgress;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.postcard.PostcardWriter;
 
 /**
  * The directory of a voter, locked while it is open.
@@ -26,7 +29,9 @@ import network.wcn.port.storage.engine.ProcessLock;
  * <ul>
  *   <li>{@code FORMAT} names the layout, the voter and its founding. It has format 1 while there is
  *       no founding, and for the shared one, so that earlier releases still open it.
- *   <li>{@code FOUNDER} is there from {@link #init} until the new group has had a leader.
+ *   <li>{@code FOUNDER} is there from {@link #init} until the new group has had a leader, and is
+ *       empty. For a voter with a genesis it holds the {@link Candidacy}, until the group has its
+ *       network.
  *   <li>{@code PROGRESS}: see {@link ProgressFile}.
  *   <li>{@code raft/FOUNDING/} holds the vote, the log and the snapshots.
  *   <li>{@code exports/}: see {@link KeptExports}.
@@ -55,6 +60,7 @@ public final class VoterDirectory implements AutoCloseable {
   private final ProcessLock lock;
   private final ProgressFile progress;
   private volatile Optional<UUID> founding;
+  private volatile Optional<Candidacy> candidacy;
 
   private VoterDirectory(Path directory, PeerId voter, ProcessLock lock) throws IOException {
     this.directory = directory;
@@ -65,6 +71,19 @@ public final class VoterDirectory implements AutoCloseable {
     boolean isOfSharedFounding =
         Files.exists(directory.resolve(RAFT).resolve(Founding.SHARED_ID.toString()));
     this.founding = named.or(() -> Optional.of(Founding.SHARED_ID).filter(_ -> isOfSharedFounding));
+    this.candidacy = readCandidacy(directory.resolve(FOUNDER));
+  }
+
+  private static Optional<Candidacy> readCandidacy(Path file) throws IOException {
+    if (!Files.exists(file) || Files.size(file) == 0) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          LedgerCodec.decode(Bytes.wrap(Files.readAllBytes(file)), StatusCodec::candidacy));
+    } catch (MalformedMessageException e) {
+      throw new IOException(file + " is damaged. " + REMEDY, e);
+    }
   }
 
   /**
@@ -74,7 +93,7 @@ public final class VoterDirectory implements AutoCloseable {
    */
   public static void init(VoterConfig config) throws IOException {
     try (VoterDirectory opened = open(config)) {
-      if (opened.isFounder()) {
+      if (opened.isFounder() && (opened.candidacy().isEmpty() || opened.founding().isPresent())) {
         return;
       }
       if (opened.isUsed()) {
@@ -223,8 +242,39 @@ public final class VoterDirectory implements AutoCloseable {
     return Files.exists(directory.resolve(FOUNDER));
   }
 
+  Optional<Candidacy> candidacy() {
+    return candidacy;
+  }
+
+  /** Makes this voter a founder with that candidacy. */
+  void save(Candidacy next) throws IOException {
+    FileTree.replace(
+        directory.resolve(FOUNDER), PostcardWriter.encode(out -> StatusCodec.put(out, next)));
+    candidacy = Optional.of(next);
+  }
+
+  /**
+   * Draws a ticket if the directory is new and there is a genesis. One that was drawn for another
+   * genesis is given up, unless a founding has been made with it.
+   */
+  void prepareCandidacy(Optional<Bytes> genesis) throws IOException {
+    boolean wasInitialised = isFounder() && candidacy.isEmpty();
+    if (founding.isPresent()
+        || isUsed()
+        || wasInitialised
+        || candidacy.map(Candidacy::genesis).equals(genesis)) {
+      return;
+    }
+    if (genesis.isPresent()) {
+      save(new Candidacy(genesis.get(), List.of(UUID.randomUUID())));
+    } else {
+      endFounding();
+    }
+  }
+
   /** From now on, a voter that has lost its log has to join. */
   void endFounding() throws IOException {
+    candidacy = Optional.empty();
     if (Files.deleteIfExists(directory.resolve(FOUNDER))) {
       FileTree.sync(directory);
     }

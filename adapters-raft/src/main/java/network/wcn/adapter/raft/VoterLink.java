@@ -66,7 +66,10 @@ public final class VoterLink implements AutoCloseable {
             ? Optional.of(state.group())
             : Optional.empty();
     return status.with(
-        Optional.of(new Founding(Founding.SHARED_ID, group)), status.standing(), Map.of());
+        Optional.of(new Founding(Founding.SHARED_ID, group)),
+        status.standing(),
+        Map.of(),
+        Optional.empty());
   }
 
   /**

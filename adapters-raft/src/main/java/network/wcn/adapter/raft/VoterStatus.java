@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.domain.group.Candidacy;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -18,6 +19,7 @@ import network.wcn.domain.identity.PeerId;
  * @param version of the view; 0 without a network
  * @param founding empty until the voter belongs to a group
  * @param committed the last entry of the log that each member is known to have stored and committed
+ * @param candidacy of a voter that founds from a genesis, until its group has a network
  */
 public record VoterStatus(
     boolean isLeader,
@@ -27,7 +29,8 @@ public record VoterStatus(
     BigInteger version,
     Optional<Founding> founding,
     Standing standing,
-    Map<PeerId, Long> committed) {
+    Map<PeerId, Long> committed,
+    Optional<Candidacy> candidacy) {
   public VoterStatus {
     members = List.copyOf(members);
     committed = Map.copyOf(committed);
@@ -39,7 +42,7 @@ public record VoterStatus(
     RUNNING,
     /** It has not decided yet, or cannot tell which founding counts. */
     WAITING,
-    /** It was initialised, and waits for the other first voters. */
+    /** It was initialised or has a genesis, and waits for the other first voters. */
     FOUNDING,
     /** It has no log, and waits for a majority that lets it in. */
     JOINING,
@@ -61,8 +64,9 @@ public record VoterStatus(
     static final Standing RUNNING = new Standing(Phase.RUNNING, "");
   }
 
-  VoterStatus with(Optional<Founding> of, Standing now, Map<PeerId, Long> known) {
-    return new VoterStatus(isLeader, hasQuorum, members, network, version, of, now, known);
+  VoterStatus with(
+      Optional<Founding> of, Standing now, Map<PeerId, Long> known, Optional<Candidacy> offered) {
+    return new VoterStatus(isLeader, hasQuorum, members, network, version, of, now, known, offered);
   }
 
   public boolean hasMember(PeerId peer) {

@@ -40,6 +40,7 @@ final class LocalVoters implements AutoCloseable {
   private final List<SecretKey> keys;
   private final List<VoterAddress> addresses = new ArrayList<>();
   private final Map<Integer, Voter> running = new HashMap<>();
+  private final Map<Integer, List<VoterAddress>> known = new HashMap<>();
   private int changeCount;
 
   LocalVoters(Path home, int count) {
@@ -65,9 +66,16 @@ final class LocalVoters implements AutoCloseable {
     return new VoterConfig(
         keys.get(number),
         directory(number),
-        addresses,
+        known.getOrDefault(number, addresses),
         TestAccount.OWNER.id(),
         Optional.of(InetAddress.getLoopbackAddress()));
+  }
+
+  /** Lets the settings of these voters name only each other. */
+  void knowOnlyEachOther(int... numbers) {
+    for (int number : numbers) {
+      known.put(number, IntStream.of(numbers).mapToObj(this::address).toList());
+    }
   }
 
   /** Makes these the first voters of a new group, and waits until they have a majority. */

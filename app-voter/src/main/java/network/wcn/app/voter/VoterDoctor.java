@@ -20,7 +20,7 @@ import network.wcn.domain.group.Founding;
 import network.wcn.domain.identity.OperatorId;
 
 /** Finds problems for {@code wcn voter doctor}: in the settings, and by asking every voter. */
-final class VoterDoctor {
+public final class VoterDoctor {
   private final Checkup checkup = new Checkup();
 
   private VoterDoctor() {}
@@ -34,6 +34,13 @@ final class VoterDoctor {
     return doctor.checkup;
   }
 
+  /** Returns what is found by asking the voters alone. */
+  public static Checkup examineGroup(VoterConfig config) {
+    VoterDoctor doctor = new VoterDoctor();
+    doctor.group(config);
+    return doctor.checkup;
+  }
+
   private void group(VoterConfig config) {
     List<VoterHealth> voters = RaftVoter.health(config.voters());
     Optional<VoterStatus> current = VoterHealth.majorityOf(voters);
@@ -42,7 +49,7 @@ final class VoterDoctor {
         "majority",
         current.isPresent(),
         current.isPresent() ? "there is a leader" : "no voter has one behind it",
-        "start most of the voters and open both ports between them; a new group needs wcn voter init on each");
+        "start most of the voters and open both ports between them; a new group needs all of them with RAFT_GENESIS, or wcn voter init on each");
     founding(voters);
     current.ifPresent(status -> members(config, status));
     voters.stream().filter(VoterHealth::isHealthy).forEach(voter -> addresses(config, voter));

@@ -60,15 +60,29 @@ public final class VoterServer {
    * @throws StartException if its directory or a port cannot be used
    */
   public void start(Lifecycle lifecycle, Readiness readiness) {
+    start(
+        lifecycle,
+        readiness,
+        new ServedPorts(lifecycle),
+        () -> Runtime.getRuntime().halt(ExitStatus.FAILED));
+  }
+
+  /**
+   * Starts the voter as a part of a process.
+   *
+   * @param whenStopped runs on the voter's thread if it can no longer take part
+   * @throws StartException if its directory or a port cannot be used
+   */
+  public void start(
+      Lifecycle lifecycle, Readiness readiness, ServedPorts ports, Runnable whenStopped) {
     PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
     readiness.set(Unready.NO_QUORUM, true);
     DiskWatchdog disk = new DiskWatchdog(readiness, metrics, Ticker.system());
     lifecycle.onClose("disk watchdog", disk);
-    new ServedPorts(lifecycle)
-        .openHttp(metricsPort, HealthRoutes.of(metrics, readiness, disk::isLive), Set.of());
+    ports.openHttp(metricsPort, HealthRoutes.of(metrics, readiness, disk::isLive), Set.of());
     Voter voter;
     try {
-      voter = RaftVoter.start(config, listener(readiness), metrics);
+      voter = RaftVoter.start(config, listener(readiness, whenStopped), metrics);
     } catch (IOException e) {
       throw new StartException("Failed to start the voter", e);
     }
@@ -88,7 +102,7 @@ public final class VoterServer {
     log.atInfo().addKeyValue("url", config.self()).log("The voter runs");
   }
 
-  private static Voter.Listener listener(Readiness readiness) {
+  private static Voter.Listener listener(Readiness readiness, Runnable whenStopped) {
     return new Voter.Listener() {
       @Override
       public void onQuorum(boolean hasQuorum) {
@@ -98,7 +112,7 @@ public final class VoterServer {
       @Override
       public void onStopped() {
         log.error("Raft has stopped: the group has removed this voter, or an error above says why");
-        Runtime.getRuntime().halt(ExitStatus.FAILED);
+        whenStopped.run();
       }
     };
   }

@@ -1,19 +1,26 @@
 package network.wcn.app.voter;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.adapter.raft.FirstView;
+import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.adapter.raft.VoterConfig;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.lifecycle.Lockdown;
 import network.wcn.app.base.log.LogLevels;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.identity.SecretKey;
 
 /**
@@ -23,6 +30,7 @@ import network.wcn.wire.identity.SecretKey;
  */
 public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
   private static final String VOTERS = "RAFT_VOTERS";
+  private static final String GENESIS = "RAFT_GENESIS";
 
   private static final SettingType<VoterAddress> VOTER =
       SettingType.open(
@@ -53,17 +61,45 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
     Optional<InetAddress> bindAddress =
         in.optional(
             "RAFT_BIND_ADDRESS", SettingType.IP_ADDRESS, "address of both ports; by default all");
+    Optional<FirstView> firstView = firstView(in);
     int metricsPort =
         in.required("METRICS_SERVER_PORT", SettingType.PORT, "TCP port for metrics and health");
     Optional<VoterConfig> config = Optional.empty();
     try {
       if (in.problems().isEmpty()) {
-        config = Optional.of(new VoterConfig(key, directory, voters, founder, bindAddress));
+        config =
+            Optional.of(new VoterConfig(key, directory, voters, founder, bindAddress, firstView));
       }
     } catch (IllegalArgumentException e) {
       in.problem(VOTERS, "is wrong: " + e.getMessage(), "every voter once");
     }
     return new VoterSettings(config, metricsPort);
+  }
+
+  private static Optional<FirstView> firstView(Environment in) {
+    Optional<Path> file =
+        in.optional(
+            GENESIS,
+            SettingType.PATH,
+            "of a network's first voters: a file of `wcn admin export`, with which they found it by themselves");
+    if (file.isEmpty()) {
+      return Optional.empty();
+    }
+    String expected = "the file genesis that wcn network init has written";
+    try {
+      return Optional.of(
+          new FirstView(ViewBackup.decode(Bytes.wrap(Files.readAllBytes(file.get())))));
+    } catch (IOException e) {
+      in.problem(GENESIS, "cannot be read: " + InputException.describe(e), expected);
+    } catch (MalformedMessageException e) {
+      in.problem(GENESIS, "names a file that is damaged or no export: " + e.getMessage(), expected);
+    }
+    return Optional.empty();
+  }
+
+  /** Returns these settings with another genesis, or none. */
+  public VoterSettings withFirstView(Optional<FirstView> next) {
+    return new VoterSettings(config.map(known -> known.withFirstView(next)), metricsPort);
   }
 
   private static Path directory(Environment in) {

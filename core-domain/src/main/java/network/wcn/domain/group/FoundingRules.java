@@ -15,13 +15,15 @@ public final class FoundingRules {
    * What another voter says.
    *
    * @param isFounder whether it was initialised, and waits for a founding
+   * @param candidacy of a voter that founds from a genesis, until its group has a network
    */
   public record Report(
       PeerId peer,
       Optional<Founding> founding,
       boolean isFounder,
       boolean hasQuorum,
-      boolean hasNetwork) {}
+      boolean hasNetwork,
+      Optional<Candidacy> candidacy) {}
 
   /** What a voter does that was initialised and has no founding yet. */
   public sealed interface Choice {

@@ -26,15 +26,17 @@ class FoundingRulesTest {
   private static final Founding NEW = new Founding(new UUID(0, 2), Optional.empty());
 
   private static Report founder(int number) {
-    return new Report(PEERS.get(number), Optional.empty(), true, false, false);
+    return new Report(PEERS.get(number), Optional.empty(), true, false, false, Optional.empty());
   }
 
   private static Report alone(int number, Founding founding) {
-    return new Report(PEERS.get(number), Optional.of(founding), false, false, true);
+    return new Report(
+        PEERS.get(number), Optional.of(founding), false, false, true, Optional.empty());
   }
 
   private static Report withMajority(int number, Founding founding) {
-    return new Report(PEERS.get(number), Optional.of(founding), false, true, true);
+    return new Report(
+        PEERS.get(number), Optional.of(founding), false, true, true, Optional.empty());
   }
 
   private static Choice choice(int number, Report... others) {
@@ -50,7 +52,8 @@ class FoundingRulesTest {
 
   @Test
   void aFounderAdoptsOnlyAFoundingThatHasNoNetworkYet() {
-    Report begun = new Report(PEERS.get(0), Optional.of(NEW), false, false, false);
+    Report begun =
+        new Report(PEERS.get(0), Optional.of(NEW), false, false, false, Optional.empty());
 
     assertEquals(new Choice.Adopt(NEW), choice(1, alone(2, OLD), begun));
     assertEquals(new Choice.Wait(), choice(1, alone(2, OLD)));
