@@ -176,8 +176,7 @@ class HouseTest {
             "network.wcn.cli.Main",
             "network.wcn.app.db.Main",
             "network.wcn.app.node.Main",
-            "network.wcn.app.oracle.Main",
-            "network.wcn.app.node.service.NodeServer")
+            "network.wcn.app.oracle.Main")
         .check(HOUSE);
   }
 

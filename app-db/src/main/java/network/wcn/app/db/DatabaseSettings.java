@@ -22,6 +22,9 @@ public record DatabaseSettings(
     StorageSettings storage,
     List<PeerId> allowedPeers,
     OperationSettings operations) {
+  /** The file with these settings in a machine's folder. */
+  public static final String FILE = "db.env";
+
   private static final int CORES = Runtime.getRuntime().availableProcessors();
   private static final int MANY = 1_000_000;
   private static final SettingType<Integer> THREADS = SettingType.integer(1, 1024);

@@ -32,7 +32,7 @@ public abstract class CommandGroup implements Runnable {
   }
 
   @Override
-  public final void run() {
+  public void run() {
     throw wrongUsage("which command?");
   }
 

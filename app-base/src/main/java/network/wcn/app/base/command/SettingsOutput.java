@@ -1,6 +1,8 @@
 package network.wcn.app.base.command;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
@@ -16,22 +18,47 @@ public final class SettingsOutput extends Output {
 
   /** Returns the exit status: {@link ExitStatus#WRONG_SETTINGS} if anything is wrong. */
   public int show(Environment read) {
-    List<Variable> all = read.variables();
-    if (isTemplate) {
-      String template = all.stream().map(Variable::template).collect(Collectors.joining("\n"));
-      answer(template.stripTrailing(), new JsonObject().put("template", template));
-      return ExitStatus.DONE;
-    }
-    List<Problem> problems = read.problems();
-    List<String> warnings = read.warnings();
+    answer(text(read), json(read));
+    return status(List.of(read));
+  }
+
+  /** Shows several files of settings, by their names; returns the exit status. */
+  public int show(Map<String, Environment> files) {
+    JsonObject byName = new JsonObject();
+    files.forEach((name, read) -> byName.put(name, json(read)));
+    int status = status(files.values());
     answer(
-        text(all, problems, warnings),
-        new JsonObject()
-            .put("ok", problems.isEmpty())
-            .put("settings", all.stream().map(SettingsOutput::object).toList())
-            .put("problems", problems.stream().map(Problem::toString).toList())
-            .put("warnings", warnings));
-    return problems.isEmpty() ? ExitStatus.DONE : ExitStatus.WRONG_SETTINGS;
+        files.entrySet().stream()
+            .map(file -> "# " + file.getKey() + "\n" + text(file.getValue()))
+            .collect(Collectors.joining("\n\n")),
+        new JsonObject().put("ok", status == ExitStatus.DONE).put("files", byName));
+    return status;
+  }
+
+  private int status(Collection<Environment> all) {
+    return isTemplate || all.stream().allMatch(read -> read.problems().isEmpty())
+        ? ExitStatus.DONE
+        : ExitStatus.WRONG_SETTINGS;
+  }
+
+  private static String template(Environment read) {
+    return read.variables().stream().map(Variable::template).collect(Collectors.joining("\n"));
+  }
+
+  private JsonObject json(Environment read) {
+    return isTemplate
+        ? new JsonObject().put("template", template(read))
+        : new JsonObject()
+            .put("ok", read.problems().isEmpty())
+            .put("settings", read.variables().stream().map(SettingsOutput::object).toList())
+            .put("problems", read.problems().stream().map(Problem::toString).toList())
+            .put("warnings", read.warnings());
+  }
+
+  private String text(Environment read) {
+    return isTemplate
+        ? template(read).stripTrailing()
+        : text(read.variables(), read.problems(), read.warnings());
   }
 
   private static String text(List<Variable> all, List<Problem> problems, List<String> warnings) {

@@ -43,6 +43,11 @@ public final class Checkup {
     findings.add(new Finding(requirement, verdict, text));
   }
 
+  /** Notes all that {@code other} has found. */
+  public void addAll(Checkup other) {
+    findings.addAll(other.findings);
+  }
+
   public List<Finding> findings() {
     return List.copyOf(findings);
   }

@@ -174,7 +174,7 @@ public final class Environment {
   }
 
   private <T> T secretIn(Given variable, SettingType<T> type) {
-    Path file = UserPath.parse(variable.text());
+    Path file = located(variable, UserPath.parse(variable.text()));
     secretFiles.add(file);
     return SecretFiles.read(
         file, type.expected(), text -> type.parser().apply(checkedForExamples(variable, text)));
@@ -205,8 +205,15 @@ public final class Environment {
         throw new WrongValueException(WrongValueException.showing(text));
       }
       requireOneMeaning(path, variable.assignment().map(Assignment::verbatim).orElse(text));
+      @SuppressWarnings("unchecked") // The value is a path.
+      T located = (T) located(variable, path);
+      return located;
     }
     return value;
+  }
+
+  private Path located(Given variable, Path path) {
+    return variable.assignment().isPresent() ? given.inDirectory(path) : path;
   }
 
   /** Returns {@code text}, and notes a problem if it is a key that others know. */

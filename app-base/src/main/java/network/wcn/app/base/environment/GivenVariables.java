@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,12 +27,17 @@ import org.jspecify.annotations.Nullable;
  * @see "docs/settings.md#files-of-settings"
  */
 public final class GivenVariables {
-  static final String FILES = "WCN_SETTINGS";
+  /** Names the files of settings. */
+  public static final String FILES = "WCN_SETTINGS";
+
+  /** Names the directory from which those files, and relative paths in them, count. */
+  public static final String DIRECTORY = "WCN_SETTINGS_DIR";
 
   private final Map<String, Given> values = new TreeMap<>();
   private final List<Path> files = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final String directory;
 
   /**
    * One variable.
@@ -53,6 +59,7 @@ public final class GivenVariables {
     // Of two spellings, the one in upper case is meant.
     environment.forEach((name, value) ->
         upper.merge(upper(name), value, (other, _) -> upper(name).equals(name) ? value : other));
+    this.directory = upper.getOrDefault(DIRECTORY, "");
     for (String file : upper.getOrDefault(FILES, "").split(":", -1)) {
       if (!file.isEmpty()) {
         addFile(file);
@@ -84,9 +91,26 @@ public final class GivenVariables {
     static final GivenVariables VARIABLES = ofProcess();
   }
 
+  /**
+   * Returns {@code environment} for reading one file of a machine's folder, in place of any other
+   * files.
+   */
+  public static Map<String, String> ofFolder(
+      Map<String, String> environment, Path folder, String file) {
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.put(DIRECTORY, folder.toString());
+    variables.put(FILES, file);
+    return variables;
+  }
+
+  /** Returns where a path of a file of settings leads. */
+  Path inDirectory(Path path) {
+    return UserPath.parse(directory).resolve(path);
+  }
+
   private void addFile(String name) {
     try {
-      Path file = UserPath.parse(name);
+      Path file = inDirectory(UserPath.parse(name));
       files.add(file);
       SettingsFile.read(file, this::refuseLine).forEach(this::addFromFile);
     } catch (InputException | WrongValueException e) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,14 @@ public final class Readiness {
   @GuardedBy("this")
   private final Map<String, String> notes = new TreeMap<>();
 
+  @GuardedBy("this")
+  private final List<Readiness> parts = new ArrayList<>();
+
+  /** Shows the reasons and notes of {@code part} from now on, beside its own. */
+  public synchronized void include(Readiness part) {
+    parts.add(part);
+  }
+
   /** Sets or removes a field of the answer that tells of something unusual, ready or not. */
   public synchronized void note(String name, Optional<String> value) {
     if (value.isPresent()) {
@@ -30,7 +39,9 @@ public final class Readiness {
 
   /** Returns the fields that {@link #note} has set. */
   public synchronized Map<String, String> notes() {
-    return new TreeMap<>(notes);
+    Map<String, String> all = new TreeMap<>(notes);
+    parts.forEach(part -> all.putAll(part.notes()));
+    return all;
   }
 
   /** Sets whether {@code reason} holds; a new server is {@link Unready#STARTING}. */
@@ -44,10 +55,14 @@ public final class Readiness {
 
   /** Returns why the server cannot serve; nothing when it can. */
   public synchronized List<Unready> reasons() {
-    return List.copyOf(reasons);
+    Set<Unready> all = EnumSet.noneOf(Unready.class);
+    all.addAll(reasons);
+    parts.forEach(part -> all.addAll(part.reasons()));
+    return List.copyOf(all);
   }
 
-  HttpReply reply() {
+  /** Returns the answer to {@code /health/ready}. */
+  public HttpReply reply() {
     List<Unready> now = reasons();
     ObjectNode body = JsonNodeFactory.instance.objectNode().put("ready", now.isEmpty());
     ArrayNode texts = body.putArray("reasons");

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class Lifecycle {
   private static final Logger log = LoggerFactory.getLogger(Lifecycle.class);
 
+  private final String name;
   private final Readiness readiness;
   private final Ticker ticker;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -50,6 +51,14 @@ public final class Lifecycle {
   }
 
   public Lifecycle(Readiness readiness, Ticker ticker) {
+    this("server", readiness, ticker);
+  }
+
+  /**
+   * Makes the lifecycle of one of several servers in a process, which the log calls {@code name}.
+   */
+  public Lifecycle(String name, Readiness readiness, Ticker ticker) {
+    this.name = name;
     this.readiness = readiness;
     this.ticker = ticker;
   }
@@ -69,6 +78,12 @@ public final class Lifecycle {
     closing.push(new Closing(name, part));
   }
 
+  /** Does what {@link #onClose} does, and returns {@code part}. */
+  public <T extends AutoCloseable> T closing(String name, T part) {
+    onClose(name, part);
+    return part;
+  }
+
   /** Marks the server as serving. Does nothing if it is already shutting down. */
   public synchronized void serving() {
     if (!isEnding) {
@@ -83,10 +98,10 @@ public final class Lifecycle {
       return;
     }
     readiness.set(Unready.DRAINING, true);
-    log.info("The server is ending");
+    log.info("The {} is ending", name);
     drain();
     close();
-    log.info("The server has ended");
+    log.info("The {} has ended", name);
     closed.complete(null);
   }
 
@@ -134,7 +149,7 @@ public final class Lifecycle {
   }
 
   /** Returns whether the server is closed before {@code limit} is over. */
-  boolean awaitClosed(Duration limit) {
+  public boolean awaitClosed(Duration limit) {
     try {
       closed.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return true;

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.HttpReply;
@@ -26,18 +29,44 @@ public final class ServedPorts {
 
   private final Lifecycle lifecycle;
 
+  /** Takes the pages of a server that has no HTTP port of its own. */
+  private final Optional<Consumer<Map<String, Supplier<HttpReply>>>> sharedHttp;
+
   public ServedPorts(Lifecycle lifecycle) {
     this.lifecycle = lifecycle;
+    this.sharedHttp = Optional.empty();
+  }
+
+  /**
+   * For a server that shares its process: its HTTP pages go to {@code sharedHttp}, and open no
+   * port.
+   */
+  public ServedPorts(Lifecycle lifecycle, Consumer<Map<String, Supplier<HttpReply>>> sharedHttp) {
+    this.lifecycle = lifecycle;
+    this.sharedHttp = Optional.of(sharedHttp);
   }
 
   /** Opens the HTTP port. It also shows the last lines of the log, to this machine only. */
   public void openHttp(int port, Map<String, Supplier<HttpReply>> routes, Set<String> localPaths) {
+    openHttp(port, routes, localPaths, _ -> Optional.empty());
+  }
+
+  /** Does the same, and asks {@code otherRoutes} for the paths that {@code routes} lacks. */
+  public void openHttp(
+      int port,
+      Map<String, Supplier<HttpReply>> routes,
+      Set<String> localPaths,
+      Function<String, Optional<Supplier<HttpReply>>> otherRoutes) {
+    if (sharedHttp.isPresent()) {
+      sharedHttp.get().accept(routes);
+      return;
+    }
     Map<String, Supplier<HttpReply>> all = new HashMap<>(routes);
     all.put(LOG, () -> HttpReply.text(200, RecentLines.ofLog().text()));
     Set<String> local = new HashSet<>(localPaths);
     local.add(LOG);
     try {
-      HttpPort http = HttpPort.open(port, all, local);
+      HttpPort http = HttpPort.open(port, all, local, otherRoutes);
       lifecycle.onClose("http", http);
       logPort("Serving", "metrics", http.port());
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package network.wcn.app.base.lifecycle;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Map;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
@@ -33,6 +34,11 @@ public final class ServerProcess {
 
   /** Runs a server until a signal ends it. Does not return. */
   public static void run(Starter starter) {
+    run(ProcessText.environment(), starter);
+  }
+
+  /** Does the same, and takes {@code LOCKDOWN_FILE} from {@code variables}. */
+  public static void run(Map<String, String> variables, Starter starter) {
     StandardError.queue();
     Thread.setDefaultUncaughtExceptionHandler(ServerProcess::threadEnded);
     Readiness readiness = new Readiness();
@@ -40,7 +46,7 @@ public final class ServerProcess {
     Thread hook = new Thread(() -> endInOrder(lifecycle), "shutdown");
     Runtime.getRuntime().addShutdownHook(hook);
     try {
-      Lockdown lockdown = Lockdown.from(ProcessText.environment());
+      Lockdown lockdown = Lockdown.from(variables);
       obey(lockdown);
       // On a thread of its own, so that it also ends a server that is starting or draining.
       Thread.ofPlatform().name("lockdown").daemon().start(() -> watch(lockdown, lifecycle));

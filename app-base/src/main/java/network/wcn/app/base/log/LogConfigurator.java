@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.wcn.app.base.environment.GivenVariables;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes Logback write lines of JSON to standard error, and keep the last ones for support bundles.
@@ -29,6 +30,16 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     attach(logback, standardError(logback));
     attach(logback, linesTo(RecentLines.ofLog()::add));
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /** Logs from now on what {@code LOG_LEVEL} of these variables says. */
+  public static void useLevelsOf(GivenVariables variables) {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
+      logback.getLoggerList().stream()
+          .filter(logger -> !logger.getName().equals(Logger.ROOT_LOGGER_NAME))
+          .forEach(logger -> logger.setLevel(null));
+      setLevels(logback, LogLevels.of(variables));
+    }
   }
 
   static void setLevels(LoggerContext logback, LogLevels levels) {

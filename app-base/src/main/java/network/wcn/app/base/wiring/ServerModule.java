@@ -40,7 +40,11 @@ public final class ServerModule {
 
   @Provides
   @Singleton
-  static RpcTransport transport(CommonSettings settings, PrometheusMetrics metrics, Ticker ticker) {
+  static RpcTransport transport(
+      CommonSettings settings,
+      PrometheusMetrics metrics,
+      Ticker ticker,
+      TransportExtension extension) {
     PeerLabels shown = settings.peerLabels();
     QuicLibrary library = QuicLibrary.chosen(settings.quicLibrary());
     int loops = settings.eventLoopsFor(Runtime.getRuntime().availableProcessors());
@@ -48,11 +52,13 @@ public final class ServerModule {
         .atInfo()
         .addKeyValue("event_loops", loops)
         .log("QUIC runs with {}", library);
-    return new ResolvingTransport(
-        library.open(
-            QuicSettings.of(settings.secretKey())
-                .withMetrics(new PrivateMetrics(metrics, shown), shown != PeerLabels.NONE),
-            loops),
-        ticker);
+    RpcTransport quic =
+        new ResolvingTransport(
+            library.open(
+                QuicSettings.of(settings.secretKey())
+                    .withMetrics(new PrivateMetrics(metrics, shown), shown != PeerLabels.NONE),
+                loops),
+            ticker);
+    return extension.extend(quic, metrics);
   }
 }

@@ -77,8 +77,12 @@ public final class DatabaseServer {
   }
 
   public void start(Lifecycle lifecycle, Readiness readiness) {
+    start(lifecycle, readiness, new ServedPorts(lifecycle));
+  }
+
+  /** Starts the server as a part of a process. */
+  public void start(Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
     lifecycle.setGrace(settings.common().shutdownGrace());
-    ServedPorts ports = new ServedPorts(lifecycle);
     AtomicReference<BooleanSupplier> areResponsive = new AtomicReference<>(() -> true);
     Map<String, Supplier<HttpReply>> health =
         HealthRoutes.of(metrics, readiness, () -> areResponsive.get().getAsBoolean());

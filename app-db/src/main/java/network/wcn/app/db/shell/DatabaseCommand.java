@@ -57,6 +57,20 @@ import picocli.CommandLine.Mixin;
       "Exit status: 0 done, 1 failed, 2 wrong usage, 75 busy, 78 wrong settings."
     })
 public final class DatabaseCommand extends CommandGroup implements TopLevelCommand {
+  private final Map<String, String> variables;
+
+  public DatabaseCommand() {
+    this(ProcessText.environment());
+  }
+
+  public DatabaseCommand(Map<String, String> variables) {
+    this.variables = Map.copyOf(variables);
+  }
+
+  Map<String, String> variables() {
+    return variables;
+  }
+
   public static int execute(String... arguments) {
     return CommandShell.of(new DatabaseCommand()).setCommandName("wcn db").execute(arguments);
   }
@@ -151,7 +165,7 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
 
   @Command(name = "config", description = "Shows and checks the settings, without secrets.")
   int config(@Mixin SettingsOutput output) {
-    Environment in = new Environment(ProcessText.environment());
+    Environment in = new Environment(variables);
     DatabaseSettings.read(in);
     return output.show(in);
   }

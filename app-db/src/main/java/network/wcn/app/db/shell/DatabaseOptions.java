@@ -1,11 +1,17 @@
 package network.wcn.app.db.shell;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.input.UserPath;
 import network.wcn.app.db.DatabaseSettings;
+import network.wcn.port.storage.engine.StoreDirectory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -22,7 +28,7 @@ final class DatabaseOptions {
   @Option(
       names = "--dir",
       paramLabel = "DIRECTORY",
-      description = "The database, in place of ROCKSDB_DIR.")
+      description = "The database, in place of ROCKSDB_DIR; or a folder of wcn server.")
   private @Nullable String directory;
 
   @Option(
@@ -63,9 +69,18 @@ final class DatabaseOptions {
 
   /** Returns the environment's variables with what the options say in their place. */
   Map<String, String> variables() {
-    Map<String, String> all = new HashMap<>(ProcessText.environment());
+    Optional<Path> folder =
+        Optional.ofNullable(directory)
+            .map(UserPath::parse)
+            .filter(path ->
+                Files.exists(path.resolve(DatabaseSettings.FILE))
+                    && !Files.exists(path.resolve(StoreDirectory.FORMAT_FILE)));
+    Map<String, String> all =
+        folder
+            .map(path -> GivenVariables.ofFolder(inherited(), path, DatabaseSettings.FILE))
+            .orElseGet(() -> new HashMap<>(inherited()));
     given.forEach((name, value) -> put(all, name, value));
-    put(all, "ROCKSDB_DIR", directory);
+    put(all, "ROCKSDB_DIR", folder.isPresent() ? null : directory);
     put(all, "STORAGE_BACKEND", engine);
     put(all, "DUMP_DIR", dumpDirectory);
     put(all, "ADMIN_SERVER_PORT", adminPort);
@@ -75,6 +90,15 @@ final class DatabaseOptions {
       requireSettings(new Environment(all));
     }
     return all;
+  }
+
+  private Map<String, String> inherited() {
+    for (CommandSpec above = command; above != null; above = above.parent()) {
+      if (above.userObject() instanceof DatabaseCommand database) {
+        return database.variables();
+      }
+    }
+    return ProcessText.environment();
   }
 
   private void requireSettings(Environment in) {

@@ -23,7 +23,7 @@ import network.wcn.app.db.backup.DumpException;
  *
  * @see "docs/operating.md#what-runs-where"
  */
-final class Doctor {
+public final class Doctor {
   private static final int CORES = 8;
   private static final int MEMORY_GIGABYTES = 16;
   private static final double DISK_GIGABYTES = 200;
@@ -45,16 +45,27 @@ final class Doctor {
     if (shared.settings(in)) {
       CommonSettings server = settings.common();
       boolean _ = shared.ports(server.metricsPort(), server.primaryPort(), server.secondaryPort());
-      doctor.disk(settings.storage().directory().toAbsolutePath());
-      doctor.backups(settings.operations().backup(), settings.storage().directory());
-      boolean hasPassword = settings.operations().admin().password().isPresent();
-      doctor.checkup.recommend(
-          "admin password",
-          hasPassword,
-          hasPassword ? "set" : "not set",
-          "set ADMIN_PASSWORD to reach backups through the admin port");
+      doctor.storage(settings);
     }
     return doctor.checkup;
+  }
+
+  /** Returns what is found about disk, backups and admin port alone. */
+  public static Checkup examineStorage(DatabaseSettings settings) {
+    Doctor doctor = new Doctor();
+    doctor.storage(settings);
+    return doctor.checkup;
+  }
+
+  private void storage(DatabaseSettings settings) {
+    disk(settings.storage().directory().toAbsolutePath());
+    backups(settings.operations().backup(), settings.storage().directory());
+    boolean hasPassword = settings.operations().admin().password().isPresent();
+    checkup.recommend(
+        "admin password",
+        hasPassword,
+        hasPassword ? "set" : "not set",
+        "set ADMIN_PASSWORD to reach backups through the admin port");
   }
 
   private void disk(Path directory) {

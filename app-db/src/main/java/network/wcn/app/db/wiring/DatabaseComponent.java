@@ -4,6 +4,7 @@ import dagger.BindsInstance;
 import dagger.Component;
 import jakarta.inject.Singleton;
 import network.wcn.app.base.wiring.ServerModule;
+import network.wcn.app.base.wiring.TransportExtension;
 import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.db.service.DatabaseServer;
 
@@ -15,10 +16,15 @@ public interface DatabaseComponent {
 
   @Component.Factory
   interface Factory {
-    DatabaseComponent create(@BindsInstance DatabaseSettings settings);
+    DatabaseComponent create(
+        @BindsInstance DatabaseSettings settings, @BindsInstance TransportExtension transport);
   }
 
   static DatabaseComponent of(DatabaseSettings settings) {
-    return DaggerDatabaseComponent.factory().create(settings);
+    return of(settings, TransportExtension.NONE);
+  }
+
+  static DatabaseComponent of(DatabaseSettings settings, TransportExtension transport) {
+    return DaggerDatabaseComponent.factory().create(settings, transport);
   }
 }

@@ -1,10 +1,18 @@
 package network.wcn.app.node.service;
 
 import jakarta.inject.Provider;
+import java.util.Collection;
+import java.util.function.Function;
+import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.OwnClusterKey;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.rpc.RpcTransport;
@@ -35,4 +43,35 @@ public interface NodeAdapters {
   WallClock clock();
 
   Ticker ticker();
+
+  /**
+   * Reads the contract for the first time. If that fails, or the cluster key is wrong, the process
+   * ends; a supervisor restarts a node.
+   *
+   * @param peers returns what the other operators say while the chain does not answer
+   * @see "docs/operating.md#start-and-stop"
+   */
+  default ClusterTracker track(
+      ClusterContract contract, Function<ClusterView, Collection<ContractView>> peers) {
+    ClusterTracker tracker;
+    try {
+      tracker =
+          new ClusterTracker(
+              contract,
+              new ClusterViewReader(onChainData()),
+              peers,
+              settings().viewPollInterval(),
+              ticker(),
+              metrics());
+    } catch (IllegalStateException | ChainException e) {
+      throw new StartException("Failed to read the cluster's contract", e);
+    }
+    try {
+      ownClusterKey().require(tracker.view());
+    } catch (StartException wrongKey) {
+      tracker.close();
+      throw wrongKey;
+    }
+    return tracker;
+  }
 }

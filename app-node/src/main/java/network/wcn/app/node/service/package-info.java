@@ -1,6 +1,6 @@
 /**
  * The work of a node, one package for each job: {@code coordination}, {@code membership}, {@code
- * transfer}, {@code auth} and {@code status}. {@link network.wcn.app.node.service.NodeServer}
+ * transfer}, {@code auth} and {@code status}. {@link network.wcn.app.node.server.NodeServer}
  * connects them. Knows ports only, no adapter.
  */
 @NullMarked

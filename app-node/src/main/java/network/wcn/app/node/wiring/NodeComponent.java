@@ -4,6 +4,7 @@ import dagger.BindsInstance;
 import dagger.Component;
 import jakarta.inject.Singleton;
 import network.wcn.app.base.wiring.ServerModule;
+import network.wcn.app.base.wiring.TransportExtension;
 import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.service.NodeAdapters;
 
@@ -13,10 +14,15 @@ import network.wcn.app.node.service.NodeAdapters;
 public interface NodeComponent extends NodeAdapters {
   @Component.Factory
   interface Factory {
-    NodeComponent create(@BindsInstance NodeSettings settings);
+    NodeComponent create(
+        @BindsInstance NodeSettings settings, @BindsInstance TransportExtension transport);
   }
 
   static NodeAdapters of(NodeSettings settings) {
-    return DaggerNodeComponent.factory().create(settings);
+    return of(settings, TransportExtension.NONE);
+  }
+
+  static NodeAdapters of(NodeSettings settings, TransportExtension transport) {
+    return DaggerNodeComponent.factory().create(settings, transport);
   }
 }

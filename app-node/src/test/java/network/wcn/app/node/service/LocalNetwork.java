@@ -33,6 +33,7 @@ import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.service.transfer.OwnShards;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;

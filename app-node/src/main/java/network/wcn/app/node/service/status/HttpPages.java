@@ -42,13 +42,16 @@ public final class HttpPages {
     }
     HttpReply statusPage = HttpReply.html(ClusterStatusPage.html());
     routes.put(STATUS_PAGE, () -> statusPage);
-    ports.openHttp(
-        settings.common().metricsPort(),
-        routes,
-        settings.isStatusPageOpen() ? Set.of() : Set.of(STATUS_PAGE));
+    ports.openHttp(settings.common().metricsPort(), routes, localPaths(settings));
   }
 
-  private static HttpReply starting() {
+  /** Returns the pages that only this machine may open. */
+  public static Set<String> localPaths(NodeSettings settings) {
+    return settings.isStatusPageOpen() ? Set.of() : Set.of(STATUS_PAGE);
+  }
+
+  /** Returns the answer of a page that is not there yet. */
+  public static HttpReply starting() {
     return HttpReply.json(503, "{\"error\":\"starting\"}\n");
   }
 

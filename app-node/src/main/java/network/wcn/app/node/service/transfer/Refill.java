@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.node.service.NodeAdapters;
-import network.wcn.app.node.service.NodeServer;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.instance.DatabaseClaims;
 import network.wcn.app.node.service.membership.ClockCheck;
@@ -67,7 +66,7 @@ public final class Refill {
         RpcLink database =
             transport.dial(
                 adapters.settings().database().secondary(Api.DATABASE), ClusterLinks.BULK);
-        ClusterTracker tracker = NodeServer.follow(contract, adapters, _ -> List.of());
+        ClusterTracker tracker = adapters.track(contract, _ -> List.of());
         Timer timer = new Timer()) {
       if (!database.awaitOpen(Deadline.after(adapters.ticker(), CONNECT_TIMEOUT))) {
         throw new TransferException(
@@ -84,7 +83,8 @@ public final class Refill {
               disputes);
       requireOwnDatabase(database, operator, tracker.view());
       int shards = shardsOf(operator, tracker.view());
-      TransferTimeouts streams = new TransferTimeouts(NodeServer.STREAM_TIMEOUT, adapters.ticker());
+      TransferTimeouts streams =
+          new TransferTimeouts(TransferTimeouts.OF_SHARDS, adapters.ticker());
       timer.every(Duration.ofSeconds(1), streams::breakStalled);
       OwnShards own = new OwnShards(database, adapters.ticker());
       MigrationDriver driver = new MigrationDriver(SELF, false, operator::slotIn, ShardSet.ALL);

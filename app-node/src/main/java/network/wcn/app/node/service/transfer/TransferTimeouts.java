@@ -13,6 +13,9 @@ import network.wcn.port.time.Ticker;
  * too long. Only time spent waiting for that side counts. Safe for use by many threads.
  */
 public final class TransferTimeouts {
+  /** For copying shards: no disk or network needs that long for one frame. */
+  public static final Duration OF_SHARDS = Duration.ofMinutes(2);
+
   private final Duration timeout;
   private final Ticker ticker;
   private final Set<Watched> streams = ConcurrentHashMap.newKeySet();

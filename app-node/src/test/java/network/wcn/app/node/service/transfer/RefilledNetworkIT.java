@@ -30,7 +30,7 @@ import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.rpc.FakeRpcNetwork;
-import network.wcn.app.node.service.NodeServer;
+import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.service.TestAdapters;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.ClusterLinks;

@@ -1,0 +1,65 @@
+package network.wcn.app.node.server;
+
+import dagger.Module;
+import dagger.Provides;
+import javax.inject.Singleton;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.Timer;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+
+/** Hands a node's settings and adapters to its parts. */
+@Module
+final class AdaptersModule {
+  private AdaptersModule() {}
+
+  @Provides
+  static NodeSettings settings(NodeAdapters adapters) {
+    return adapters.settings();
+  }
+
+  @Provides
+  @Singleton
+  static PeerId self(NodeSettings settings) {
+    return settings.common().secretKey().peerId();
+  }
+
+  @Provides
+  static PrometheusMetrics metrics(NodeAdapters adapters) {
+    return adapters.metrics();
+  }
+
+  @Provides
+  static WallClock clock(NodeAdapters adapters) {
+    return adapters.clock();
+  }
+
+  @Provides
+  static Ticker ticker(NodeAdapters adapters) {
+    return adapters.ticker();
+  }
+
+  @Provides
+  @Singleton
+  static Timer timer(Lifecycle lifecycle) {
+    return lifecycle.closing("timer", new Timer());
+  }
+
+  @Provides
+  @Singleton
+  static RpcTransport transport(NodeAdapters adapters, Lifecycle lifecycle) {
+    return lifecycle.closing("transport", adapters.transports().get());
+  }
+
+  @Provides
+  @Singleton
+  static ClusterContract contract(NodeAdapters adapters) {
+    return adapters.contracts().get();
+  }
+}

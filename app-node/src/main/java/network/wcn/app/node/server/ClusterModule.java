@@ -1,0 +1,147 @@
+package network.wcn.app.node.server;
+
+import dagger.Module;
+import dagger.Provides;
+import javax.inject.Singleton;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.coordination.ForwardingLinks;
+import network.wcn.app.node.service.instance.DatabaseClaims;
+import network.wcn.app.node.service.instance.DatabaseGateKeeper;
+import network.wcn.app.node.service.instance.HeartbeatExchange;
+import network.wcn.app.node.service.membership.ClockCheck;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.membership.NodeAddresses;
+import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+
+/** Makes a node's view of the cluster, and its links to other nodes and to its database. */
+@Module
+final class ClusterModule {
+  private ClusterModule() {}
+
+  @Provides
+  @Singleton
+  static NodeAddresses addresses(NodeSettings settings) {
+    return new NodeAddresses(settings.addressCalledAtLoopback());
+  }
+
+  @Provides
+  @Singleton
+  static NodeInspector inspector(
+      NodeSettings settings, Ticker ticker, NodeAddresses addresses, RpcTransport transport) {
+    return new NodeInspector(
+        transport, addresses, settings.database().secondary(Api.METRICS), ticker);
+  }
+
+  @Provides
+  @Singleton
+  static DisputedNodes disputes(Ticker ticker, Lifecycle lifecycle, NodeInspector inspector) {
+    return lifecycle.closing("disputed nodes", new DisputedNodes(inspector, ticker));
+  }
+
+  @Provides
+  @Singleton
+  static ClusterTracker tracker(
+      NodeAdapters adapters,
+      Lifecycle lifecycle,
+      NodeInspector inspector,
+      ClusterContract contract,
+      DisputedNodes disputes) {
+    return lifecycle.closing(
+        "cluster", adapters.track(contract, view -> inspector.views(view, disputes::nodesOf)));
+  }
+
+  @Provides
+  @Singleton
+  static OwnOperator operator(
+      NodeSettings settings, PeerId self, ClusterContract contract, DisputedNodes disputes) {
+    return new OwnOperator(self, settings.operator().or(contract::signer), disputes);
+  }
+
+  @Provides
+  @Singleton
+  static ClusterLinks links(
+      NodeSettings settings,
+      Ticker ticker,
+      Lifecycle lifecycle,
+      DatabaseLinks database,
+      NodeAddresses addresses,
+      RpcTransport transport,
+      DisputedNodes disputes,
+      OwnOperator operator) {
+    return lifecycle.closing(
+        "links",
+        new ClusterLinks(
+            new PeerConnectionPolicy(settings.outgoingConnections()),
+            operator::slotIn,
+            disputes::nodesOf,
+            database.operations(),
+            node -> addresses.primary(node, Api.REPLICA),
+            transport,
+            ClusterLinks.OPERATIONS,
+            ticker));
+  }
+
+  @Provides
+  @Singleton
+  static ForwardingLinks replicas(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      ClusterTracker tracker,
+      ClusterLinks links) {
+    return new ForwardingLinks(links, tracker, clock, ticker, metrics);
+  }
+
+  @Provides
+  @Singleton
+  static HeartbeatExchange heartbeats(
+      NodeSettings settings,
+      Ticker ticker,
+      Lifecycle lifecycle,
+      RpcTransport transport,
+      ClusterTracker tracker,
+      ClusterLinks links) {
+    return lifecycle.closing(
+        "heartbeats", new HeartbeatExchange(tracker, links, transport, settings, ticker));
+  }
+
+  @Provides
+  @Singleton
+  static DatabaseGateKeeper gateKeeper(
+      NodeSettings settings,
+      PrometheusMetrics metrics,
+      Ticker ticker,
+      Lifecycle lifecycle,
+      Readiness readiness,
+      DatabaseLinks database,
+      HeartbeatExchange heartbeats,
+      ClusterTracker tracker,
+      OwnOperator operator) {
+    DatabaseClaims claims = new DatabaseClaims(database.unguarded(), settings, ticker);
+    return lifecycle.closing(
+        "database gate",
+        new DatabaseGateKeeper(
+            tracker, operator, claims, heartbeats, database.gate(), readiness, metrics));
+  }
+
+  @Provides
+  @Singleton
+  static ClockCheck clockCheck(
+      PrometheusMetrics metrics, WallClock clock, Ticker ticker, Readiness readiness) {
+    return new ClockCheck(clock, ticker, readiness, metrics);
+  }
+}

@@ -1,0 +1,68 @@
+package network.wcn.app.node.server;
+
+import java.time.Duration;
+import java.util.List;
+import javax.inject.Inject;
+import javax.inject.Singleton;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.instance.DatabaseGate;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.membership.OperatorLink;
+import network.wcn.domain.api.Api;
+import network.wcn.port.rpc.LinkSettings;
+import network.wcn.port.rpc.Priority;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Ticker;
+
+/** A node's links to its own database. */
+@Singleton
+final class DatabaseLinks {
+  private static final Duration CALL_TIMEOUT = Duration.ofMillis(1500);
+  private static final LinkSettings OPERATIONS =
+      new LinkSettings(
+          Duration.ofSeconds(1),
+          Duration.ofMillis(100),
+          5000,
+          Duration.ofSeconds(2),
+          Priority.HIGH);
+
+  private final Ticker ticker;
+  private final DatabaseGate gate;
+  private final RpcLink unguarded;
+  private final OperatorLink operations;
+  private final RpcLink bulk;
+
+  @Inject
+  DatabaseLinks(NodeSettings settings, RpcTransport transport, Ticker ticker) {
+    this.ticker = ticker;
+    this.gate = new DatabaseGate(ticker);
+    this.unguarded = transport.dialPerThread(settings.database().primary(Api.DATABASE), OPERATIONS);
+    this.operations = new OperatorLink(List.of(gate.guard(unguarded)), CALL_TIMEOUT, ticker);
+    this.bulk =
+        gate.guard(transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK));
+  }
+
+  /** Returns what keeps calls back until the database is known to be the operator's current one. */
+  DatabaseGate gate() {
+    return gate;
+  }
+
+  OperatorLink operations() {
+    return operations;
+  }
+
+  RpcLink bulk() {
+    return bulk;
+  }
+
+  /** Returns the link that passes no gate, for the claims that open it. */
+  RpcLink unguarded() {
+    return unguarded;
+  }
+
+  /** Returns the same link, for health checks. */
+  OperatorLink unguardedOperations() {
+    return new OperatorLink(List.of(unguarded), CALL_TIMEOUT, ticker);
+  }
+}

@@ -1,0 +1,101 @@
+package network.wcn.app.node.server;
+
+import dagger.BindsInstance;
+import dagger.Component;
+import javax.inject.Singleton;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.auth.AuthService;
+import network.wcn.app.node.service.coordination.AntiEntropy;
+import network.wcn.app.node.service.coordination.CoordinatorService;
+import network.wcn.app.node.service.coordination.DirectService;
+import network.wcn.app.node.service.coordination.ForwardingLinks;
+import network.wcn.app.node.service.coordination.ReplicaService;
+import network.wcn.app.node.service.instance.DatabaseGateKeeper;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.membership.ClusterService;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.rewards.RewardsPoller;
+import network.wcn.app.node.service.status.ClusterMetricsPage;
+import network.wcn.app.node.service.status.ClusterStatusPage;
+import network.wcn.app.node.service.status.MaintenanceReminder;
+import network.wcn.app.node.service.status.NodeHealth;
+import network.wcn.app.node.service.status.NodeMetricsService;
+import network.wcn.app.node.service.status.RegionGauges;
+import network.wcn.app.node.service.status.SharedSignerWarning;
+import network.wcn.app.node.service.status.StatusPage;
+import network.wcn.app.node.service.transfer.MigrationService;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.rpc.RpcTransport;
+
+/**
+ * The parts of a running node. Dagger makes each when it is first asked for, after those that it
+ * needs. A part that has to be closed is given to the {@link Lifecycle} at that moment, so it is
+ * closed before all that it uses.
+ */
+@Singleton
+@Component(
+    modules = {AdaptersModule.class, ClusterModule.class, ServicesModule.class, StatusModule.class})
+interface NodeParts {
+  Timer timer();
+
+  RpcTransport transport();
+
+  ClusterContract contract();
+
+  ClusterTracker tracker();
+
+  DisputedNodes disputes();
+
+  OwnOperator operator();
+
+  ClusterLinks links();
+
+  ForwardingLinks replicas();
+
+  DatabaseGateKeeper gateKeeper();
+
+  MigrationService migration();
+
+  AntiEntropy antiEntropy();
+
+  CoordinatorService coordinator();
+
+  ReplicaService replica();
+
+  DirectService direct();
+
+  ClusterService cluster();
+
+  AuthService auth();
+
+  NodeMetricsService metricsService();
+
+  RewardsPoller rewards();
+
+  MaintenanceReminder maintenance();
+
+  StatusPage status();
+
+  ClusterMetricsPage clusterMetrics();
+
+  ClusterStatusPage clusterStatus();
+
+  SharedSignerWarning signerWarning();
+
+  RegionGauges regionGauges();
+
+  NodeHealth health();
+
+  @Component.Factory
+  interface Factory {
+    NodeParts create(
+        @BindsInstance NodeAdapters adapters,
+        @BindsInstance Lifecycle lifecycle,
+        @BindsInstance Readiness readiness);
+  }
+}

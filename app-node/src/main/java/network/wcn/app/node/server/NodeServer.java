@@ -1,0 +1,111 @@
+package network.wcn.app.node.server;
+
+import java.time.Duration;
+import java.util.List;
+import network.wcn.app.base.environment.BuildVersion;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.ServedPorts;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.base.metrics.SystemGauges;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.coordination.CoordinatorService;
+import network.wcn.app.node.service.coordination.ReplicaService;
+import network.wcn.app.node.service.coordination.WarmUp;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.status.HttpPages;
+import network.wcn.app.node.service.transfer.MigrationService;
+import network.wcn.domain.membership.NodeOwners;
+import network.wcn.port.rpc.RpcTransport;
+
+/** Starts a node: its view of the cluster, its links, its two RPC ports and its HTTP port. */
+public final class NodeServer {
+  private static final Duration LINK_CHECK = Duration.ofSeconds(5);
+  private static final Duration FORWARDER_PROBE = Duration.ofSeconds(1);
+  private static final Duration SIGNER_CHECK = Duration.ofMinutes(10);
+
+  private final NodeAdapters adapters;
+  private final NodeSettings settings;
+  private final PrometheusMetrics metrics;
+
+  public NodeServer(NodeAdapters adapters) {
+    this.adapters = adapters;
+    this.settings = adapters.settings();
+    this.metrics = adapters.metrics();
+  }
+
+  public void start(Lifecycle lifecycle, Readiness readiness) {
+    start(lifecycle, readiness, new ServedPorts(lifecycle));
+  }
+
+  /** Starts the server as a part of a process. */
+  public void start(Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
+    lifecycle.setGrace(settings.common().shutdownGrace());
+    SystemGauges.register(metrics);
+    metrics.gauge("wcn_node_version", () -> (double) BuildVersion.current().number());
+    NodeParts parts = DaggerNodeParts.factory().create(adapters, lifecycle, readiness);
+    // Health answers while the contract is read, which may take long.
+    HttpPages pages = new HttpPages();
+    pages.open(ports, settings, metrics, readiness, parts.timer());
+    followCluster(parts);
+    startBackgroundWork(parts);
+    pages.show(parts.rewards());
+    pages.show(parts.clusterMetrics(), parts.status(), parts.clusterStatus());
+    serve(parts, ports);
+    startChecks(parts);
+  }
+
+  private void followCluster(NodeParts parts) {
+    ClusterTracker tracker = parts.tracker();
+    DisputedNodes disputes = parts.disputes();
+    ClusterLinks links = parts.links();
+    // In this order: the links leave out the nodes that are disputed.
+    tracker.follow((view, _) -> disputes.follow(view));
+    tracker.follow(links);
+    parts.timer().every(LINK_CHECK, links::renew);
+    tracker.start();
+    metrics.gauge("wcn_node_disputed_nodes", () -> NodeOwners.disputed(tracker.view()).size());
+    disputes.start(tracker::view, links::refresh);
+    parts.gateKeeper().start();
+    parts.timer().every(FORWARDER_PROBE, parts.replicas()::probe);
+  }
+
+  private void startBackgroundWork(NodeParts parts) {
+    parts.rewards().start(parts.operator()::id, metrics);
+    parts.links().preferBy(parts.rewards()::stakeWeight);
+    MigrationService migration = parts.migration();
+    metrics.gauge("wcn_node_migration_shards", () -> migration.progress().status().shards());
+    metrics.gauge("wcn_node_migration_shards_done", () -> migration.progress().status().copied());
+    migration.start();
+    parts.maintenance().start(parts.timer());
+    parts.antiEntropy().start();
+  }
+
+  private void serve(NodeParts parts, ServedPorts ports) {
+    RpcTransport transport = parts.transport();
+    CoordinatorService coordinator = parts.coordinator();
+    ReplicaService replica = parts.replica();
+    int secondary =
+        ports.openRpc(
+            transport,
+            settings.secondaryServer(),
+            List.of(coordinator, replica, parts.metricsService()));
+    new WarmUp(adapters, transport, secondary, coordinator, parts.replicas(), parts.tracker())
+        .run();
+    ports.openRpc(
+        transport,
+        settings.primaryServer(),
+        List.of(coordinator, replica, parts.direct(), parts.cluster(), parts.auth()));
+  }
+
+  private void startChecks(NodeParts parts) {
+    if (parts.contract().signer().isPresent()) {
+      parts.timer().every(SIGNER_CHECK, parts.signerWarning()::start);
+    }
+    parts.regionGauges().start(parts.timer());
+    parts.health().start(parts.timer());
+  }
+}

@@ -1,0 +1,221 @@
+package network.wcn.app.node.server;
+
+import dagger.Module;
+import dagger.Provides;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import javax.inject.Singleton;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.limit.TransferPace;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.auth.AuthService;
+import network.wcn.app.node.service.auth.ClientAccess;
+import network.wcn.app.node.service.auth.ClientList;
+import network.wcn.app.node.service.coordination.AntiEntropy;
+import network.wcn.app.node.service.coordination.CoordinatorService;
+import network.wcn.app.node.service.coordination.DirectService;
+import network.wcn.app.node.service.coordination.Forwarder;
+import network.wcn.app.node.service.coordination.ForwardingLinks;
+import network.wcn.app.node.service.coordination.ReplicaService;
+import network.wcn.app.node.service.instance.HeartbeatExchange;
+import network.wcn.app.node.service.membership.ClockCheck;
+import network.wcn.app.node.service.membership.ClusterService;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.transfer.DataRelay;
+import network.wcn.app.node.service.transfer.MigrationService;
+import network.wcn.app.node.service.transfer.TransferTimeouts;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.transfer.MigrationDriver;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+
+/** Makes the services that a node offers, and those that copy and compare data. */
+@Module
+final class ServicesModule {
+  private ServicesModule() {}
+
+  @Provides
+  @Singleton
+  static ClientAccess access(
+      NodeSettings settings, PrometheusMetrics metrics, WallClock clock, Timer timer) {
+    ClientList clients = new ClientList(settings.clients().listed(), settings.clients().file());
+    clients.follow(timer);
+    return new ClientAccess(
+        settings.chain().contract().toString(),
+        clients,
+        settings.clients().sharedNamespace(),
+        clock,
+        metrics);
+  }
+
+  @Provides
+  @Singleton
+  static AuthService auth(
+      NodeSettings settings,
+      WallClock clock,
+      Ticker ticker,
+      ClientAccess access,
+      ClusterTracker tracker) {
+    return new AuthService(tracker, access, settings.common().secretKey(), clock, ticker);
+  }
+
+  @Provides
+  @Singleton
+  static CoordinatorService coordinator(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      ClockCheck clockCheck,
+      ClientAccess access,
+      Timer timer,
+      ClusterTracker tracker,
+      ForwardingLinks replicas) {
+    return new CoordinatorService(
+        tracker, access, replicas, timer, clock, clockCheck, ticker, metrics);
+  }
+
+  @Provides
+  @Singleton
+  static DirectService direct(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      ClockCheck clockCheck,
+      ClientAccess access,
+      ClusterTracker tracker,
+      ForwardingLinks replicas,
+      CoordinatorService coordinator) {
+    return new DirectService(
+        tracker, access, replicas, coordinator::repair, clock, clockCheck, ticker, metrics);
+  }
+
+  @Provides
+  @Singleton
+  static DataRelay relay(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      DatabaseLinks database,
+      ClockCheck clockCheck,
+      Timer timer,
+      ClusterTracker tracker,
+      OwnOperator operator) {
+    TransferPace pace =
+        new TransferPace(
+            "tx",
+            () -> tracker.view().settings().migrationTxBytesPerSecond(),
+            ticker,
+            LockSupport::parkNanos,
+            metrics);
+    return new DataRelay(
+        tracker,
+        operator::slotIn,
+        database.bulk(),
+        pace,
+        clock,
+        clockCheck,
+        timeouts(TransferTimeouts.OF_SHARDS, timer, ticker),
+        ticker);
+  }
+
+  @Provides
+  @Singleton
+  static ReplicaService replica(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      DatabaseLinks database,
+      HeartbeatExchange heartbeats,
+      DataRelay relay,
+      ClusterTracker tracker,
+      ForwardingLinks replicas) {
+    Forwarder forwarder = new Forwarder(tracker, replicas, clock, metrics);
+    return new ReplicaService(
+        tracker, database.operations(), relay, forwarder, heartbeats::serve, clock, ticker);
+  }
+
+  @Provides
+  @Singleton
+  static ClusterService cluster(Lifecycle lifecycle, ClientAccess access, ClusterTracker tracker) {
+    ClusterService service = new ClusterService(tracker, access::isClient);
+    lifecycle.onDrain(
+        "event-streams",
+        _ -> {
+          service.close();
+          return true;
+        });
+    return service;
+  }
+
+  @Provides
+  @Singleton
+  static AntiEntropy antiEntropy(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      PeerId self,
+      Lifecycle lifecycle,
+      Timer timer,
+      ClusterTracker tracker,
+      ForwardingLinks replicas,
+      CoordinatorService coordinator) {
+    return lifecycle.closing(
+        "anti-entropy",
+        new AntiEntropy(
+            self,
+            tracker,
+            replicas,
+            coordinator::repair,
+            clock,
+            ticker,
+            LockSupport::parkNanos,
+            timeouts(AntiEntropy.TIMEOUT, timer, ticker),
+            metrics));
+  }
+
+  @Provides
+  @Singleton
+  static MigrationService migration(
+      NodeAdapters adapters,
+      Ticker ticker,
+      PeerId self,
+      Lifecycle lifecycle,
+      DatabaseLinks database,
+      ClockCheck clockCheck,
+      Timer timer,
+      RpcTransport transport,
+      ClusterContract contract,
+      ClusterTracker tracker,
+      DisputedNodes disputes,
+      OwnOperator operator) {
+    MigrationDriver driver =
+        new MigrationDriver(self, contract.signer().isPresent(), operator::slotIn, ShardSet.ALL);
+    MigrationService.Parts parts =
+        new MigrationService.Parts(
+            adapters,
+            transport,
+            tracker,
+            database.bulk(),
+            contract,
+            operator,
+            disputes,
+            clockCheck,
+            timeouts(TransferTimeouts.OF_SHARDS, timer, ticker));
+    return lifecycle.closing("migration", new MigrationService(driver, parts));
+  }
+
+  /** Returns what ends stalled streams by itself. */
+  private static TransferTimeouts timeouts(Duration timeout, Timer timer, Ticker ticker) {
+    TransferTimeouts timeouts = new TransferTimeouts(timeout, ticker);
+    timer.every(Duration.ofSeconds(1), timeouts::breakStalled);
+    return timeouts;
+  }
+}

@@ -1,0 +1,147 @@
+package network.wcn.app.node.server;
+
+import dagger.Module;
+import dagger.Provides;
+import javax.inject.Singleton;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.coordination.ForwardingLinks;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.rewards.RewardsPoller;
+import network.wcn.app.node.service.status.ClusterMetricsPage;
+import network.wcn.app.node.service.status.ClusterStatusPage;
+import network.wcn.app.node.service.status.MaintenanceReminder;
+import network.wcn.app.node.service.status.NodeHealth;
+import network.wcn.app.node.service.status.NodeMetricsService;
+import network.wcn.app.node.service.status.RegionGauges;
+import network.wcn.app.node.service.status.SharedSignerWarning;
+import network.wcn.app.node.service.status.StatusPage;
+import network.wcn.app.node.service.transfer.MigrationService;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.Isolation;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+
+/** Makes what shows a node's state: health, pages, gauges and warnings. */
+@Module
+final class StatusModule {
+  private StatusModule() {}
+
+  @Provides
+  @Singleton
+  static NodeHealth health(
+      NodeSettings settings,
+      PrometheusMetrics metrics,
+      Ticker ticker,
+      PeerId self,
+      Readiness readiness,
+      DatabaseLinks database,
+      ClusterTracker tracker,
+      ForwardingLinks replicas,
+      MigrationService migration) {
+    return new NodeHealth(
+        self,
+        tracker,
+        replicas,
+        database.unguardedOperations(),
+        readiness,
+        settings.viewMaxAge(),
+        new Isolation(settings.isolationGrace()),
+        () -> migration.progress().status(),
+        ticker,
+        metrics);
+  }
+
+  @Provides
+  @Singleton
+  static RewardsPoller rewards(
+      NodeAdapters adapters, NodeSettings settings, Ticker ticker, Lifecycle lifecycle) {
+    return lifecycle.closing(
+        "rewards", new RewardsPoller(settings.rewards(), adapters.incentives()::get, ticker));
+  }
+
+  @Provides
+  @Singleton
+  static MaintenanceReminder maintenance(
+      PrometheusMetrics metrics, Ticker ticker, ClusterTracker tracker) {
+    return new MaintenanceReminder(tracker, ticker, metrics);
+  }
+
+  @Provides
+  @Singleton
+  static StatusPage status(
+      PeerId self,
+      ClusterTracker tracker,
+      OwnOperator operator,
+      MigrationService migration,
+      MaintenanceReminder maintenance) {
+    return new StatusPage(self, operator::slotIn, tracker, migration::progress, maintenance);
+  }
+
+  @Provides
+  @Singleton
+  static ClusterMetricsPage clusterMetrics(
+      NodeSettings settings,
+      PrometheusMetrics metrics,
+      Ticker ticker,
+      PeerId self,
+      NodeInspector inspector,
+      ClusterTracker tracker) {
+    return new ClusterMetricsPage(
+        self, settings.common().primaryPort(), tracker, metrics, inspector, ticker);
+  }
+
+  @Provides
+  @Singleton
+  static ClusterStatusPage clusterStatus(
+      NodeInspector inspector,
+      ClusterTracker tracker,
+      StatusPage status,
+      ClusterMetricsPage clusterMetrics) {
+    return new ClusterStatusPage(status, tracker, inspector, clusterMetrics);
+  }
+
+  @Provides
+  @Singleton
+  static NodeMetricsService metricsService(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      NodeInspector inspector,
+      ClusterTracker tracker,
+      DisputedNodes disputes,
+      OwnOperator operator,
+      StatusPage status) {
+    return new NodeMetricsService(
+        tracker,
+        metrics,
+        inspector,
+        status,
+        () -> disputes.answer(tracker.view(), operator.idIn(tracker.view())),
+        clock);
+  }
+
+  @Provides
+  @Singleton
+  static SharedSignerWarning signerWarning(
+      PeerId self, NodeInspector inspector, ClusterTracker tracker, OwnOperator operator) {
+    return new SharedSignerWarning(self, tracker, operator::slotIn, inspector);
+  }
+
+  @Provides
+  @Singleton
+  static RegionGauges regionGauges(
+      PrometheusMetrics metrics, ClusterTracker tracker, OwnOperator operator, ClusterLinks links) {
+    return new RegionGauges(
+        tracker,
+        operator::slotIn,
+        slot -> links.operator(slot).isReachable() || links.isReachedByForwarder(slot),
+        metrics);
+  }
+}
