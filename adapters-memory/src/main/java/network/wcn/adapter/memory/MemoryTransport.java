@@ -54,7 +54,6 @@ public final class MemoryTransport implements RpcTransport {
     this.settings = settings;
     this.metrics = new TransportMetrics(settings.metrics(), false);
     this.memory = PeerMemory.divide(settings.waitingBytes());
-    memory.forEach(metrics::waitingBytes);
   }
 
   PeerMemory memory(PeerClass peerClass) {
@@ -82,6 +81,8 @@ public final class MemoryTransport implements RpcTransport {
   @Override
   public synchronized RpcServer serve(ServerSettings server, List<RpcService> services) {
     requireOpen();
+    // Not earlier: a transport that only dials must not replace the gauges of one that serves.
+    memory.forEach(metrics::waitingBytes);
     MemoryServer started = new MemoryServer(this, server, services);
     parts.put(started, started::close);
     return started;

@@ -1,0 +1,13 @@
+package network.wcn.app.server;
+
+import network.wcn.app.base.command.CommandShell;
+
+/** Starts the program {@code wcn-server}. */
+public final class Main {
+  private Main() {}
+
+  public static void main(String[] arguments) {
+    System.exit(
+        CommandShell.of(new ServerCommand()).setCommandName("wcn server").execute(arguments));
+  }
+}

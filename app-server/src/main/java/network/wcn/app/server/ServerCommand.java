@@ -1,0 +1,167 @@
+package network.wcn.app.server;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.command.SettingsOutput;
+import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.input.UserPath;
+import network.wcn.app.base.lifecycle.ServerProcess;
+import network.wcn.app.base.log.LogConfigurator;
+import network.wcn.app.db.shell.DatabaseCommand;
+import network.wcn.app.node.shell.NodeCommand;
+import network.wcn.app.server.machine.MachineDoctor;
+import network.wcn.app.server.machine.MachineFolder;
+import network.wcn.app.server.machine.MachineSettings;
+import network.wcn.app.server.wiring.MachineComponent;
+import network.wcn.app.voter.VoterCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** {@code wcn server}: runs a machine from its folder, and checks that. */
+@Command(
+    name = "server",
+    description = "Runs a machine's database, node and voter in one process.",
+    subcommands = {
+      ServerCommand.OfDatabase.class,
+      ServerCommand.OfNode.class,
+      ServerCommand.OfVoter.class
+    },
+    footer = {
+      "",
+      "Without a command it runs until a signal ends it.",
+      "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings, 86 locked down."
+    })
+public final class ServerCommand extends CommandGroup implements TopLevelCommand {
+  private final Map<String, String> environment;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "FOLDER",
+      scope = ScopeType.INHERIT,
+      description =
+          "The machine's folder, as wcn network writes it (default: /var/lib/wcn-server).")
+  private String directory = "/var/lib/wcn-server";
+
+  public ServerCommand() {
+    this(ProcessText.environment());
+  }
+
+  public ServerCommand(Map<String, String> environment) {
+    this.environment = Map.copyOf(environment);
+  }
+
+  private MachineFolder folder() {
+    return new MachineFolder(UserPath.parse(directory), environment);
+  }
+
+  @Override
+  public void run() {
+    MachineFolder folder = folder();
+    Map<String, String> ofProcess = folder.variables(MachineFolder.NODE);
+    LogConfigurator.useLevelsOf(new GivenVariables(ofProcess));
+    ServerProcess.run(
+        // If the file is missing, the settings say so, with what to do.
+        folder.has(MachineFolder.NODE) ? ofProcess : environment,
+        (lifecycle, readiness) ->
+            MachineComponent.of(MachineSettings.from(folder))
+                .machine()
+                .start(lifecycle, readiness));
+  }
+
+  @Command(name = "config", description = "Shows and checks the settings, without secrets.")
+  int config(@Mixin SettingsOutput output) {
+    return output.show(MachineSettings.read(folder()).files());
+  }
+
+  @Command(
+      name = "doctor",
+      description = {
+        "Checks machine, settings, ports, disk, voters and the way to other machines: OK, WARN or FAIL, and what to do.",
+        "Exit status 1 after a FAIL."
+      })
+  int doctor(@Mixin Output output) {
+    return MachineDoctor.examine(MachineSettings.read(folder())).show(output);
+  }
+
+  /** Runs a command of one of the three servers with that server's file in the folder. */
+  abstract static class OfOneServer implements Callable<Integer> {
+    private final List<String> arguments = new ArrayList<>();
+    private final String file;
+    private final Function<Map<String, String>, CommandGroup> command;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    OfOneServer(String file, Function<Map<String, String>, CommandGroup> command) {
+      this.file = file;
+      this.command = command;
+    }
+
+    @Override
+    public Integer call() {
+      ServerCommand server = (ServerCommand) spec.parent().userObject();
+      return CommandShell.of(command.apply(server.folder().variables(file)))
+          .setCommandName("wcn " + spec.name())
+          .setOut(spec.commandLine().getOut())
+          .setErr(spec.commandLine().getErr())
+          .execute(arguments.toArray(String[]::new));
+    }
+  }
+
+  /** Takes all further arguments, also {@code --dir} and {@code --help}, for the other command. */
+  static final class TakeAll implements IParameterPreprocessor {
+    @Override
+    @SuppressWarnings("JdkObsolete") // picocli's interface has a Stack.
+    public boolean preprocess(
+        Stack<String> rest, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
+      while (!rest.isEmpty()) {
+        ((OfOneServer) command.userObject()).arguments.add(rest.pop());
+      }
+      return false;
+    }
+  }
+
+  @Command(
+      name = "db",
+      preprocessor = TakeAll.class,
+      description = "Runs wcn db with the folder's settings, such as: db backup now.")
+  static final class OfDatabase extends OfOneServer {
+    OfDatabase() {
+      super(MachineFolder.DATABASE, DatabaseCommand::new);
+    }
+  }
+
+  @Command(
+      name = "node",
+      preprocessor = TakeAll.class,
+      description = "Runs wcn node with the folder's settings.")
+  static final class OfNode extends OfOneServer {
+    OfNode() {
+      super(MachineFolder.NODE, NodeCommand::new);
+    }
+  }
+
+  @Command(
+      name = "voter",
+      preprocessor = TakeAll.class,
+      description = "Runs wcn voter with the folder's settings.")
+  static final class OfVoter extends OfOneServer {
+    OfVoter() {
+      super(MachineFolder.VOTER, VoterCommand::new);
+    }
+  }
+}

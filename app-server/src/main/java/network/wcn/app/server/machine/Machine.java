@@ -1,0 +1,131 @@
+package network.wcn.app.server.machine;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.adapter.raft.RaftClusterContract;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.ServedPorts;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.node.server.NodeServer;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.voter.VoterServer;
+import network.wcn.app.voter.VoterSettings;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.storage.StoreException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a machine's voter, database and node in one process. They start in this order, since the
+ * node needs the others, and stop in the reverse one.
+ */
+public final class Machine {
+  private static final Logger log = LoggerFactory.getLogger(Machine.class);
+  private static final Duration VIEW_RETRY_PAUSE = Duration.ofMillis(500);
+  private static final Duration VOTERS_SAVE_INTERVAL = Duration.ofSeconds(5);
+
+  private final MachineSettings settings;
+  private final DatabaseServer databaseServer;
+  private final NodeAdapters nodeAdapters;
+  private final Part database = new Part("database");
+  private final Part node = new Part("node");
+
+  public Machine(MachineSettings settings, DatabaseServer database, NodeAdapters node) {
+    this.settings = settings;
+    this.databaseServer = database;
+    this.nodeAdapters = node;
+  }
+
+  /**
+   * Starts the servers. Blocks until the network's view can be read, which takes other machines, or
+   * until {@code lifecycle} has ended.
+   *
+   * @throws StartException if a directory or a port cannot be used
+   */
+  public void start(Lifecycle lifecycle, Readiness readiness) {
+    createDataDirectory();
+    Optional<VoterSupervisor> voter = settings.voter().map(this::supervisor);
+    new MachinePages(readiness, database, node, () -> voter.map(VoterSupervisor::current))
+        .open(new ServedPorts(lifecycle), settings.node());
+    // The node closes these two itself, but they are used before it starts.
+    lifecycle.onClose("node's transport", nodeAdapters.transports().get());
+    ClusterContract contract = nodeAdapters.contracts().get();
+    lifecycle.onClose("contract", contract);
+
+    voter.ifPresent(supervisor -> lifecycle.onClose("voter", supervisor));
+    lifecycle.onClose("database", database.lifecycle::shutDown);
+    lifecycle.onClose("node", node.lifecycle::shutDown);
+    voter.ifPresent(VoterSupervisor::start);
+    database.start(databaseServer::start);
+    if (contract instanceof RaftClusterContract group) {
+      rememberVoters(group);
+    }
+    if (awaitView(contract)) {
+      node.start(new NodeServer(nodeAdapters)::start);
+      log.atInfo().addKeyValue("folder", settings.folder().path()).log("The machine runs");
+    }
+  }
+
+  private void createDataDirectory() {
+    Path data = settings.folder().data();
+    try {
+      if (!Files.isDirectory(data)) {
+        Files.createDirectory(data);
+      }
+    } catch (IOException e) {
+      throw new StartException("Failed to create " + data + ": " + InputException.describe(e));
+    }
+  }
+
+  private VoterSupervisor supervisor(VoterSettings voter) {
+    try {
+      return new VoterSupervisor(
+          new VoterServer(new FoundingGuard(settings, nodeAdapters).guard(voter)));
+    } catch (StoreException fault) {
+      throw new StartException(
+          "Failed to open the database in " + settings.database().storage().directory(), fault);
+    }
+  }
+
+  private void rememberVoters(RaftClusterContract group) {
+    KnownVoters known = new KnownVoters(settings.folder().data().resolve("voters"), group);
+    known.load();
+    Thread.ofPlatform()
+        .name("known-voters")
+        .daemon()
+        .start(() -> {
+          while (!node.lifecycle.awaitClosed(VOTERS_SAVE_INTERVAL)) {
+            known.save();
+          }
+        });
+  }
+
+  /**
+   * Returns false if the machine is stopped before. A separate node ends without a view; here that
+   * would end the voter, for which the other machines wait.
+   */
+  private boolean awaitView(ClusterContract contract) {
+    String logged = "";
+    do {
+      try {
+        BigInteger _ = contract.version();
+        return true;
+      } catch (ChainException e) {
+        String reason = String.valueOf(e.getMessage());
+        if (!reason.equals(logged)) {
+          log.atInfo().addKeyValue("reason", reason).log("The node waits for the network's view");
+          logged = reason;
+        }
+      }
+    } while (!node.lifecycle.awaitClosed(VIEW_RETRY_PAUSE));
+    return false;
+  }
+}

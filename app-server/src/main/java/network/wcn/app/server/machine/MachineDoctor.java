@@ -1,0 +1,64 @@
+package network.wcn.app.server.machine;
+
+import java.util.Map;
+import network.wcn.app.base.doctor.Checkup;
+import network.wcn.app.base.doctor.MachineChecks;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.lifecycle.CommonSettings;
+import network.wcn.app.db.shell.Doctor;
+import network.wcn.app.node.service.status.NodeDoctor;
+import network.wcn.app.node.wiring.NodeComponent;
+import network.wcn.app.voter.VoterDoctor;
+import network.wcn.app.voter.VoterSettings;
+
+/** Finds problems for {@code wcn server doctor}, with the checks of the three servers. */
+public final class MachineDoctor {
+  private static final int CORES = 2;
+  private static final int MEMORY_GIGABYTES = 2;
+
+  private MachineDoctor() {}
+
+  public static Checkup examine(MachineSettings settings) {
+    Checkup checkup = new Checkup();
+    MachineChecks machine = new MachineChecks(checkup);
+    machine.machine(CORES, MEMORY_GIGABYTES);
+    boolean areRight = true;
+    for (Map.Entry<String, Environment> file : settings.files().entrySet()) {
+      Checkup ofFile = new Checkup();
+      areRight &= new MachineChecks(ofFile).settings(file.getValue());
+      ofFile
+          .findings()
+          .forEach(found ->
+              checkup.add(
+                  file.getKey() + ", " + found.requirement(), found.verdict(), found.found(), ""));
+    }
+    if (!areRight) {
+      return checkup;
+    }
+    CommonSettings node = settings.node().common();
+    CommonSettings database = settings.database().common();
+    boolean isRunning =
+        machine.ports(
+            node.metricsPort(),
+            node.primaryPort(),
+            node.secondaryPort(),
+            database.primaryPort(),
+            database.secondaryPort());
+    checkup.addAll(Doctor.examineStorage(settings.database()));
+    // The other checks need the database, and mostly this machine's voter.
+    checkup.recommend(
+        "server",
+        isRunning,
+        isRunning ? "runs" : "does not run",
+        "start it, and the ways to the other machines are checked, too");
+    if (isRunning) {
+      settings
+          .voter()
+          .flatMap(VoterSettings::config)
+          .map(VoterDoctor::examineGroup)
+          .ifPresent(checkup::addAll);
+      new NodeDoctor(NodeComponent.of(settings.node())).examine(checkup, true);
+    }
+    return checkup;
+  }
+}

@@ -1,0 +1,49 @@
+package network.wcn.app.server.machine;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.app.db.DatabaseSettings;
+
+/**
+ * The folder of a machine: a file of settings for each of its servers, and their data.
+ *
+ * @param environment of the process; it overrides every file
+ */
+public record MachineFolder(Path path, Map<String, String> environment) {
+  public static final String DATABASE = DatabaseSettings.FILE;
+  public static final String NODE = "node.env";
+
+  /** Only machines that vote have it. */
+  public static final String VOTER = "voter.env";
+
+  public MachineFolder {
+    environment = Map.copyOf(environment);
+  }
+
+  public boolean has(String file) {
+    return Files.exists(path.resolve(file));
+  }
+
+  /** Returns where the servers keep their data, unless their settings name other places. */
+  Path data() {
+    return path.resolve("data");
+  }
+
+  /** Returns the variables with which a server reads one of the files. */
+  public Map<String, String> variables(String file) {
+    return GivenVariables.ofFolder(environment, path, file);
+  }
+
+  /**
+   * Reads one of the files; {@code defaults} count for what neither it nor the environment sets.
+   */
+  Environment open(String file, Map<String, String> defaults) {
+    Map<String, String> variables = variables(file);
+    GivenVariables given = new GivenVariables(variables);
+    defaults.forEach((name, value) -> variables.put(name, given.text(name).orElse(value)));
+    return new Environment(variables);
+  }
+}

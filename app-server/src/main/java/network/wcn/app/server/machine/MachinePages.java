@@ -1,0 +1,84 @@
+package network.wcn.app.server.machine;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import network.wcn.app.base.http.HealthRoutes;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.base.lifecycle.ServedPorts;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.base.metrics.SystemGauges;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.service.status.HttpPages;
+import network.wcn.port.time.Ticker;
+
+/**
+ * The one HTTP port of a machine: health and metrics of all its servers, and the node's pages.
+ *
+ * <p>A voter without a majority does not make the machine unready. Its node goes on serving, and a
+ * load balancer would drop all machines at once.
+ */
+final class MachinePages {
+  private static final String READY = "/health/ready";
+
+  private final PrometheusMetrics ofProcess = new PrometheusMetrics(Ticker.system());
+  private final Readiness readiness;
+  private final Part database;
+  private final Part node;
+  private final Supplier<Optional<Part>> voter;
+
+  MachinePages(Readiness readiness, Part database, Part node, Supplier<Optional<Part>> voter) {
+    this.readiness = readiness;
+    this.database = database;
+    this.node = node;
+    this.voter = voter;
+  }
+
+  void open(ServedPorts ports, NodeSettings settings) {
+    SystemGauges.register(ofProcess);
+    readiness.include(database.readiness);
+    readiness.include(node.readiness);
+    Map<String, Supplier<HttpReply>> routes =
+        HealthRoutes.of(
+            ofProcess, readiness, () -> parts().values().stream().allMatch(Part::isLive));
+    routes.put(READY, this::ready);
+    routes.put("/metrics", this::metrics);
+    ports.openHttp(
+        settings.common().metricsPort(), routes, HttpPages.localPaths(settings), this::otherPage);
+  }
+
+  /** Returns the servers by their names in labels and paths. */
+  private Map<String, Part> parts() {
+    Map<String, Part> parts = new TreeMap<>(Map.of("db", database, "node", node));
+    voter.get().ifPresent(part -> parts.put("voter", part));
+    return parts;
+  }
+
+  private HttpReply ready() {
+    readiness.note(
+        "voter",
+        voter
+            .get()
+            .flatMap(part -> part.readiness.reasons().stream().findFirst())
+            .map(Unready::text));
+    return readiness.reply();
+  }
+
+  private HttpReply metrics() {
+    MergedMetrics merged = new MergedMetrics(ofProcess.text());
+    parts().forEach((name, part) -> merged.add(name, part.metrics()));
+    return HttpReply.text(200, merged.text());
+  }
+
+  private Optional<Supplier<HttpReply>> otherPage(String path) {
+    if (path.startsWith(READY + "/")) {
+      return Optional.ofNullable(parts().get(path.substring(READY.length() + 1)))
+          .map(part -> part.readiness::reply);
+    }
+    boolean hasNodeStarted = node.page(READY).isPresent();
+    return hasNodeStarted ? node.page(path) : Optional.of(HttpPages::starting);
+  }
+}

@@ -1,0 +1,142 @@
+package network.wcn.app.server.machine;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.base.environment.ConfigurationException;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.Problem;
+import network.wcn.app.base.lifecycle.CommonSettings;
+import network.wcn.app.db.DatabaseSettings;
+import network.wcn.app.node.NodeSettings;
+import network.wcn.app.voter.VoterSettings;
+
+/**
+ * The settings of a machine's servers.
+ *
+ * @param files what was read, by the name of each file, with its problems
+ */
+public record MachineSettings(
+    MachineFolder folder,
+    DatabaseSettings database,
+    NodeSettings node,
+    Optional<VoterSettings> voter,
+    Map<String, Environment> files) {
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** Each server needs a value of its own, so one for the whole process is a mistake. */
+  private static final List<String> OF_ONE_SERVER =
+      List.of(
+          "SECRET_KEY", "SECRET_KEY_FILE", "PRIMARY_RPC_SERVER_PORT", "SECONDARY_RPC_SERVER_PORT");
+
+  /**
+   * Returns the settings in {@code folder}.
+   *
+   * @throws ConfigurationException with everything that is wrong
+   */
+  public static MachineSettings from(MachineFolder folder) {
+    MachineSettings settings = read(folder);
+    List<Problem> problems = new ArrayList<>();
+    settings.files.forEach(
+        (file, in) -> in.problems().forEach(problem -> problems.add(inFile(file, problem))));
+    if (!problems.isEmpty()) {
+      throw new ConfigurationException(problems);
+    }
+    settings.files.values().forEach(in -> in.finishAndWarn(settings));
+    return settings;
+  }
+
+  /**
+   * Returns {@code problem} so that it names its file, since the files have variables in common.
+   */
+  static Problem inFile(String file, Problem problem) {
+    return problem.variable().contains(file)
+        ? problem
+        : new Problem(problem.variable() + " (" + file + ")", problem.given(), problem.expected());
+  }
+
+  /**
+   * Reads the settings; problems are noted in {@link #files}.
+   *
+   * @throws ConfigurationException if this is no machine's folder, or the environment has a
+   *     variable that only one server may have
+   */
+  public static MachineSettings read(MachineFolder folder) {
+    requireUsable(folder);
+    Map<String, Environment> files = new LinkedHashMap<>();
+    Environment ofDatabase = folder.open(MachineFolder.DATABASE, databaseDefaults());
+    files.put(MachineFolder.DATABASE, ofDatabase);
+    DatabaseSettings database = DatabaseSettings.read(ofDatabase);
+    Environment ofNode = folder.open(MachineFolder.NODE, Map.of());
+    files.put(MachineFolder.NODE, ofNode);
+    NodeSettings node = NodeSettings.read(ofNode);
+    if (ofDatabase.problems().isEmpty() && ofNode.problems().isEmpty()) {
+      requireOwnDatabase(ofNode, node.database(), database.common());
+    }
+    Optional<VoterSettings> voter = Optional.empty();
+    if (folder.has(MachineFolder.VOTER)) {
+      Environment ofVoter = folder.open(MachineFolder.VOTER, Map.of());
+      files.put(MachineFolder.VOTER, ofVoter);
+      voter = Optional.of(VoterSettings.read(ofVoter));
+    }
+    return new MachineSettings(folder, database, node, voter, Collections.unmodifiableMap(files));
+  }
+
+  private static void requireUsable(MachineFolder folder) {
+    List<Problem> problems = new ArrayList<>();
+    if (!folder.has(MachineFolder.DATABASE) || !folder.has(MachineFolder.NODE)) {
+      problems.add(
+          new Problem(
+              "--dir " + folder.path(),
+              "has no db.env and node.env that %s can read"
+                  .formatted(System.getProperty("user.name")),
+              "the folder of one machine, as wcn network init writes it"));
+    }
+    folder.environment().keySet().stream()
+        .filter(name -> OF_ONE_SERVER.contains(name.toUpperCase(Locale.ROOT)))
+        .sorted()
+        .forEach(name ->
+            problems.add(
+                new Problem(
+                    name,
+                    "is set in the environment, for all servers at once",
+                    "it in the folder's files only")));
+    if (!problems.isEmpty()) {
+      throw new ConfigurationException(problems);
+    }
+  }
+
+  private static void requireOwnDatabase(
+      Environment in, NodeSettings.Database named, CommonSettings own) {
+    requireEqual(in, "DATABASE_PEER_ID", named.peerId(), own.secretKey().peerId());
+    requireEqual(in, "DATABASE_PRIMARY_RPC_SERVER_PORT", named.primaryPort(), own.primaryPort());
+    requireEqual(
+        in, "DATABASE_SECONDARY_RPC_SERVER_PORT", named.secondaryPort(), own.secondaryPort());
+  }
+
+  private static <T> void requireEqual(Environment in, String name, T given, T expected) {
+    if (!given.equals(expected)) {
+      in.problem(name, "is not that of the database in db.env", expected.toString());
+    }
+  }
+
+  /**
+   * The database shares the machine's memory, and serves the node on the node's event loops. Its
+   * own loop serves only commands.
+   */
+  private static Map<String, String> databaseDefaults() {
+    long memory =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    long cacheBytes = Math.clamp(memory / 16, 64 * MEBIBYTE, 4096 * MEBIBYTE);
+    return Map.of(
+        "EVENT_LOOPS", "1",
+        "ROCKSDB_BLOCK_CACHE_SIZE", Long.toString(cacheBytes),
+        "ROCKSDB_WRITE_BUFFER_SIZE", Long.toString(16 * MEBIBYTE));
+  }
+}

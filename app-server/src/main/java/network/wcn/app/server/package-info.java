@@ -1,0 +1,7 @@
+/**
+ * The command {@code wcn server}, which runs a machine's database, node and voter in one process.
+ */
+@NullMarked
+package network.wcn.app.server;
+
+import org.jspecify.annotations.NullMarked;

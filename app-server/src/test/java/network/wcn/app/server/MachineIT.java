@@ -1,0 +1,158 @@
+package network.wcn.app.server;
+
+import static network.wcn.app.server.MachineFolders.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import network.wcn.adapter.raft.VoterLink;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.metrics.PrometheusText;
+import network.wcn.app.db.shell.DatabaseCommand;
+import network.wcn.app.server.machine.MachineFolder;
+import network.wcn.app.server.machine.MachineSettings;
+import network.wcn.app.server.wiring.MachineComponent;
+import network.wcn.port.time.Ticker;
+import network.wcn.tck.cluster.TestAccount;
+import network.wcn.tck.process.CommandRun;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three machines in this JVM, which found their network. */
+@Timeout(180)
+class MachineIT {
+  @TempDir private static Path home;
+
+  private static final List<Lifecycle> RUNNING = new ArrayList<>();
+
+  @SuppressWarnings("NullAway.Init")
+  private static MachineFolders machines;
+
+  @BeforeAll
+  static void found() throws IOException {
+    machines = new MachineFolders(home);
+    start(2);
+    start(0);
+    await(() ->
+        machines
+            .voterStatus(0)
+            .filter(status ->
+                status.standing().reason().endsWith("waits for " + machines.voter(1).hostAndPort()))
+            .isPresent());
+    assertEquals(
+        "{\"ready\":false,\"reasons\":[\"starting\"]",
+        machines.text(0, "/health/ready").replaceFirst("].*", "]"));
+    start(1);
+    await(() -> IntStream.range(0, MachineFolders.COUNT).allMatch(machines::isReady));
+  }
+
+  private static void start(int number) {
+    Readiness readiness = new Readiness();
+    Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
+    RUNNING.add(lifecycle);
+    MachineSettings settings =
+        MachineSettings.from(new MachineFolder(machines.folder(number), Map.of()));
+    Thread.ofPlatform()
+        .start(() -> {
+          MachineComponent.of(settings).machine().start(lifecycle, readiness);
+          lifecycle.serving();
+        });
+  }
+
+  @AfterAll
+  static void stop() {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      RUNNING.forEach(lifecycle -> threads.execute(lifecycle::shutDown));
+    }
+  }
+
+  @Test
+  void aValueIsStoredThroughCallsInMemory() {
+    machines.set(0, "greeting", "hello");
+
+    assertEquals(Optional.of("hello"), machines.get(1, "greeting"));
+    PrometheusText metrics = new PrometheusText(machines.text(0, "/metrics"));
+    assertTrue(
+        metrics
+                .values("futures_finished_count", "server", "db", "server_name", "primary_memory")
+                .sum()
+            > 0);
+    assertEquals(
+        0,
+        metrics
+            .values(
+                "futures_finished_count", "server", "db", "server_name", "primary", "rpc", "Set")
+            .sum());
+  }
+
+  @Test
+  void onePortShowsAllServersAndTheProcessOnce() {
+    String text = machines.text(0, "/metrics");
+    PrometheusText metrics = new PrometheusText(text);
+    List<String> names =
+        text.lines()
+            .filter(line -> !line.isEmpty())
+            .map(line -> line.substring(0, line.lastIndexOf(' ')))
+            .toList();
+
+    assertEquals(names.size(), Set.copyOf(names).size(), "Prometheus refuses what appears twice");
+    for (String name :
+        List.of(
+            "wcn_ready",
+            "wcn_process_cpu_seconds",
+            "wcn_db_version",
+            "wcn_node_version",
+            "wcn_raft_quorum")) {
+      assertEquals(1, metrics.values(name).count(), name);
+    }
+    for (String path :
+        List.of("/health/live", "/health/ready/db", "/status", "/status.html", "/log")) {
+      assertEquals(200, machines.page(0, path).orElseThrow().status(), path);
+    }
+    assertEquals(404, machines.page(0, "/health/ready/other").orElseThrow().status());
+  }
+
+  @Test
+  void theOwnerOfTheGenesisOwnsTheNetwork() {
+    assertEquals(TestAccount.OWNER.id(), VoterLink.exportOf(machines.voter(1)).view().owner());
+  }
+
+  @Test
+  void commandsOfTheDatabaseTakeTheFolder() {
+    CommandRun backup = machines.command(1, "db", "backup", "now");
+    CommandRun list =
+        CommandRun.of(
+            _ -> CommandShell.of(new DatabaseCommand(Map.of())),
+            "",
+            "backup",
+            "list",
+            "--dir",
+            machines.folder(1).toString());
+
+    assertEquals(0, backup.status(), backup.told());
+    assertTrue(list.out().contains(".dump"), list.told());
+  }
+
+  @Test
+  void theDoctorAsksVotersAndDatabase() {
+    CommandRun doctor = machines.command(0, "doctor");
+
+    assertEquals(0, doctor.status(), doctor.told());
+    assertTrue(doctor.out().contains("OK    majority"), doctor.told());
+    assertTrue(doctor.out().contains("OK    database:"), doctor.told());
+  }
+}
