@@ -208,3 +208,22 @@ tests:
           - exp_labels: {instance: node, region: us}
             exp_annotations:
               summary: node reaches no operator in the region us. See wcn status.
+
+  - name: a machine of wcn server is an operator, whatever its voter says
+    interval: 1m
+    input_series:
+      - {series: 'wcn_db_version{instance="m",server="db"}', values: "1x60"}
+      - {series: 'wcn_node_version{instance="m",server="node"}', values: "1x60"}
+      - {series: 'wcn_raft_members{instance="m",server="voter"}', values: "3x60"}
+      - {series: 'wcn_raft_quorum{instance="m",server="voter"}', values: "0x60"}
+      - {series: 'wcn_ready{instance="m"}', values: "1x29 0x30"}
+    promql_expr_test:
+      - {expr: "wcn:up", eval_time: 29m, exp_samples: [{labels: "wcn:up", value: 1}]}
+      - {expr: "wcn:up", eval_time: 30m, exp_samples: [{labels: "wcn:up", value: 0}]}
+    alert_rule_test:
+      - alertname: WcnVoterWithoutMajority
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {instance: m, server: voter}
+            exp_annotations:
+              summary: "m has no majority behind it. While all voters say so, the view cannot change. See wcn voter doctor."
