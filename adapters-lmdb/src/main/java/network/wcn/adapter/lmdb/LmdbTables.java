@@ -22,6 +22,7 @@ import org.lmdbjava.Dbi;
 import org.lmdbjava.DbiFlags;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
+import org.lmdbjava.LmdbNativeException;
 import org.lmdbjava.Txn;
 
 /**
@@ -32,6 +33,9 @@ import org.lmdbjava.Txn;
 final class LmdbTables implements AutoCloseable {
   /** LMDB's limit of a key, as it is compiled. */
   static final int MAX_KEY_BYTES = 511;
+
+  private static final int ENOMEM = 12;
+  private static final long MIN_SPARE_BYTES = 256L << 20;
 
   /** A key that no record has: theirs begin with a position of eight bytes. */
   private static final byte[] PROBE = {0};
@@ -97,11 +101,21 @@ final class LmdbTables implements AutoCloseable {
       Path directory, LmdbSettings settings, EnvFlags... more) {
     Set<EnvFlags> flags = EnumSet.of(EnvFlags.MDB_NOTLS, EnvFlags.MDB_NORDAHEAD);
     flags.addAll(Arrays.asList(more));
-    return Env.create()
-        .setMapSize(settings.mapBytes() + 2 * directory.resolve("data.mdb").toFile().length())
-        .setMaxDbs(2 * RowTable.values().length)
-        .setMaxReaders(settings.readers())
-        .open(directory.toFile(), flags.toArray(EnvFlags[]::new));
+    long fileBytes = directory.resolve("data.mdb").toFile().length();
+    // Some kernels for ARM give a process only 512 GiB of addresses, and "ulimit -v" may give less.
+    for (long spareBytes = settings.mapBytes(); ; spareBytes /= 4) {
+      try {
+        return Env.create()
+            .setMapSize(spareBytes + 2 * fileBytes)
+            .setMaxDbs(2 * RowTable.values().length)
+            .setMaxReaders(settings.readers())
+            .open(directory.toFile(), flags.toArray(EnvFlags[]::new));
+      } catch (LmdbNativeException e) {
+        if (e.getResultCode() != ENOMEM || spareBytes <= MIN_SPARE_BYTES) {
+          throw e;
+        }
+      }
+    }
   }
 
   Env<ByteBuffer> env() {

@@ -63,6 +63,18 @@ final class MapGrowthTest {
   }
 
   @Test
+  void aMapThatIsLargerThanTheAddressSpaceIsMadeSmaller() {
+    LmdbSettings tooLarge = new LmdbSettings(16, 0, 1L << 60);
+    try (LmdbRecordStore store = open(tooLarge)) {
+      write(store, 0, BATCH);
+    }
+
+    try (LmdbRecordStore store = open(tooLarge)) {
+      checkFirst(store, BATCH);
+    }
+  }
+
+  @Test
   void everythingIsWrittenAndReadThoughTheMapWasFull() {
     int written = 0;
     int openings = 0;
