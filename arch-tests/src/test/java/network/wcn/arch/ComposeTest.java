@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Variable;
-import network.wcn.app.db.DatabaseSettings;
-import network.wcn.app.node.NodeSettings;
+import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.node.settings.NodeSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

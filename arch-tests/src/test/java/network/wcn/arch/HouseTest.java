@@ -171,13 +171,7 @@ class HouseTest {
 
   @Test
   void packagesFormNoCycle() {
-    HouseRules.hasNoCycles(
-            "network.wcn",
-            "network.wcn.cli.Main",
-            "network.wcn.app.db.Main",
-            "network.wcn.app.node.Main",
-            "network.wcn.app.oracle.Main")
-        .check(HOUSE);
+    HouseRules.hasNoCycles("network.wcn", "network.wcn.app.oracle.Main").check(HOUSE);
   }
 
   @Test

@@ -12,7 +12,7 @@ import network.wcn.bench.deprecated.StorageBenchCommand;
 import network.wcn.bench.load.Callers;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.bench.load.ServerLinks;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientConfig;
 import network.wcn.devnet.Devnet;
 import network.wcn.devnet.DevnetFile;

@@ -16,7 +16,7 @@ import network.wcn.bench.load.LoadClient;
 import network.wcn.bench.load.LoadSettings;
 import network.wcn.bench.load.LoadStatistics;
 import network.wcn.bench.load.OperationKind;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.devnet.CallerRegions;
 import network.wcn.devnet.DevnetFile;
 import network.wcn.devnet.PhysicalLimit;

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.bench.load.JavaClient;
 import network.wcn.bench.load.LoadClient;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
 import network.wcn.client.OperationException;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.cli.Main;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientNode;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;

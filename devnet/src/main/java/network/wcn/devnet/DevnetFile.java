@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Labels;
@@ -43,7 +43,8 @@ public record DevnetFile(
     int memoryMib,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Incentives incentives,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer replicas,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> apps) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> apps) {
   /** The file's name in a network's directory. */
   public static final String NAME = "devnet.json";
 
@@ -261,8 +262,10 @@ public record DevnetFile(
 
   /** Returns this file with these apps too. */
   DevnetFile withApps(List<ServerName> more) {
-    List<String> all = Stream.concat(apps.stream(), more.stream().map(ServerName::toString)).distinct().toList();
-    return new DevnetFile(chain, encryptionKey, client, operators, memoryMib, incentives, replicas, all);
+    List<String> all =
+        Stream.concat(apps.stream(), more.stream().map(ServerName::toString)).distinct().toList();
+    return new DevnetFile(
+        chain, encryptionKey, client, operators, memoryMib, incentives, replicas, all);
   }
 
   Optional<Incentives> findIncentives() {
@@ -270,7 +273,8 @@ public record DevnetFile(
   }
 
   DevnetFile withIncentives(Incentives other) {
-    return new DevnetFile(chain, encryptionKey, client, operators, memoryMib, other, replicas, apps);
+    return new DevnetFile(
+        chain, encryptionKey, client, operators, memoryMib, other, replicas, apps);
   }
 
   /**
@@ -334,7 +338,8 @@ public record DevnetFile(
   }
 
   public NamedServer find(ServerName name) {
-    return Stream.of(servers(), infrastructure(), oracle().stream().toList(), new DevnetApps(this).servers())
+    return Stream.of(
+            servers(), infrastructure(), oracle().stream().toList(), new DevnetApps(this).servers())
         .flatMap(List::stream)
         .filter(server -> server.name().equals(name))
         .findFirst()

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.cli.SecretFile;
+import network.wcn.cli.file.SecretFile;
 
 /** Reads and writes the files by which commands find a devnet's servers. */
 record NetworkDirectory(Path directory) {

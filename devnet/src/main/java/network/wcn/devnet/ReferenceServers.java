@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 
 /**
  * The file {@code reference.json}: which servers of a devnet run the reference's programs.

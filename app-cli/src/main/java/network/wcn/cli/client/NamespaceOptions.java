@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.input.TypedAddress;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.cli.key.KeyText;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;

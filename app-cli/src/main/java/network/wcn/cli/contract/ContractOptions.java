@@ -14,7 +14,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.environment.SettingType;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.cli.wiring.ChainAccess;
 import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.identity.ClusterKey;

@@ -5,7 +5,7 @@ import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.WrongValueException;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
 

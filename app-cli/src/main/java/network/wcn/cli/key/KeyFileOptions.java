@@ -2,7 +2,7 @@ package network.wcn.cli.key;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import network.wcn.cli.SecretFile;
+import network.wcn.cli.file.SecretFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -2,6 +2,7 @@ package network.wcn.app.db;
 
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.ServerProcess;
+import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.app.db.wiring.DatabaseComponent;
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.node.server.NodeServer;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.node.shell.NodeCommand;
 import network.wcn.app.node.wiring.NodeComponent;
 import network.wcn.app.oracle.shell.OracleCommand;

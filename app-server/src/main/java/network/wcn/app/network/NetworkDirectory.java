@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.cli.setup.SecretFolder;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;

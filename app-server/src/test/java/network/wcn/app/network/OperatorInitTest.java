@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import network.wcn.adapter.evm.ChainSigner;
-import network.wcn.app.db.DatabaseSettings;
-import network.wcn.app.node.NodeSettings;
+import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.node.settings.NodeSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import network.wcn.adapter.quic.QuicStack;
 import network.wcn.adapter.quic.netty.NettyStack;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientNode;
 import network.wcn.wire.handshake.IssuedCertificate;
 import network.wcn.wire.identity.SecretKey;

@@ -10,7 +10,7 @@ import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.input.UserPath;
-import network.wcn.app.db.DatabaseSettings;
+import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.port.storage.engine.StoreDirectory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;

@@ -13,10 +13,10 @@ import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.lifecycle.CommonSettings;
-import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.db.backup.BackupSettings;
 import network.wcn.app.db.backup.DumpDirectory;
 import network.wcn.app.db.backup.DumpException;
+import network.wcn.app.db.settings.DatabaseSettings;
 
 /**
  * Checks whether a machine is good enough for a database: 8 cores, 16 GB, 200 GB of fast disk.

@@ -5,8 +5,8 @@ import dagger.Component;
 import jakarta.inject.Singleton;
 import network.wcn.app.base.wiring.ServerModule;
 import network.wcn.app.base.wiring.TransportExtension;
-import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.db.settings.DatabaseSettings;
 
 /** Builds the database server from its settings (dependency injection with Dagger). */
 @Singleton

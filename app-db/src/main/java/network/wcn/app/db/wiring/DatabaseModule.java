@@ -5,8 +5,8 @@ import dagger.Provides;
 import jakarta.inject.Singleton;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.DatabaseSettings;
 import network.wcn.app.db.service.ConfirmedClock;
+import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.time.WallClock;
 

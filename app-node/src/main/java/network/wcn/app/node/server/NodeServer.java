@@ -8,7 +8,6 @@ import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
-import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.coordination.CoordinatorService;
 import network.wcn.app.node.service.coordination.ReplicaService;
@@ -18,6 +17,7 @@ import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.status.HttpPages;
 import network.wcn.app.node.service.transfer.MigrationService;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.membership.NodeOwners;
 import network.wcn.port.rpc.RpcTransport;
 

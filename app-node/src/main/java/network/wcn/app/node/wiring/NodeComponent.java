@@ -5,8 +5,8 @@ import dagger.Component;
 import jakarta.inject.Singleton;
 import network.wcn.app.base.wiring.ServerModule;
 import network.wcn.app.base.wiring.TransportExtension;
-import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.settings.NodeSettings;
 
 /** Makes a node's adapters as its settings say (dependency injection with Dagger). */
 @Singleton

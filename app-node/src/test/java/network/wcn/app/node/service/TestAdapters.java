@@ -2,7 +2,7 @@ package network.wcn.app.node.service;
 
 import jakarta.inject.Provider;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.GivenVariables;
-import network.wcn.app.db.DatabaseSettings;
+import network.wcn.app.db.settings.DatabaseSettings;
 
 /**
  * The folder of a machine: a file of settings for each of its servers, and their data.

@@ -11,8 +11,8 @@ import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
-import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.service.status.HttpPages;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.port.time.Ticker;
 
 /**

@@ -13,8 +13,8 @@ import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.lifecycle.CommonSettings;
-import network.wcn.app.db.DatabaseSettings;
-import network.wcn.app.node.NodeSettings;
+import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.voter.VoterSettings;
 
 /**

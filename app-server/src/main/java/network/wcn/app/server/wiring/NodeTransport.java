@@ -1,7 +1,7 @@
 package network.wcn.app.server.wiring;
 
 import java.util.List;
-import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;

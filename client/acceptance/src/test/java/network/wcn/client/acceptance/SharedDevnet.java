@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import network.wcn.cli.Main;
-import network.wcn.cli.NetworkFile;
+import network.wcn.cli.file.NetworkFile;
 import network.wcn.devnet.DevnetFile;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.port.storage.engine.FileTree;

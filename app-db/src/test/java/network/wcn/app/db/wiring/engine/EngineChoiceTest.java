@@ -13,7 +13,7 @@ import network.wcn.adapter.lmdb.LmdbStoreEngine;
 import network.wcn.adapter.rocksdb.RocksStoreEngine;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Environment;
-import network.wcn.app.db.StorageSettings;
+import network.wcn.app.db.settings.StorageSettings;
 import network.wcn.domain.InvariantException;
 import network.wcn.port.backup.EngineSettings;
 import network.wcn.port.backup.StoreEngine;

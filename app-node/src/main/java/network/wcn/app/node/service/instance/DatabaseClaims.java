@@ -3,7 +3,7 @@ package network.wcn.app.node.service.instance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import network.wcn.app.node.NodeSettings;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.OperatorId;

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import network.wcn.app.base.http.HttpReply;
-import network.wcn.app.node.RewardsSettings;
+import network.wcn.app.node.settings.RewardsSettings;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.domain.identity.OperatorId;

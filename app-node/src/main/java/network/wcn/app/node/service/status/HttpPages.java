@@ -11,9 +11,9 @@ import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.node.NodeSettings;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.rewards.RewardsPoller;
+import network.wcn.app.node.settings.NodeSettings;
 
 /** Serves the HTTP pages on which operators see a node's health, metrics and status. */
 public final class HttpPages {

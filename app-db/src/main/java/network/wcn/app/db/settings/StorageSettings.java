@@ -1,4 +1,4 @@
-package network.wcn.app.db;
+package network.wcn.app.db.settings;
 
 import java.nio.file.Path;
 import network.wcn.app.base.environment.Environment;

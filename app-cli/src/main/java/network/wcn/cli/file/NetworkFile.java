@@ -1,4 +1,4 @@
-package network.wcn.cli;
+package network.wcn.cli.file;
 
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,4 +1,4 @@
-package network.wcn.app.db;
+package network.wcn.app.db.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

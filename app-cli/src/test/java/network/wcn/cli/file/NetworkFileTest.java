@@ -1,4 +1,4 @@
-package network.wcn.cli;
+package network.wcn.cli.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package network.wcn.app.node;
+package network.wcn.app.node.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

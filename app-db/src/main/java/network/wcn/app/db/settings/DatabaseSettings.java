@@ -1,4 +1,4 @@
-package network.wcn.app.db;
+package network.wcn.app.db.settings;
 
 import java.time.Duration;
 import java.util.List;

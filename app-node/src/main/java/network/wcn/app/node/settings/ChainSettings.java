@@ -1,4 +1,4 @@
-package network.wcn.app.node;
+package network.wcn.app.node.settings;
 
 import java.net.URI;
 import java.time.Duration;

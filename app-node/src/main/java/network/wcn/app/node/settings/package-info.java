@@ -1,0 +1,5 @@
+/** The settings of a node, read from its environment. */
+@NullMarked
+package network.wcn.app.node.settings;
+
+import org.jspecify.annotations.NullMarked;
