@@ -2,15 +2,34 @@ package network.wcn.domain.incentive;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.Checks;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 
 /**
  * What one oracle saw in one epoch. An hour that is absent was not observed.
  *
  * @param hours in no particular order
+ * @param audits by the hour in which they were answered
  */
-public record EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
+public record EpochSamples(
+    Epoch epoch,
+    Map<Key, HourSamples> hours,
+    Map<Key, AuditTally> audits,
+    Optional<Signature> signature) {
+  /**
+   * An oracle's word that these were all its samples at some time.
+   *
+   * @param rewards the contract of the network that they are of
+   * @param time Unix seconds
+   */
+  public record Signature(PeerId oracle, OperatorId rewards, long time, Bytes bytes) {}
+
   /**
    * One hour of one operator.
    *
@@ -25,6 +44,34 @@ public record EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
 
   public EpochSamples {
     hours = Map.copyOf(hours);
+    audits = Map.copyOf(audits);
+  }
+
+  /** Makes unsigned samples without audits. */
+  public EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
+    this(epoch, hours, Map.of(), Optional.empty());
+  }
+
+  /** Returns an operator's audits in the whole epoch. */
+  public AuditTally auditsOf(long id) {
+    return IntStream.range(0, Epoch.HOURS)
+        .mapToObj(hour -> audits.getOrDefault(new Key(hour, id), AuditTally.NONE))
+        .reduce(AuditTally.NONE, AuditTally::plus);
+  }
+
+  /** Returns the samples with the audits of one more round, given by operator. */
+  public EpochSamples withAudits(int unit, Map<Long, AuditTally> round) {
+    Map<Key, AuditTally> more = new HashMap<>(audits);
+    round.forEach((id, tally) ->
+        more.merge(new Key(unit / Epoch.UNITS_PER_HOUR, id), tally, AuditTally::plus));
+    return new EpochSamples(epoch, hours, more, Optional.empty());
+  }
+
+  /** Returns whether they are signed for this network, after the epoch had ended. */
+  public boolean isSignedAsFinal(OperatorId rewards) {
+    return signature
+        .filter(own -> own.rewards.equals(rewards) && own.time >= epoch.end())
+        .isPresent();
   }
 
   public HourSamples hour(int hour, long id) {
@@ -42,6 +89,6 @@ public record EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
     Map<Key, HourSamples> more = new HashMap<>(hours);
     latencyMicros.forEach((id, latency) ->
         more.put(new Key(hour, id), hour(hour, id).with(unit % Epoch.UNITS_PER_HOUR, latency)));
-    return new EpochSamples(epoch, more);
+    return new EpochSamples(epoch, more, audits, Optional.empty());
   }
 }

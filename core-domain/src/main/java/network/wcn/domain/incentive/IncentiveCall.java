@@ -66,6 +66,32 @@ public sealed interface IncentiveCall {
 
   record SubmitReport(EpochReport report, long revision) implements IncentiveCall {}
 
+  /**
+   * Sends a report for which its sender and other oracles stand.
+   *
+   * @param signatures of the others, in any order; wrong ones are ignored
+   */
+  record SubmitAuditedReport(AuditedReport report, long revision, List<Bytes> signatures)
+      implements IncentiveCall {
+    public SubmitAuditedReport {
+      signatures = List.copyOf(signatures);
+    }
+  }
+
+  record SetOracleQuorum(OracleQuorum quorum) implements IncentiveCall {}
+
+  record SchedulePenaltyRules(PenaltyRules rules) implements IncentiveCall {}
+
+  /** Asks the guardian to lift a penalty that is not final yet. */
+  record Contest(Epoch epoch, long id, String reason) implements IncentiveCall {}
+
+  record Pardon(Epoch epoch, long id) implements IncentiveCall {}
+
+  /** Suspends an operator for its withheld epochs up to {@code last}. */
+  record Suspend(long id, Epoch last) implements IncentiveCall {}
+
+  record Reinstate(long id) implements IncentiveCall {}
+
   /** Lets later reports follow an epoch for which none will come. Nobody is paid for it. */
   record CloseEpochWithoutReport(Epoch epoch) implements IncentiveCall {}
 

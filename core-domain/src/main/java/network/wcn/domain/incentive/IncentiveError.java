@@ -83,6 +83,21 @@ public enum IncentiveError {
       "InvalidLatencyBounds()",
       "the minimum latency must be below the maximum, which is at most a minute"),
 
+  INVALID_AUDITS(
+      "InvalidAudits()", "the report does not have one share of failed audits for each operator"),
+  TOO_FEW_ORACLES(
+      "TooFewOracles(uint256,uint256)",
+      "the report needs {1:number} oracles, and has {0:number} so far"),
+  INVALID_ORACLE_QUORUM(
+      "InvalidOracleQuorum(uint256)", "a report needs 1 to 16 oracles, got {0:number}"),
+  INVALID_PENALTY_RULES("InvalidPenaltyRules()", "the rules of penalties are out of range"),
+  NO_PENALTY(
+      "NoPenalty(uint256,uint256)", "operator {0:number} has no penalty in epoch {1:number}"),
+  NOT_OWNER("NotOwner(address,uint256)", "{0:account} does not own operator {1:number}"),
+  NO_GROUND_FOR_SUSPENSION(
+      "NoGroundForSuspension(uint256,uint256)",
+      "too few final epochs up to {1:number} were withheld from operator {0:number} for a suspension"),
+
   REWARDS_PAUSED("RewardsPaused()", "claims are paused"),
   TOO_MANY_EPOCHS("TooManyEpochs(uint256)", "one claim takes at most 52 epochs, got {0:number}"),
   NO_REPORT("NoReport(uint256)", "epoch {0:number} has no report yet"),

@@ -2,6 +2,7 @@ package network.wcn.domain.incentive;
 
 import java.math.BigInteger;
 import java.util.Optional;
+import network.wcn.domain.audit.AuditTally;
 
 /**
  * What an operator earns in an epoch that has not ended. Afterwards a {@link Claim} decides.
@@ -9,13 +10,23 @@ import java.util.Optional;
  * @param parameters the epoch's
  * @param weightAtStart the stake weight of the operator's owner at the epoch's start
  * @param uptime empty if no oracle was asked, or none answered
+ * @param audits as that oracle has counted them so far
+ * @param penaltyRules the epoch's
  */
 public record RunningEpoch(
     Epoch epoch,
     RegisteredOperator operator,
     RewardParameters parameters,
     BigInteger weightAtStart,
-    Optional<OperatorUptime> uptime) {
+    Optional<OperatorUptime> uptime,
+    AuditTally audits,
+    PenaltyRules penaltyRules,
+    boolean isSuspended) {
+
+  /** Returns the penalty that the audits so far would bring. */
+  public Penalty penalty() {
+    return Penalty.announced(epoch, operator.id(), penaltyRules, audits.failedBps());
+  }
 
   /** Returns whether the operator is registered for the whole epoch. */
   public boolean isRegistered() {
@@ -33,11 +44,14 @@ public record RunningEpoch(
 
   /** Returns the score that the epoch gets if the operator stays up from now on. */
   public Optional<Integer> scoreBps() {
-    return uptime.map(seen -> seen.entry(parameters).scoreBps());
+    return uptime.map(
+        seen -> isSuspended ? 0 : penalty().applyTo(seen.entry(parameters).scoreBps()));
   }
 
   /** Returns what the epoch pays if the operator stays up from now on; empty if that is unknown. */
   public Optional<BigInteger> reward() {
-    return isPaid() ? scoreBps().map(parameters::reward) : Optional.of(BigInteger.ZERO);
+    return isPaid() && !isSuspended
+        ? scoreBps().map(parameters::reward)
+        : Optional.of(BigInteger.ZERO);
   }
 }

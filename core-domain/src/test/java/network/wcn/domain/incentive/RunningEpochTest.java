@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.membership.ViewFixture;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,9 @@ class RunningEpochTest {
             0,
             registeredAt,
             0);
-    return new RunningEpoch(EPOCH, operator, PARAMETERS, weight, uptime).reward();
+    return new RunningEpoch(
+            EPOCH, operator, PARAMETERS, weight, uptime, AuditTally.NONE, PenaltyRules.OFF, false)
+        .reward();
   }
 
   @Test

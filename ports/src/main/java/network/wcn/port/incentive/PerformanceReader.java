@@ -63,4 +63,9 @@ public interface PerformanceReader {
 
   /** Returns the 32 bytes that keys and accounts sign for this registry; also computed here. */
   Bytes digest(RegistryMessage message);
+
+  /** Returns nothing if the performance manager is of a release without penalties. */
+  default Optional<PenaltyReader> penalties() {
+    return Optional.empty();
+  }
 }

@@ -5,19 +5,27 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.HourSamples;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.identity.SecretKey;
 
 /**
- * Writes and reads the samples of oracles, format 1. Each oracle has one section:
+ * Writes and reads the samples of oracles. Each oracle has one section:
  *
  * <pre>
- * wcn-samples 1 epoch 2870
+ * wcn-samples 2 epoch 2870
  * 0 7 200U8D32N 19200000
+ * audits 0 7 ...
+ * signed ORACLE REWARDS TIME SIGNATURE
  * end
  * </pre>
  *
@@ -25,10 +33,17 @@ import network.wcn.wire.MalformedMessageException;
  * of the latencies in microseconds. A missing line counts as uptime, so a section without its
  * {@code end} is refused.
  *
+ * <p>Format 2 adds {@link AuditLines} and the signature: Ed25519, of the section up to the space
+ * before it. A section without both is written in format 1, which earlier releases read.
+ *
  * @see "docs/rewards.md#check-a-report"
  */
 public final class SamplesCodec {
-  private static final String HEADER = "wcn-samples 1 epoch ";
+  private static final String SIGNED = "signed ";
+  private static final Pattern SIGNATURE =
+      Pattern.compile(SIGNED + "(\\w{1,100}) (\\w{42}) (\\d{1,18}) (\\p{XDigit}{128})");
+  private static final Comparator<EpochSamples.Key> ORDER =
+      Comparator.comparingInt(EpochSamples.Key::hour).thenComparingLong(EpochSamples.Key::id);
   private static final String END = "end";
   private static final Pattern LINE =
       Pattern.compile("(\\d{1,3}) (\\d{1,18}) ([0-9UDN]{2,480}) (\\d{1,18})");
@@ -41,15 +56,59 @@ public final class SamplesCodec {
   public static String encode(List<EpochSamples> oracles) {
     StringBuilder text = new StringBuilder();
     for (EpochSamples samples : oracles) {
-      text.append(HEADER).append(samples.epoch()).append('\n');
-      samples.hours().entrySet().stream()
-          .sorted(
-              Map.Entry.comparingByKey(
-                  Comparator.comparingInt(EpochSamples.Key::hour)
-                      .thenComparingLong(EpochSamples.Key::id)))
-          .forEach(hour -> text.append(line(hour.getKey(), hour.getValue())));
+      text.append(
+          samples
+              .signature()
+              .map(signature ->
+                  signedText(samples, signature) + " " + signature.bytes().toHex() + "\n")
+              .orElseGet(() -> body(samples, samples.audits().isEmpty() ? 1 : 2)));
       text.append(END).append('\n');
     }
+    return text.toString();
+  }
+
+  /** Returns encoded samples in format 1, without their audits and signatures. */
+  public static String toFormatOne(String encoded) {
+    return encoded
+        .replaceAll("(?m)^(audits|failed|signed) .*\n", "")
+        .replace("wcn-samples 2 ", "wcn-samples 1 ");
+  }
+
+  /**
+   * Returns the samples with the word of {@code key} that they are all that it has at {@code time}.
+   */
+  public static EpochSamples sign(
+      EpochSamples samples, SecretKey key, OperatorId rewards, long time) {
+    String text =
+        signedText(samples, new EpochSamples.Signature(key.peerId(), rewards, time, Bytes.empty()));
+    var signature =
+        new EpochSamples.Signature(key.peerId(), rewards, time, key.sign(Bytes.utf8(text)));
+    return new EpochSamples(
+        samples.epoch(), samples.hours(), samples.audits(), Optional.of(signature));
+  }
+
+  private static String signedText(EpochSamples samples, EpochSamples.Signature signature) {
+    return body(samples, 2)
+        + SIGNED
+        + signature.oracle()
+        + " "
+        + signature.rewards()
+        + " "
+        + signature.time();
+  }
+
+  private static String header(int format, Epoch epoch) {
+    return "wcn-samples " + format + " epoch " + epoch;
+  }
+
+  private static String body(EpochSamples samples, int format) {
+    StringBuilder text = new StringBuilder(header(format, samples.epoch())).append('\n');
+    samples.hours().entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(ORDER))
+        .forEach(hour -> text.append(line(hour.getKey(), hour.getValue())));
+    samples.audits().entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(ORDER))
+        .forEach(hour -> text.append(AuditLines.encode(hour.getKey(), hour.getValue())));
     return text.toString();
   }
 
@@ -65,35 +124,84 @@ public final class SamplesCodec {
    * Returns the samples of each oracle in {@code text}, at least one.
    *
    * @throws MalformedMessageException naming the line, if the text is not whole samples of {@code
-   *     epoch}
+   *     epoch}, or a signature is wrong
    */
   public static List<EpochSamples> decode(Epoch epoch, String text) {
     List<EpochSamples> oracles = new ArrayList<>();
-    Map<EpochSamples.Key, HourSamples> hours = null;
+    Section section = null;
     int number = 0;
     for (String line : text.lines().toList()) {
       number++;
-      if (hours == null) {
-        if (!line.equals(HEADER + epoch)) {
-          throw new MalformedMessageException(
-              "line " + number + ": expected \"" + HEADER + epoch + "\"");
+      try {
+        if (section == null) {
+          section = new Section(epoch, line);
+        } else if (line.equals(END)) {
+          oracles.add(section.finish());
+          section = null;
+        } else {
+          section.read(line);
         }
-        hours = new HashMap<>();
-      } else if (line.equals(END)) {
-        oracles.add(new EpochSamples(epoch, hours));
-        hours = null;
-      } else {
-        try {
-          add(line, hours);
-        } catch (IllegalArgumentException e) {
-          throw new MalformedMessageException("line " + number + ": " + e.getMessage());
-        }
+      } catch (IllegalArgumentException e) {
+        throw new MalformedMessageException("line " + number + ": " + e.getMessage());
       }
     }
-    if (hours != null || oracles.isEmpty()) {
+    if (section != null || oracles.isEmpty()) {
       throw new MalformedMessageException("the samples are cut off after line " + number);
     }
     return oracles;
+  }
+
+  /**
+   * The lines of one oracle so far. Methods throw {@link IllegalArgumentException} for wrong ones.
+   */
+  private static final class Section {
+    private final Epoch epoch;
+    private final boolean isFormatOne;
+    private final Map<EpochSamples.Key, HourSamples> hours = new HashMap<>();
+    private final Map<EpochSamples.Key, AuditTally> audits = new HashMap<>();
+    private Optional<EpochSamples.Signature> signature = Optional.empty();
+
+    Section(Epoch epoch, String firstLine) {
+      this.epoch = epoch;
+      this.isFormatOne = firstLine.equals(header(1, epoch));
+      if (!isFormatOne && !firstLine.equals(header(2, epoch))) {
+        throw new IllegalArgumentException("expected \"" + header(1, epoch) + "\", or format 2");
+      }
+    }
+
+    void read(String line) {
+      Matcher signed = SIGNATURE.matcher(line);
+      if (isFormatOne || LINE.matcher(line).matches()) {
+        add(line, hours);
+      } else if (signed.matches()) {
+        signature =
+            Optional.of(
+                new EpochSamples.Signature(
+                    PeerId.parse(signed.group(1)),
+                    OperatorId.parse(signed.group(2)),
+                    Long.parseLong(signed.group(3)),
+                    Bytes.fromHex(signed.group(4))));
+      } else {
+        AuditLines.add(line, audits);
+      }
+    }
+
+    EpochSamples finish() {
+      EpochSamples samples = new EpochSamples(epoch, hours, audits, signature);
+      if (signature.filter(claimed -> !isRight(claimed, samples)).isPresent()) {
+        throw new IllegalArgumentException("the samples are not what their oracle has signed");
+      }
+      return samples;
+    }
+
+    private static boolean isRight(EpochSamples.Signature signature, EpochSamples samples) {
+      Bytes text = Bytes.utf8(signedText(samples, signature));
+      return signature
+          .oracle()
+          .publicKey()
+          .filter(key -> SecretKey.verify(key, text, signature.bytes()))
+          .isPresent();
+    }
   }
 
   private static void add(String line, Map<EpochSamples.Key, HourSamples> hours) {

@@ -5,10 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.audit.Audit;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.audit.FailedAudit;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.HourSamples;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +34,59 @@ class SamplesCodecTest {
       wcn-samples 1 epoch 2870
       end
       """;
+
+  private static final SecretKey KEY = new SecretKey(Bytes.fromHex("07".repeat(32)));
+  private static final OperatorId REWARDS = OperatorId.parse("0x" + "ab".repeat(20));
+
+  /** Signed with OpenSSL. */
+  private static final String FORMAT_2 =
+      """
+      wcn-samples 2 epoch 2870
+      0 7 240U 19200000
+      audits 0 7 240 2 3:1 4:2
+      failed 0 7 missing 0x0000000000000000000000000000000000000000/0 6b6579 1735776000 1735776090
+      signed 12D3KooWRawPbxPtP1eZaJpumGnyWX2DcUyd3RQnydr3eAto4Az7 0xabababababababababababababababababababab 1736380800 ebcfac17cfc643503ff1268d050cb184b8839e6f8ded19212ce35f01be776d29bc739982ee07a4ea73f9120ea46c18e5e714b46a529a61128d7f361f6896a809
+      end
+      """;
+
+  @Test
+  void format2IsReadAndWritten() {
+    var hour = new EpochSamples.Key(0, 7);
+    var failure =
+        new FailedAudit(
+            Audit.Fault.MISSING,
+            Namespace.SHARED,
+            Bytes.utf8("key"),
+            EPOCH.start(),
+            EPOCH.start() + 90);
+    var unsigned =
+        new EpochSamples(
+            EPOCH,
+            Map.of(hour, new HourSamples("U".repeat(240), 19_200_000)),
+            Map.of(hour, new AuditTally(240, 2, Map.of(3, 1, 4, 2), List.of(failure))),
+            Optional.empty());
+    List<EpochSamples> signed = List.of(SamplesCodec.sign(unsigned, KEY, REWARDS, EPOCH.end()));
+
+    assertThat(SamplesCodec.encode(signed)).isEqualTo(FORMAT_2);
+    assertThat(SamplesCodec.decode(EPOCH, FORMAT_2)).isEqualTo(signed);
+    assertThat(SamplesCodec.toFormatOne(FORMAT_2))
+        .isEqualTo("wcn-samples 1 epoch 2870\n0 7 240U 19200000\nend\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "240 2 3,241 2 3,not what their oracle has signed",
+    "1736380800,1736380801,not what their oracle has signed",
+    "240 2 3,1 2 3,line 3:",
+    "4:2,4:3,line 3:",
+    "4:2,4::2,line 3:",
+    "failed 0 7,failed 0 8,line 4:",
+    "samples 2,samples 1,line 3:"
+  })
+  void changedAuditsAreRefused(String right, String wrong, String message) {
+    assertThatThrownBy(() -> SamplesCodec.decode(EPOCH, FORMAT_2.replace(right, wrong)))
+        .hasMessageContaining(message);
+  }
 
   @Test
   void format1IsReadAndWritten() {
@@ -54,7 +115,7 @@ class SamplesCodecTest {
   @ParameterizedTest
   @CsvSource({
     "epoch 2870,epoch 2871,1",
-    "samples 1,samples 2,1",
+    "samples 1,samples 3,1",
     "200U,201U,2",
     "19200000,5,2",
     "167 1,168 1,3",

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -25,6 +26,7 @@ import network.wcn.port.incentive.IncentiveContracts.EncodedCall;
 /** Encodes the transactions for one set of contracts. */
 final class CallAbi {
   static final String PARAMETERS = "(uint16,uint16,uint32,uint32,uint128,uint128)";
+  static final String PENALTY_RULES = "(uint16,uint16,uint16)";
   static final String REPORT = "(uint64,uint64,uint64,uint64[],uint32[],uint32[],uint16[])";
 
   private final Map<IncentiveContract, OperatorId> addresses;
@@ -51,6 +53,29 @@ final class CallAbi {
           to(DISTRIBUTOR, "injectReward(uint256,uint256)", big(week.start()), amount);
       case IncentiveCall.SubmitReport(var report, long revision) ->
           to(PERFORMANCE_MANAGER, "submitReport(" + REPORT + ",uint32)", tuple(report), revision);
+      case IncentiveCall.SubmitAuditedReport(var report, long revision, var signatures) ->
+          to(
+              PERFORMANCE_MANAGER,
+              "submitAuditedReport(" + REPORT + ",uint16[],uint32,bytes[])",
+              tuple(report.uptime()),
+              failedAudits(report),
+              revision,
+              signatures.stream().map(Bytes::toArray).toArray(byte[][]::new));
+      case IncentiveCall.SetOracleQuorum(var quorum) ->
+          to(PERFORMANCE_MANAGER, "setRequiredOracles(uint8)", quorum.required());
+      case IncentiveCall.SchedulePenaltyRules(var rules) ->
+          to(
+              PERFORMANCE_MANAGER,
+              "schedulePenaltyRules(" + PENALTY_RULES + ")",
+              Tuple.from(rules.scoreFactor(), rules.withholdAtBps(), rules.suspendAfter()));
+      case IncentiveCall.Contest(var epoch, long id, var reason) ->
+          to(PERFORMANCE_MANAGER, "contest(uint64,uint64,string)", epoch, big(id), reason);
+      case IncentiveCall.Pardon(var epoch, long id) ->
+          to(PERFORMANCE_MANAGER, "pardon(uint64,uint64)", epoch, big(id));
+      case IncentiveCall.Suspend(long id, var last) ->
+          to(PERFORMANCE_MANAGER, "suspend(uint64,uint64)", big(id), last);
+      case IncentiveCall.Reinstate(long id) ->
+          to(PERFORMANCE_MANAGER, "reinstate(uint64)", big(id));
       case IncentiveCall.CloseEpochWithoutReport(var epoch) ->
           to(PERFORMANCE_MANAGER, "closeEpochWithoutReport(uint64)", epoch);
       case IncentiveCall.ScheduleParameters(var parameters) ->
@@ -161,6 +186,10 @@ final class CallAbi {
         entries.stream().mapToLong(EpochReport.Entry::uptimeUnits).toArray(),
         entries.stream().mapToLong(EpochReport.Entry::latencyMicros).toArray(),
         entries.stream().mapToInt(EpochReport.Entry::scoreBps).toArray());
+  }
+
+  static int[] failedAudits(AuditedReport report) {
+    return report.failedAuditsBps().stream().mapToInt(bps -> bps).toArray();
   }
 
   private static BigInteger[] bigs(LongStream numbers) {

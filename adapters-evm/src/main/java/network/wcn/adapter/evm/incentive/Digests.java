@@ -2,12 +2,11 @@ package network.wcn.adapter.evm.incentive;
 
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.RegistryMessage;
 
-/**
- * The hashes that the contracts compute too: of reports, and of what is signed for the registry.
- */
+/** The hashes that the contracts compute too: of reports, and of what is signed for them. */
 final class Digests {
   private static final String DOMAIN =
       "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
@@ -17,6 +16,7 @@ final class Digests {
       "RotateKey(uint64 operatorId,bytes32 currentKey,bytes32 newKey,uint256 nonce,uint256 deadline)";
   private static final String TRANSFER =
       "TransferOperator(uint64 operatorId,bytes32 networkKey,address currentOwner,address newOwner,uint256 nonce,uint256 deadline)";
+  private static final String REPORT = "Report(bytes32 reportHash,uint32 revision)";
   private static final Bytes TYPED_DATA_PREFIX = Bytes.fromHex("1901");
 
   private Digests() {}
@@ -25,18 +25,41 @@ final class Digests {
     return Abi.keccak(Abi.encode(CallAbi.REPORT, CallAbi.tuple(report).toArray()));
   }
 
-  /** Returns the digest of EIP-712. */
+  static Bytes of(AuditedReport report) {
+    Bytes uptime = of(report.uptime());
+    return report.failedAuditsBps().isEmpty()
+        ? uptime
+        : Abi.keccak(Abi.encode("(bytes32,uint16[])", uptime, CallAbi.failedAudits(report)));
+  }
+
+  /** Returns what oracles sign for a revision of a report. */
+  static Bytes of(AuditedReport report, long revision, long chainId, OperatorId manager) {
+    return ofStatement(
+        Abi.keccak(Abi.encode("(bytes32,bytes32,uint32)", hash(REPORT), of(report), revision)),
+        chainId,
+        manager);
+  }
+
+  /** Returns what oracles sign for any statement, which is the hash of a typed struct. */
+  static Bytes ofStatement(Bytes statement, long chainId, OperatorId manager) {
+    return typed("WCN Oracles", chainId, manager, statement);
+  }
+
   static Bytes of(RegistryMessage message, long chainId, OperatorId registry) {
+    return typed("WCN Operator Registry", chainId, registry, Abi.keccak(struct(message)));
+  }
+
+  /** Returns the digest of EIP-712. */
+  private static Bytes typed(String name, long chainId, OperatorId contract, Bytes structHash) {
     Bytes domain =
         Abi.encode(
             "(bytes32,bytes32,bytes32,uint256,address)",
             hash(DOMAIN),
-            hash("WCN Operator Registry"),
+            hash(name),
             hash("1"),
             Abi.big(chainId),
-            registry);
-    return Abi.keccak(
-        TYPED_DATA_PREFIX.concat(Abi.keccak(domain)).concat(Abi.keccak(struct(message))));
+            contract);
+    return Abi.keccak(TYPED_DATA_PREFIX.concat(Abi.keccak(domain)).concat(structHash));
   }
 
   private static Bytes struct(RegistryMessage message) {

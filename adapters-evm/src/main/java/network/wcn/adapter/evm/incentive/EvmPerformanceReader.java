@@ -21,6 +21,7 @@ import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RegistryMessage;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
+import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
 
 /** Reads the registry, the performance manager and the rewards contract. */
@@ -186,5 +187,12 @@ final class EvmPerformanceReader implements PerformanceReader {
   @Override
   public Bytes digest(RegistryMessage message) {
     return Digests.of(message, chain.chainId(), registry.address());
+  }
+
+  @Override
+  public Optional<PenaltyReader> penalties() {
+    return manager.answers("requiredOracles()")
+        ? Optional.of(new EvmPenaltyReader(chain, manager))
+        : Optional.empty();
   }
 }

@@ -1,0 +1,131 @@
+package network.wcn.domain.audit;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.StorageResponse;
+
+/**
+ * A record that an operator has acknowledged, and for which it is asked later.
+ *
+ * <p>Any node may overwrite or delete any record whose key it knows. So a missing record is proof
+ * against its operator only if nobody else can have removed it. Each failure therefore names its
+ * <i>suspects</i>, the other operators that could have caused it:
+ *
+ * <pre>
+ *  an operator that forwarded the write or the read   always
+ *  the other replicas, if they got the record too     unless the answer would show their write
+ * </pre>
+ *
+ * <p>Our databases show the header of an overwritten or deleted record for a day, and such an
+ * answer passes. The reference shows nothing, so it gets records that no other replica knows.
+ *
+ * @param write with a random key and value
+ * @param dueAt Unix seconds
+ * @param migrationId of the cluster's latest migration at the write
+ * @param forwarder the slot of the operator through which it was written, if any
+ * @param otherReplicas the slots of those that got the record too
+ */
+public record Audit(
+    Operation.Set write,
+    long dueAt,
+    long migrationId,
+    OptionalInt forwarder,
+    Set<Integer> otherReplicas) {
+  private static final long MIN_DELAY_SECONDS = 60;
+
+  /** How long after its time an audit waits for an operator that is down. */
+  private static final long WINDOW_SECONDS = 3_600;
+
+  /** So that the record outlives its audit also at a replica whose clock is ahead. */
+  private static final long EXPIRY_MARGIN_SECONDS = 3_600;
+
+  /** How an audit has failed. */
+  public enum Fault {
+    MISSING,
+    WRONG
+  }
+
+  /** A failed audit, and the slots of the other operators that could have caused it. */
+  public record Failure(Fault fault, Set<Integer> suspects) {
+    public Failure {
+      suspects = Set.copyOf(suspects);
+    }
+  }
+
+  public Audit {
+    otherReplicas = Set.copyOf(otherReplicas);
+  }
+
+  /**
+   * Returns the time from a write to its audit. Each doubling of it is equally likely, so most
+   * audits are soon, and every age up to the maximum is checked.
+   *
+   * @param random uniform in 0 to 1
+   */
+  public static long delaySeconds(double random, long maxSeconds) {
+    double min = Math.min(MIN_DELAY_SECONDS, maxSeconds);
+    return Math.round(min * StrictMath.pow(maxSeconds / min, random));
+  }
+
+  /** Returns when the record of an audit at {@code dueAt} may expire. */
+  public static Expiration expiration(long dueAt) {
+    return new Expiration(dueAt + WINDOW_SECONDS + EXPIRY_MARGIN_SECONDS);
+  }
+
+  /**
+   * Returns whether the audit says nothing any more: its time is over, or a migration has begun,
+   * which may move the record and shows its key to others.
+   */
+  public boolean isVoid(long latestMigrationId, long nowUnixSeconds) {
+    return latestMigrationId != migrationId || nowUnixSeconds > dueAt + WINDOW_SECONDS;
+  }
+
+  public long ageSeconds(long nowUnixSeconds) {
+    return nowUnixSeconds - write.version().unixSeconds();
+  }
+
+  /**
+   * Returns how the operator's answer to a read of the record fails the audit, if it does.
+   *
+   * @param readForwarder the slot of the operator through which it was read, if any
+   */
+  public Optional<Failure> check(
+      StorageResponse.Succeeded response, OptionalInt readForwarder, long nowUnixSeconds) {
+    Optional<LiveRecord> found =
+        response.answer() instanceof Answer.Found(var record) ? record : Optional.empty();
+    if (found.filter(record -> record.value().equals(write.value())).isPresent()
+        || showsLaterWrite(response, found)) {
+      return Optional.empty();
+    }
+    Set<Integer> suspects = new HashSet<>();
+    forwarder.ifPresent(suspects::add);
+    readForwarder.ifPresent(suspects::add);
+    if (response.metadata().isEmpty()
+        || ageSeconds(nowUnixSeconds) >= Retention.OLD_VALUE_AGE_SECONDS) {
+      suspects.addAll(otherReplicas);
+    }
+    return Optional.of(new Failure(found.isPresent() ? Fault.WRONG : Fault.MISSING, suspects));
+  }
+
+  /** Of two values with one version the greater wins, so a smaller one is no later write. */
+  private boolean showsLaterWrite(StorageResponse.Succeeded response, Optional<LiveRecord> found) {
+    if (!(response.metadata().orElse(null) instanceof ReplicaMetadata.OfRecord stored)
+        || stored.header().isEmpty()) {
+      return false;
+    }
+    RecordHeader header = stored.header().get();
+    boolean isDamaged =
+        header.payloadVersion().equals(write.version())
+            && found.filter(record -> record.value().compareTo(write.value()) < 0).isPresent();
+    return !isDamaged && !write.version().isAfter(header.version());
+  }
+}

@@ -1,0 +1,100 @@
+package network.wcn.domain.audit;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.wcn.domain.Checks;
+
+/**
+ * The audits of one operator by one oracle, over some time.
+ *
+ * <p>One other operator may lie. So the failures that the most frequent suspect could have caused
+ * do not count. If the operator is honest, the liar is a suspect of all its failures, and none is
+ * left.
+ *
+ * @param answered how many audits it has answered, rightly or not
+ * @param failuresBySuspect for the slot of another operator, how many failures it could have caused
+ * @param examples the newest failures, oldest first
+ */
+public record AuditTally(
+    int answered, int failed, Map<Integer, Integer> failuresBySuspect, List<FailedAudit> examples) {
+  public static final AuditTally NONE = new AuditTally(0, 0, Map.of(), List.of());
+  public static final AuditTally PASSED = new AuditTally(1, 0, Map.of(), List.of());
+  public static final int MAX_EXAMPLES = 5;
+
+  /** A share is of at least so many audits, so that one failure in a short week is not 100 %. */
+  private static final int MIN_AUDITS = 100;
+
+  private static final int MAX_BPS = 10_000;
+
+  /**
+   * Checks the counts.
+   *
+   * @throws IllegalArgumentException if they contradict each other
+   */
+  public AuditTally {
+    Checks.range("the number of failed audits", failed, answered);
+    failuresBySuspect
+        .values()
+        .forEach(count -> Checks.range("a suspect's number of failures", count, failed));
+    Checks.range("the number of examples", examples.size(), Math.min(failed, MAX_EXAMPLES));
+    failuresBySuspect = Map.copyOf(failuresBySuspect);
+    examples = List.copyOf(examples);
+  }
+
+  /**
+   * Returns the tally of one audit that failed at {@code askedAt}, {@code ageSeconds} after its
+   * write.
+   */
+  public static AuditTally of(Audit audit, Audit.Failure failure, long ageSeconds, long askedAt) {
+    return new AuditTally(
+        1,
+        1,
+        failure.suspects().stream().collect(Collectors.toMap(slot -> slot, _ -> 1)),
+        List.of(
+            new FailedAudit(
+                failure.fault(),
+                audit.write().namespace(),
+                audit.write().key(),
+                askedAt - ageSeconds,
+                askedAt)));
+  }
+
+  /** Returns these audits and {@code later} ones together. */
+  public AuditTally plus(AuditTally later) {
+    Map<Integer, Integer> bySuspect = new HashMap<>(failuresBySuspect);
+    later.failuresBySuspect.forEach((slot, count) -> bySuspect.merge(slot, count, Math::addExact));
+    List<FailedAudit> all = Stream.concat(examples.stream(), later.examples.stream()).toList();
+    return new AuditTally(
+        Math.addExact(answered, later.answered),
+        failed + later.failed,
+        bySuspect,
+        all.subList(Math.max(0, all.size() - MAX_EXAMPLES), all.size()));
+  }
+
+  /** Returns how many failures no single other operator can have caused. */
+  public int counted() {
+    return failed - failuresBySuspect.values().stream().mapToInt(count -> count).max().orElse(0);
+  }
+
+  /** Returns the share of audits that count as failed, in basis points, rounded up. */
+  public int failedBps() {
+    return (int) Math.ceilDiv((long) counted() * MAX_BPS, Math.max(answered, MIN_AUDITS));
+  }
+
+  /**
+   * Returns the greatest share that more than half of the oracles have seen. Those without any
+   * audit do not vote.
+   */
+  public static int agreedFailedBps(List<AuditTally> oracles) {
+    List<Integer> shares =
+        oracles.stream()
+            .filter(tally -> tally.answered > 0)
+            .map(AuditTally::failedBps)
+            .sorted()
+            .toList();
+    return shares.isEmpty() ? 0 : shares.get((shares.size() - 1) / 2);
+  }
+}

@@ -1,0 +1,55 @@
+package network.wcn.domain.incentive;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import network.wcn.domain.audit.AuditTally;
+
+/**
+ * A report with the outcome of audits. Its scores are those before penalties.
+ *
+ * @param failedAuditsBps for each entry the share of its audits that count as failed; empty in an
+ *     epoch without penalties
+ */
+public record AuditedReport(EpochReport uptime, List<Integer> failedAuditsBps) {
+  public AuditedReport {
+    failedAuditsBps = List.copyOf(failedAuditsBps);
+  }
+
+  /** Returns the report of an epoch about these operators. Anybody can compute it again. */
+  public static AuditedReport of(
+      Epoch epoch,
+      Set<Long> ids,
+      List<EpochSamples> oracles,
+      RewardParameters parameters,
+      PenaltyRules rules) {
+    EpochReport uptime = OperatorUptime.report(epoch, ids, oracles, parameters);
+    if (!rules.isOn()) {
+      return new AuditedReport(uptime, List.of());
+    }
+    return new AuditedReport(
+        uptime,
+        uptime.entries().stream()
+            .map(entry ->
+                AuditTally.agreedFailedBps(
+                    oracles.stream().map(oracle -> oracle.auditsOf(entry.id())).toList()))
+            .toList());
+  }
+
+  /** Returns the share of failed audits of an operator; 0 if the report has none. */
+  public int failedAuditsBps(long id) {
+    return IntStream.range(0, failedAuditsBps.size())
+        .filter(index -> uptime.entries().get(index).id() == id)
+        .map(failedAuditsBps::get)
+        .sum();
+  }
+
+  /** Returns why the contract refuses the shares, after {@link ReportRules} found no fault. */
+  public Optional<IncentiveRefusal> refusal() {
+    boolean isValid =
+        (failedAuditsBps.isEmpty() || failedAuditsBps.size() == uptime.entries().size())
+            && failedAuditsBps.stream().allMatch(bps -> bps <= Scores.MAX_BPS);
+    return isValid ? Optional.empty() : IncentiveError.INVALID_AUDITS.refuse();
+  }
+}

@@ -1,0 +1,40 @@
+package network.wcn.domain.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AuditTallyTest {
+  private static AuditTally tally(int answered, int failed) {
+    return new AuditTally(answered, failed, Map.of(), List.of());
+  }
+
+  @Test
+  void oneFailureCostsSomethingInAFullWeekAndLittleInAShortOne() {
+    assertThat(tally(40_320, 1).failedBps()).isOne();
+    assertThat(tally(1, 1).failedBps()).isEqualTo(100);
+  }
+
+  @Test
+  void onlyTheMostFrequentSuspectExcusesFailures() {
+    var first = new AuditTally(100, 6, Map.of(1, 4, 2, 1), List.of());
+    var second = new AuditTally(100, 4, Map.of(2, 2), List.of());
+
+    assertThat(first.plus(second).counted()).isEqualTo(6);
+  }
+
+  @Test
+  void oneOracleOfThreeNeitherAccusesNorAcquits() {
+    assertThat(AuditTally.agreedFailedBps(List.of(tally(100, 100), tally(100, 0), tally(100, 0))))
+        .isZero();
+    assertThat(AuditTally.agreedFailedBps(List.of(tally(100, 0), tally(100, 9), tally(100, 11))))
+        .isEqualTo(900);
+  }
+
+  @Test
+  void anOracleWithoutAuditsDoesNotVote() {
+    assertThat(AuditTally.agreedFailedBps(List.of(AuditTally.NONE, tally(100, 9)))).isEqualTo(900);
+  }
+}

@@ -1,0 +1,43 @@
+package network.wcn.domain.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import network.wcn.domain.audit.ServiceRound.Service;
+import network.wcn.domain.audit.ServiceRound.Storage;
+import network.wcn.domain.keyspace.ReplicaSet;
+import org.junit.jupiter.api.Test;
+
+class ServiceRoundTest {
+  private static final List<ReplicaSet> ALL_FIVE = List.of(new ReplicaSet(0x04_03_02_01_00L, 5));
+  private static final Service HONEST = new Service(Storage.SERVED, true, ALL_FIVE);
+  private static final Service NO_CLIENTS = new Service(Storage.SERVED, false, ALL_FIVE);
+  private static final Service NO_DATABASE = new Service(Storage.FAILED, true, ALL_FIVE);
+
+  private static boolean isFirstUp(Service... services) {
+    return new ServiceRound(
+            IntStream.range(0, services.length)
+                .boxed()
+                .collect(Collectors.toMap(slot -> slot, slot -> services[slot])))
+        .isUp(0);
+  }
+
+  @Test
+  void anOperatorNeedsBothItsDatabaseAndACoordinator() {
+    assertThat(isFirstUp(HONEST, NO_DATABASE, NO_CLIENTS, HONEST, HONEST)).isTrue();
+    assertThat(isFirstUp(NO_DATABASE, HONEST, HONEST, HONEST, HONEST)).isFalse();
+    assertThat(isFirstUp(NO_CLIENTS, NO_DATABASE, HONEST, HONEST, HONEST)).isFalse();
+  }
+
+  @Test
+  void aCoordinatorIsExcusedIfOneReplicaCouldHaveDeniedItsQuorum() {
+    assertThat(isFirstUp(NO_CLIENTS, NO_DATABASE, NO_DATABASE, HONEST, HONEST)).isTrue();
+  }
+
+  @Test
+  void aCoordinatorIsExcusedIfMostFailed() {
+    assertThat(isFirstUp(NO_CLIENTS, NO_CLIENTS, NO_CLIENTS, HONEST, HONEST)).isTrue();
+  }
+}

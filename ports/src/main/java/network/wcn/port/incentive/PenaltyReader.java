@@ -1,0 +1,27 @@
+package network.wcn.port.incentive;
+
+import network.wcn.domain.Bytes;
+import network.wcn.domain.incentive.AuditedReport;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.Penalty;
+import network.wcn.domain.incentive.PenaltyRules;
+import network.wcn.domain.incentive.Suspension;
+
+/** Reads what failed audits cost, and how many oracles a report needs. */
+public interface PenaltyReader {
+  PenaltyRules rules(Epoch epoch);
+
+  /** Returns an operator's penalty; it has no failed audits while the epoch has no report. */
+  Penalty penalty(Epoch epoch, long id);
+
+  Suspension suspension(long id);
+
+  OracleQuorum quorum();
+
+  /** Returns the hash that the chain keeps of a report. It is computed here, not by a provider. */
+  Bytes hash(AuditedReport report);
+
+  /** Returns the 32 bytes that an oracle signs for a revision of a report; also computed here. */
+  Bytes digest(AuditedReport report, long revision);
+}
