@@ -112,6 +112,37 @@ tests:
             exp_annotations:
               summary: Within four weeks the stake weight is too small for rewards. See wcn operator rewards, then wcn operator stake extend.
 
+  - name: a failed audit alerts at once and for a day, a penalty and a suspension while they last
+    interval: 1m
+    input_series:
+      - {series: 'wcn_rewards_failed_audit_age_seconds{instance="lossy"}', values: "+Inf 0+60x1500"}
+      - {series: 'wcn_rewards_failed_audit_age_seconds{instance="sound"}', values: "+Inf+0x1500"}
+      - {series: 'wcn_rewards_penalties_in_review{instance="lossy"}', values: "0 1 0"}
+      - {series: 'wcn_rewards_suspended{instance="lossy"}', values: "0 0 1"}
+    alert_rule_test:
+      - {alertname: WcnAuditFailed, eval_time: 0m}
+      - alertname: WcnAuditFailed
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {instance: lossy}
+            exp_annotations:
+              summary: The database lacked a record that it had acknowledged. wcn operator rewards names the record and the time.
+      - {alertname: WcnAuditFailed, eval_time: 25h}
+      - alertname: WcnPenaltyAnnounced
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {instance: lossy}
+            exp_annotations:
+              summary: Failed audits cost pay, and that is final within a day. See wcn operator rewards, then wcn operator contest.
+      - {alertname: WcnPenaltyAnnounced, eval_time: 2m}
+      - {alertname: WcnOperatorSuspended, eval_time: 1m}
+      - alertname: WcnOperatorSuspended
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {instance: lossy}
+            exp_annotations:
+              summary: The operator is suspended for failed audits, and earns nothing. Ask the network's owner.
+
   - name: an election is no alert, a lost majority is
     interval: 1m
     input_series:

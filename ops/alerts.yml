@@ -84,6 +84,18 @@ groups:
         for: 1h
         annotations:
           summary: Within four weeks the stake weight is too small for rewards. See wcn operator rewards, then wcn operator stake extend.
+      - alert: WcnAuditFailed
+        expr: wcn_rewards_failed_audit_age_seconds < 86400
+        annotations:
+          summary: The database lacked a record that it had acknowledged. wcn operator rewards names the record and the time.
+      - alert: WcnPenaltyAnnounced
+        expr: wcn_rewards_penalties_in_review > 0
+        annotations:
+          summary: Failed audits cost pay, and that is final within a day. See wcn operator rewards, then wcn operator contest.
+      - alert: WcnOperatorSuspended
+        expr: wcn_rewards_suspended == 1
+        annotations:
+          summary: The operator is suspended for failed audits, and earns nothing. Ask the network's owner.
       - alert: WcnRewardsUnknown
         expr: wcn_rewards_age_seconds > 86400
         annotations:

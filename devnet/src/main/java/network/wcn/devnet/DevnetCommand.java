@@ -66,7 +66,8 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
 
   @Option(
       names = "--relay",
-      description = "Add two relays for WalletConnect apps and wallets, for good; see examples/relay.")
+      description =
+          "Add two relays for WalletConnect apps and wallets, for good; see examples/relay.")
   private boolean hasRelays;
 
   @Option(names = "--detach", description = "Return when the network is ready; it goes on.")
@@ -136,7 +137,8 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   @Override
   public void run() {
     Devnet devnet = new Devnet(place.directory());
-    if (devnet.network().exists()) {
+    boolean isNew = !devnet.network().exists();
+    if (!isNew) {
       adopt(devnet);
     } else {
       DevnetFile file =
@@ -148,7 +150,7 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       devnet.releaseFoundingDatabases();
     }
     if (hasIncentives && devnet.network().read().findIncentives().isEmpty()) {
-      devnet.network().update(file -> file.withIncentives(DevnetIncentives.draw(file)));
+      devnet.network().update(file -> file.withIncentives(DevnetIncentives.draw(file, isNew)));
     }
     if (hasRelays) {
       devnet.network().update(file -> file.withApps(DevnetApps.RELAYS));

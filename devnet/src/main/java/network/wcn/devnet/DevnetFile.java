@@ -69,19 +69,27 @@ public record DevnetFile(
    * The contracts of stake and rewards, and the accounts that use them.
    *
    * @param rewardsAddress absent until they are deployed
+   * @param oracleSecretKey with which the oracle audits; absent if rewards were added to a network
+   *     later
    * @param stakingPrivateKeys in the order of the operators
    */
   public record Incentives(
       @Nullable String rewardsAddress,
       String oracleUrl,
       String oraclePrivateKey,
+      @Nullable String oracleSecretKey,
       List<String> stakingPrivateKeys) {
     public Incentives {
       stakingPrivateKeys = List.copyOf(stakingPrivateKeys);
     }
 
     Incentives deployedAt(OperatorId rewards) {
-      return new Incentives(rewards.toString(), oracleUrl, oraclePrivateKey, stakingPrivateKeys);
+      return new Incentives(
+          rewards.toString(), oracleUrl, oraclePrivateKey, oracleSecretKey, stakingPrivateKeys);
+    }
+
+    Optional<SecretKey> auditKey() {
+      return Optional.ofNullable(oracleSecretKey).map(SecretKey::parse);
     }
 
     int oraclePort() {
@@ -278,17 +286,26 @@ public record DevnetFile(
   }
 
   /**
-   * Returns the oracle as a server. It probes with the key of the first node, and has no UDP ports.
+   * Returns the oracle as a server. It has no UDP ports, and without a key of its own that of the
+   * first node.
    */
   private Optional<NamedServer> oracle() {
     Server node = operators.getFirst().nodes().getFirst();
     String dir = Path.of(chain.dir()).resolveSibling(ServerName.ORACLE.toString()).toString();
     return findIncentives()
-        .map(own ->
-            new NamedServer(
-                ServerName.ORACLE,
-                new Server(
-                    node.peerId(), node.secretKey(), node.address(), 0, 0, own.oraclePort(), dir)));
+        .map(own -> {
+          SecretKey key = own.auditKey().orElseGet(() -> SecretKey.parse(node.secretKey()));
+          return new NamedServer(
+              ServerName.ORACLE,
+              new Server(
+                  key.peerId().toString(),
+                  key.secretText(),
+                  node.address(),
+                  0,
+                  0,
+                  own.oraclePort(),
+                  dir));
+        });
   }
 
   /**

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -22,7 +23,7 @@ import network.wcn.wire.onchain.SettingsCodec;
  * client.
  */
 final class DevnetGenesis {
-  /** How many namespaces of each operator the client may use. */
+  /** How many namespaces of each operator the client may use. An oracle gets the next one. */
   private static final int NAMESPACES = 2;
 
   private DevnetGenesis() {}
@@ -43,18 +44,25 @@ final class DevnetGenesis {
         file.operators().stream().map(operator -> entry(file, operator)).toList());
   }
 
-  /** Returns an operator as the contract holds it: with its nodes and the network's client. */
+  /**
+   * Returns an operator as the contract holds it: with its nodes, the network's client, and its
+   * oracle.
+   */
   static OperatorEntry entry(DevnetFile file, DevnetFile.Operator operator) {
     OperatorDataCodec codec = new OperatorDataCodec(ClusterKey.parse(file.encryptionKey()));
     OperatorId id = OperatorId.parse(operator.id());
     AuthorizedClient authorized =
         AuthorizedClient.of(
             PeerId.parse(file.client().peerId()), IntStream.range(0, NAMESPACES).toArray());
+    List<AuthorizedClient> clients = new ArrayList<>(List.of(authorized));
+    file.findIncentives()
+        .flatMap(DevnetFile.Incentives::auditKey)
+        .ifPresent(key -> clients.add(AuthorizedClient.of(key.peerId(), NAMESPACES)));
     List<NodeEndpoint> nodes = operator.nodes().stream().map(DevnetGenesis::endpoint).toList();
     return new OperatorEntry(
         id,
         codec.encodeWithKeyCheck(
-            new NodeOperator(id, operator.name(), nodes, List.of(authorized), operator.labels()),
+            new NodeOperator(id, operator.name(), nodes, clients, operator.labels()),
             SettingsCodec.encode(NetworkSettings.DEFAULTS).maxOperatorDataBytes()));
   }
 

@@ -53,12 +53,18 @@ final class DevnetIncentives {
     this.network = network;
   }
 
-  /** Returns new keys for a network. The contracts' address follows when they are deployed. */
-  static DevnetFile.Incentives draw(DevnetFile file) {
+  /**
+   * Returns new keys for a network. The contracts' address follows when they are deployed.
+   *
+   * @param isNew whether its cluster is still to be deployed, and so can list the oracle as a
+   *     client
+   */
+  static DevnetFile.Incentives draw(DevnetFile file, boolean isNew) {
     return new DevnetFile.Incentives(
         null,
         "http://127.0.0.1:" + (file.chain().port() + 1),
         newKey(),
+        isNew ? SecretKey.random().secretText() : null,
         Stream.generate(DevnetIncentives::newKey).limit(file.operators().size()).toList());
   }
 

@@ -17,6 +17,7 @@ import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
 import org.jspecify.annotations.Nullable;
@@ -53,11 +54,15 @@ final class IncentiveSession {
   /** Fails the command if a contract is too old for it. */
   void requireCurrent(IncentiveContract contract) {
     if (governance().isOutdated(contract)) {
-      throw new CommandException(
-          "the contract "
-              + contract.label()
-              + " is of an earlier release, which cannot do this: run wcn admin incentives upgrade");
+      throw outdated(contract);
     }
+  }
+
+  private static CommandException outdated(IncentiveContract contract) {
+    return new CommandException(
+        "the contract "
+            + contract.label()
+            + " is of an earlier release, which cannot do this: run wcn admin incentives upgrade");
   }
 
   IncentiveContracts contracts() {
@@ -76,6 +81,11 @@ final class IncentiveSession {
                 .output()
                 .wrongUsage(
                     "this needs a network with performance rewards: give --rewards-address or REWARDS_CONTRACT_ADDRESS"));
+  }
+
+  PenaltyReader penalties() {
+    Optional<PenaltyReader> penalties = performance().penalties();
+    return penalties.orElseThrow(() -> outdated(IncentiveContract.PERFORMANCE_MANAGER));
   }
 
   OperatorId address(IncentiveContract contract) {

@@ -33,6 +33,11 @@ import picocli.CommandLine.Parameters;
       RoleCommands.ShowRoles.class,
       RoleCommands.TransferAdmin.class,
       RoleCommands.AcceptAdmin.class,
+      PenaltyCommands.SetRules.class,
+      PenaltyCommands.Pardon.class,
+      PenaltyCommands.Suspend.class,
+      PenaltyCommands.Reinstate.class,
+      PenaltyCommands.SetQuorum.class,
       FundsCommands.Payments.class,
       FundsCommands.RecordPayment.class,
       FundsCommands.EmergencyWithdraw.class

@@ -4,19 +4,24 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.adapter.evm.incentive.Governance;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.oracle.rewards.PenaltyJson;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.StakingRewards;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.UtcTime;
+import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
 
@@ -51,6 +56,7 @@ final class IncentivesStatus {
         .ifPresent(performance -> {
           reports(performance, running);
           reviews(performance, now);
+          penalties(performance, running);
           funds(session, performance, now);
           operators(session, performance, now);
         });
@@ -147,6 +153,45 @@ final class IncentivesStatus {
       }
     }
     json.put("reports_in_review", inReview).put("voided_epochs", voided);
+  }
+
+  private void penalties(PerformanceReader performance, Epoch running) {
+    Optional<PenaltyReader> reader = performance.penalties();
+    PenaltyRules current = reader.map(own -> own.rules(running)).orElse(PenaltyRules.OFF);
+    PenaltyRules scheduled = reader.map(own -> own.rules(running.plus(1))).orElse(PenaltyRules.OFF);
+    int oracles = reader.map(PenaltyReader::quorum).orElse(OracleQuorum.ONE).required();
+    lines.add(
+        "A report needs "
+            + RewardText.count(oracles, "oracle")
+            + ". This epoch, "
+            + PenaltyText.rules(current)
+            + ".");
+    if (!scheduled.equals(current)) {
+      lines.add("From the next on, " + PenaltyText.rules(scheduled) + ".");
+    }
+    List<JsonObject> announced = new ArrayList<>();
+    List<String> suspended = new ArrayList<>();
+    Epoch newest = performance.nextEpoch().plus(-1);
+    for (RegisteredOperator operator : performance.registry().active()) {
+      String name = "Operator " + operator.id() + " (" + operator.clusterAddress() + ")";
+      reader
+          .map(own -> own.penalty(newest, operator.id()))
+          .filter(penalty -> penalty.failedAuditsBps() > 0)
+          .ifPresent(penalty -> {
+            lines.add(name + ". " + PenaltyText.penalty(penalty));
+            announced.add(PenaltyJson.of(penalty));
+          });
+      if (reader.filter(own -> own.suspension(operator.id()).isSuspended()).isPresent()) {
+        lines.add(
+            name + " is suspended. Remove it from the cluster by a migration, or reinstate it.");
+        suspended.add(operator.clusterAddress().toString());
+      }
+    }
+    json.put("required_oracles", oracles)
+        .put("penalty_rules", PenaltyJson.of(current))
+        .put("next_penalty_rules", PenaltyJson.of(scheduled))
+        .put("penalties", announced)
+        .put("suspended", suspended);
   }
 
   private void funds(IncentiveSession session, PerformanceReader performance, long now) {

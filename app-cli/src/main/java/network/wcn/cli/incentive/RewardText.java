@@ -124,6 +124,7 @@ final class RewardText {
         .limit(MAX_EPOCHS)
         .map(claim -> "  " + claim(claim, summary.now()))
         .forEach(lines::add);
+    lines.addAll(PenaltyText.standing(summary));
     lines.addAll(summary.problems());
     return String.join("\n", lines);
   }
@@ -151,6 +152,7 @@ final class RewardText {
                             + " WCT if nothing more is missed."
                         : ".")));
     week.uptime().ifPresent(uptime -> lines.addAll(outages(uptime)));
+    lines.addAll(PenaltyText.audits(week));
     return lines;
   }
 

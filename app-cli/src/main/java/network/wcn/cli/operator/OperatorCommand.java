@@ -15,6 +15,7 @@ import network.wcn.cli.contract.MigrationDisplay;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.cli.contract.SigningRole;
 import network.wcn.cli.incentive.ClaimCommand;
+import network.wcn.cli.incentive.ContestCommand;
 import network.wcn.cli.incentive.RecipientCommand;
 import network.wcn.cli.incentive.RegistryCommands;
 import network.wcn.cli.incentive.RewardsCommand;
@@ -66,6 +67,7 @@ public final class OperatorCommand extends ContractCommandGroup {
         RewardsCommand.class,
         StakeCommand.class,
         ClaimCommand.class,
+        ContestCommand.class,
         RecipientCommand.class,
         RegistryCommands.Registration.class,
         RegistryCommands.RotateKey.class,

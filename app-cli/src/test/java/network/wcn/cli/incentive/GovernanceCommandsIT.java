@@ -96,6 +96,8 @@ class GovernanceCommandsIT {
       useEveryContract(network);
       assertThat(chain.refused(ADMIN, "admin incentives void --epoch 2872"))
           .contains("incentives upgrade");
+      assertThat(chain.refused(ADMIN, "admin incentives oracle-quorum 2"))
+          .contains("incentives upgrade");
       assertThat(chain.refused(BOB, "admin incentives upgrade")).contains("lacks the role admin");
       List<Object> before = state(network);
 
@@ -106,6 +108,7 @@ class GovernanceCommandsIT {
       assertThat(chain.done(ADMIN, "admin incentives upgrade").err()).contains("up to date");
       assertThat(chain.refused(ADMIN, "admin incentives void --epoch 2871")).contains("is final");
       chain.done(ADMIN, "admin incentives void --epoch 2872");
+      chain.done(ADMIN, "admin incentives penalties --score-factor 10");
       chain.done(ADMIN, "admin incentives transfer-admin " + address(BOB));
       chain.done(BOB, "admin incentives accept-admin");
       assertThat(chain.done(0, STATUS).out()).contains("Paused: registry", "1 operators");

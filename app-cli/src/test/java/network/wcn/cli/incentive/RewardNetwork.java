@@ -13,6 +13,7 @@ import java.util.List;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -87,10 +88,21 @@ final class RewardNetwork implements AutoCloseable {
 
   void report(Epoch epoch, int revision) {
     var report = EpochReport.of(epoch, List.of(new EpochReport.Entry(1, 40_119, 96_000, 9_950)));
+    sendAsOracle(new IncentiveCall.SubmitReport(report, revision));
+  }
+
+  /** Waits for an epoch's end, and reports full uptime with this share of failed audits. */
+  void reportFailedAudits(Epoch epoch, int failedBps) {
+    chain.moveTo(epoch.end());
+    var uptime = EpochReport.of(epoch, List.of(new EpochReport.Entry(1, Epoch.UNITS, 900, 10_000)));
+    sendAsOracle(
+        new IncentiveCall.SubmitAuditedReport(
+            new AuditedReport(uptime, List.of(failedBps)), 1, List.of()));
+  }
+
+  private void sendAsOracle(IncentiveCall call) {
     try (EvmConnection oracle = chain.connect(ORACLE)) {
-      CallReceipt _ =
-          EvmIncentiveContracts.ofRewards(oracle, rewards)
-              .submit(new IncentiveCall.SubmitReport(report, revision));
+      CallReceipt _ = EvmIncentiveContracts.ofRewards(oracle, rewards).submit(call);
     }
   }
 

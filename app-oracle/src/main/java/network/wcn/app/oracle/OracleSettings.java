@@ -12,11 +12,13 @@ import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.domain.identity.AccountKey;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 
 /**
  * What an oracle needs for reports. Whoever only checks one sets the provider and the contract.
  *
  * @param peers other oracles, whose samples vote with this one's
+ * @param peerIds the keys that may sign those samples; if empty, any samples are taken
  * @param submitDelay how long after an epoch's end its report is sent
  */
 public record OracleSettings(
@@ -28,6 +30,7 @@ public record OracleSettings(
     Optional<URI> signerUrl,
     Path directory,
     List<URI> peers,
+    List<PeerId> peerIds,
     Duration submitDelay) {
   private static final SettingType<String> SIGNER_KEY =
       new SettingType<>(
@@ -36,6 +39,7 @@ public record OracleSettings(
   public OracleSettings {
     providers = List.copyOf(providers);
     peers = List.copyOf(peers);
+    peerIds = List.copyOf(peerIds);
   }
 
   /** Reads the settings; problems are noted in {@code in}. */
@@ -77,6 +81,11 @@ public record OracleSettings(
                     "ORACLE_PEER_URLS",
                     SettingType.listOf(OracleClient.URL),
                     "other oracles, whose samples vote with this one's")
+                .orElse(List.of()),
+            in.optional(
+                    "ORACLE_PEER_IDS",
+                    SettingType.listOf(SettingType.PEER_ID),
+                    "their peer IDs; samples that none of them has signed are refused")
                 .orElse(List.of()),
             in.optional(
                 "ORACLE_SUBMIT_DELAY_SECS",

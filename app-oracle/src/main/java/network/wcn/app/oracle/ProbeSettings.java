@@ -13,7 +13,7 @@ import network.wcn.wire.identity.SecretKey;
 /**
  * What a running oracle needs to reach the operators' nodes.
  *
- * @param secretKey of a node that the cluster lists: nodes answer nobody else
+ * @param secretKey of a client that the cluster lists, or of a node; the latter alone cannot audit
  * @param followsChainClock whether the oracle's clock jumps ahead when that of the chain does
  */
 public record ProbeSettings(
@@ -23,7 +23,8 @@ public record ProbeSettings(
     Optional<Host> publicAddress,
     Duration timeout,
     int httpPort,
-    boolean followsChainClock) {
+    boolean followsChainClock,
+    AuditSettings audits) {
   /** A round must end within its unit of 15 seconds. */
   private static final int MAX_TIMEOUT_MILLIS = 12_000;
 
@@ -35,7 +36,7 @@ public record ProbeSettings(
         in.required(
             "SECRET_KEY",
             SettingType.SECRET_KEY,
-            "the key of a node that the cluster lists; nodes answer nobody else"),
+            "signs the samples; the cluster lists it as a client, or for uptime alone as a node"),
         in.required("SMART_CONTRACT_ADDRESS", SettingType.ADDRESS, "the cluster's contract"),
         in.required(
             "SMART_CONTRACT_ENCRYPTION_KEY",
@@ -57,6 +58,7 @@ public record ProbeSettings(
             "ORACLE_FOLLOW_CHAIN_CLOCK",
             SettingType.FLAG,
             "false",
-            "only for test chains whose time is moved ahead"));
+            "only for test chains whose time is moved ahead"),
+        AuditSettings.read(in));
   }
 }

@@ -3,9 +3,11 @@ package network.wcn.app.oracle.rewards;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
@@ -16,6 +18,11 @@ import network.wcn.wire.incentive.SamplesCodec;
 public final class OracleClient {
   public static final String SAMPLES = "/samples/";
   public static final String REPORTS = "/reports/";
+  public static final String SIGNATURES = "/signatures/";
+
+  /** Stands before the paths that answer in format 2. Oracles of 0.3.0 lack them. */
+  public static final String FORMAT_2 = "/v2";
+
   public static final SettingType<URI> URL = SettingType.url(List.of("http", "https"));
 
   private final URI url;
@@ -42,9 +49,31 @@ public final class OracleClient {
     return fetch(REPORTS + report.hash().toHex(), report.epoch());
   }
 
+  /**
+   * Returns this oracle's signature of a report's digest; empty if it has none, or does not answer.
+   */
+  public Optional<Bytes> signature(Bytes digest) {
+    try {
+      return Optional.of(get(SIGNATURES + digest.toHex()))
+          .filter(HttpReply::isOk)
+          .map(reply -> reply.body().toUtf8().strip())
+          .filter(text -> text.matches("\\p{XDigit}{130}"))
+          .map(Bytes::fromHex);
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private HttpReply get(String path) throws IOException {
+    return HttpPage.get(URI.create(url.toString().replaceFirst("/+$", "") + path));
+  }
+
   private List<EpochSamples> fetch(String path, Epoch epoch) throws IOException {
     try {
-      HttpReply reply = HttpPage.get(URI.create(url.toString().replaceFirst("/+$", "") + path));
+      HttpReply reply = get(FORMAT_2 + path);
+      if (reply.status() == 404) {
+        reply = get(path);
+      }
       if (reply.isOk()) {
         return SamplesCodec.decode(epoch, reply.body().toUtf8());
       }

@@ -7,14 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.domain.incentive.Penalty;
+import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.RunningEpoch;
@@ -23,6 +27,7 @@ import network.wcn.domain.incentive.UnpaidWeeks;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
 
@@ -36,6 +41,7 @@ import network.wcn.port.incentive.StakingReader;
  * @param stakingRefusal why the distributor pays nothing at present, such as a pause
  * @param claims of the epochs that have ended and in which the account owned an operator
  * @param week empty if the account owns no registered operator
+ * @param penalties of that operator, in the last four epochs
  * @param problems what could not be read or cannot be claimed, in plain words
  */
 public record RewardSummary(
@@ -49,10 +55,13 @@ public record RewardSummary(
     Optional<IncentiveRefusal> stakingRefusal,
     List<Claim> claims,
     Optional<RunningEpoch> week,
+    List<Penalty> penalties,
     List<String> problems) {
+  private static final int PENALTY_EPOCHS = 4;
 
   public RewardSummary {
     claims = List.copyOf(claims);
+    penalties = List.copyOf(penalties);
     problems = List.copyOf(problems);
   }
 
@@ -97,13 +106,43 @@ public record RewardSummary(
             .filter(claim -> claim.id() != 0)
             .toList(),
         operator.map(own ->
-            new RunningEpoch(
-                epoch,
+            week(
+                performance.orElseThrow(),
                 own,
-                performance.orElseThrow().parameters(epoch),
+                epoch,
                 weightAtStart,
-                oracle.flatMap(client -> uptime(client, epoch, own.id(), problems)))),
+                oracle.flatMap(client -> samples(client, epoch, problems)))),
+        operator
+            .map(own -> penalties(performance.orElseThrow(), own.id(), epoch))
+            .orElse(List.of()),
         problems);
+  }
+
+  private static RunningEpoch week(
+      PerformanceReader chain,
+      RegisteredOperator operator,
+      Epoch epoch,
+      BigInteger weightAtStart,
+      Optional<EpochSamples> samples) {
+    Optional<PenaltyReader> penalties = chain.penalties();
+    return new RunningEpoch(
+        epoch,
+        operator,
+        chain.parameters(epoch),
+        weightAtStart,
+        samples.map(seen -> new OperatorUptime(epoch, operator.id(), List.of(seen))),
+        samples.map(seen -> seen.auditsOf(operator.id())).orElse(AuditTally.NONE),
+        penalties.map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF),
+        penalties.filter(reader -> reader.suspension(operator.id()).isSuspended()).isPresent());
+  }
+
+  private static List<Penalty> penalties(PerformanceReader chain, long id, Epoch running) {
+    return chain.penalties().stream()
+        .flatMap(reader ->
+            IntStream.rangeClosed(1, PENALTY_EPOCHS)
+                .mapToObj(weeks -> reader.penalty(running.plus(-weeks), id)))
+        .filter(penalty -> penalty.failedAuditsBps() > 0)
+        .toList();
   }
 
   /** Returns an epoch's minimum, or the whitepaper's on a network without performance rewards. */
@@ -131,10 +170,10 @@ public record RewardSummary(
         : refusal.message();
   }
 
-  private static Optional<OperatorUptime> uptime(
-      OracleClient oracle, Epoch epoch, long id, List<String> problems) {
+  private static Optional<EpochSamples> samples(
+      OracleClient oracle, Epoch epoch, List<String> problems) {
     try {
-      return Optional.of(new OperatorUptime(epoch, id, List.of(oracle.samples(epoch))));
+      return Optional.of(oracle.samples(epoch));
     } catch (IOException e) {
       problems.add("This week's uptime is unknown: " + e.getMessage() + ".");
       return Optional.empty();
@@ -160,6 +199,15 @@ public record RewardSummary(
   /** Returns the claims that are due, oldest first. */
   public List<Claim> due() {
     return claims.stream().filter(claim -> claim.refusal(now).isEmpty()).toList();
+  }
+
+  /** Returns when a penalty becomes final, if it can still be contested. */
+  public Optional<Long> contestableUntil(Penalty penalty) {
+    return claims.stream()
+        .filter(claim -> claim.epoch().equals(penalty.epoch()))
+        .map(Claim::claimableAt)
+        .filter(end -> penalty.reviewRefusal(end, now).isEmpty())
+        .findFirst();
   }
 
   /** Returns the summary for programs. Amounts are strings of wei, too large for JSON's numbers. */
@@ -189,6 +237,12 @@ public record RewardSummary(
                     "staking_refusal",
                     stakingRefusal.map(refusal -> refusal.error().solidityName())))
         .put("epochs", claims.stream().map(this::json).toList())
+        .put(
+            "penalties",
+            penalties.stream()
+                .map(penalty ->
+                    PenaltyJson.of(penalty).put("contestable_until", contestableUntil(penalty)))
+                .toList())
         .put("problems", problems);
   }
 
@@ -212,7 +266,9 @@ public record RewardSummary(
             .put("paid_for_epoch", running.isPaid())
             .put("max_reward_wei", running.parameters().maxReward().toString())
             .put("reward_wei", running.reward().map(BigInteger::toString))
-            .put("score_bps", running.scoreBps());
+            .put("score_bps", running.scoreBps())
+            .put("suspended", running.isSuspended())
+            .put("audits", PenaltyJson.of(running.audits()));
     running
         .uptime()
         .ifPresent(uptime ->

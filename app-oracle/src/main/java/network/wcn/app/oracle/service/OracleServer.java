@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,9 @@ import network.wcn.app.oracle.ProbeSettings;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.app.oracle.wiring.OracleAdapters;
 import network.wcn.domain.Backoff;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
@@ -38,6 +41,7 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
+import network.wcn.wire.incentive.SamplesCodec;
 import network.wcn.wire.onchain.OnChainData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,11 +119,19 @@ public final class OracleServer {
     OperatorProbe probe =
         new OperatorProbe(transport, nodes, probeSettings.timeout(), systemClock, ticker);
     lifecycle.onClose("probe", probe);
+    Auditor auditor = new Auditor(transport, nodes, probeSettings, systemClock, ticker);
+    lifecycle.onClose("auditor", auditor);
     lifecycle.onClose("http", openHttp(store, disk, readiness));
 
     // Parts close in reverse order. So the sampler ends before its links, whose end would look like
     // downtime.
-    Sampler sampler = new Sampler(probe::round, probeSettings.timeout(), store, ticker, metrics);
+    Sampler sampler =
+        new Sampler(
+            (view, now) -> round(auditor, probe, view, now),
+            probeSettings.timeout(),
+            store,
+            ticker,
+            metrics);
     repeat(lifecycle, "chain", () -> readChain(contracts, cluster));
     repeat(
         lifecycle,
@@ -131,13 +143,51 @@ public final class OracleServer {
     repeat(lifecycle, "sampler", () -> sample(sampler));
     if (settings.canSign()) {
       Reporter reporter =
-          new Reporter(contracts, store, settings.peers().stream().map(OracleClient::new).toList());
+          new Reporter(
+              contracts,
+              store,
+              settings.peers().stream().map(OracleClient::new).toList(),
+              new Reporter.Keys(
+                  Optional.of(probeSettings.secretKey()),
+                  OracleAdapters.reportSigner(settings),
+                  settings.peerIds()));
       repeat(lifecycle, "reporter", () -> report(reporter));
+      Suspender suspender = new Suspender(contracts);
+      repeat(
+          lifecycle,
+          "suspender",
+          () -> {
+            suspender.suspendDue();
+            return readInterval();
+          });
     }
     log.atInfo()
+        .addKeyValue("peer_id", probeSettings.secretKey().peerId())
+        .addKeyValue("audits", auditNamespace(view()).isPresent())
         .addKeyValue("sends_reports", settings.canSign())
         .addKeyValue("next_epoch", nextEpoch)
         .log("The oracle runs");
+  }
+
+  private Optional<Namespace> auditNamespace(ClusterView view) {
+    return Auditor.namespaceOf(probeSettings.secretKey().peerId(), view);
+  }
+
+  private Sampler.Round round(Auditor auditor, OperatorProbe probe, ClusterView view, long now)
+      throws InterruptedException {
+    Optional<Namespace> namespace = auditNamespace(view);
+    if (namespace.isPresent()) {
+      return auditor.round(view, namespace.get(), now);
+    }
+    return Sampler.Round.withoutAudits(
+        view.isNode(probeSettings.secretKey().peerId()) ? probe.round(view) : Map.of());
+  }
+
+  private EpochSamples signedSamples(SampleStore store, Epoch epoch) {
+    // A round may still be running, so the samples are complete only up to the unit before.
+    long time = now() - Epoch.UNIT_SECONDS;
+    return SamplesCodec.sign(
+        store.samples(epoch), probeSettings.secretKey(), settings.rewards(), time);
   }
 
   private ClusterView view() {
@@ -172,6 +222,7 @@ public final class OracleServer {
   }
 
   private HttpPort openHttp(SampleStore store, DiskWatchdog disk, Readiness readiness) {
+    metrics.gauge("wcn_oracle_auditing", () -> auditNamespace(view()).isPresent() ? 1 : 0);
     metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpoch - 1);
     metrics.gauge(
         "wcn_oracle_report_overdue_seconds", () -> Math.max(0, now() - new Epoch(nextEpoch).end()));
@@ -185,7 +236,7 @@ public final class OracleServer {
           probeSettings.httpPort(),
           health,
           Set.of(),
-          new OraclePages(store, disk::isStalled)::route);
+          new OraclePages(store, epoch -> signedSamples(store, epoch), disk::isStalled)::route);
     } catch (IOException e) {
       throw new StartException("Failed to bind METRICS_SERVER_PORT", e);
     }
@@ -215,6 +266,10 @@ public final class OracleServer {
                 performance.registry().active(),
                 now(),
                 probeSettings.followsChainClock() ? now() : chainTime)));
+    return readInterval();
+  }
+
+  private Duration readInterval() {
     return probeSettings.followsChainClock() ? TEST_CHAIN_READ_INTERVAL : READ_INTERVAL;
   }
 

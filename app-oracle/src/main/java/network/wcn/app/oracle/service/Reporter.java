@@ -3,25 +3,37 @@ package network.wcn.app.oracle.service;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
-import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.ReportRules;
 import network.wcn.domain.incentive.UtcTime;
+import network.wcn.port.cluster.AccountSigner;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.incentive.SamplesCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +44,9 @@ import org.slf4j.LoggerFactory;
  * and the receipt, the next attempt finds the report accepted, or sends it again, and the contract
  * takes only one first revision. The samples behind a report are on disk before it is sent, so they
  * are there for whichever attempt wins.
+ *
+ * <p>If the contract asks for several oracles, each computes the report from the same samples and
+ * publishes its signature. The first that finds enough signatures sends the report.
  */
 public final class Reporter {
   /** So long after an epoch's end a report waits for other oracles; half the day is left then. */
@@ -43,8 +58,23 @@ public final class Reporter {
   private final PerformanceReader chain;
   private final SampleStore store;
   private final List<OracleClient> peers;
+  private final Keys keys;
 
-  public Reporter(IncentiveContracts contracts, SampleStore store, List<OracleClient> peers) {
+  /**
+   * What an oracle signs with, and whose signatures it takes.
+   *
+   * @param ofSamples empty for a command without the server's settings
+   * @param ofReports empty if the oracle's account can only send transactions
+   * @param peerIds one of which must have signed a peer's samples, unless there are none
+   */
+  public record Keys(
+      Optional<SecretKey> ofSamples, Optional<AccountSigner> ofReports, List<PeerId> peerIds) {
+    public static final Keys NONE = new Keys(Optional.empty(), Optional.empty(), List.of());
+  }
+
+  public Reporter(
+      IncentiveContracts contracts, SampleStore store, List<OracleClient> peers, Keys keys) {
+    this.keys = keys;
     this.contracts = contracts;
     this.chain = contracts.performance().orElseThrow();
     this.store = store;
@@ -55,9 +85,19 @@ public final class Reporter {
    * Returns the report that follows from these samples and from the chain's registry and
    * parameters.
    */
-  public EpochReport compute(Epoch epoch, List<EpochSamples> oracles) {
-    return OperatorUptime.report(
-        epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch));
+  public AuditedReport compute(Epoch epoch, List<EpochSamples> oracles) {
+    PenaltyRules rules =
+        chain.penalties().map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF);
+    return AuditedReport.of(
+        epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch), rules);
+  }
+
+  /** Returns the hash that the chain keeps of a report. */
+  public Bytes hash(AuditedReport report) {
+    return chain
+        .penalties()
+        .map(reader -> reader.hash(report))
+        .orElseGet(() -> chain.hash(report.uptime()));
   }
 
   /**
@@ -66,10 +106,17 @@ public final class Reporter {
    * @throws UncheckedIOException if a peer does not answer and there is still time to wait for it
    */
   private List<EpochSamples> collect(Epoch epoch) {
-    List<EpochSamples> oracles = new ArrayList<>(List.of(store.samples(epoch)));
+    EpochSamples own = store.samples(epoch);
+    List<EpochSamples> oracles = new ArrayList<>();
+    oracles.add(
+        keys.ofSamples
+            .map(key -> SamplesCodec.sign(own, key, rewards(), contracts.now()))
+            .orElse(own));
+    Set<PeerId> expected = new HashSet<>(keys.peerIds);
+    keys.ofSamples.ifPresent(key -> expected.remove(key.peerId()));
     for (OracleClient peer : peers) {
       try {
-        oracles.add(peer.samples(epoch));
+        oracles.add(checked(peer.samples(epoch), expected));
       } catch (IOException e) {
         if (contracts.now() < epoch.end() + PEER_WAIT_SECONDS) {
           throw new UncheckedIOException(
@@ -84,6 +131,28 @@ public final class Reporter {
       }
     }
     return oracles;
+  }
+
+  /** Takes the signer out of {@code expected}, so that no oracle votes twice. */
+  private EpochSamples checked(EpochSamples samples, Set<PeerId> expected) throws IOException {
+    Optional<PeerId> signer = samples.signature().map(EpochSamples.Signature::oracle);
+    if (signer.isPresent() && !samples.isSignedAsFinal(rewards())) {
+      throw new IOException(
+          "the samples of the oracle "
+              + signer.get()
+              + " are of another network, or were signed before the epoch's end");
+    }
+    if (!keys.peerIds.isEmpty() && (signer.isEmpty() || !expected.remove(signer.get()))) {
+      throw new IOException(
+          "a peer's samples are signed by "
+              + signer.map(PeerId::toString).orElse("nobody")
+              + ", which has voted already or is not in ORACLE_PEER_IDS");
+    }
+    return samples;
+  }
+
+  private OperatorId rewards() {
+    return Objects.requireNonNull(contracts.addresses().get(IncentiveContract.REWARDS));
   }
 
   /**
@@ -133,7 +202,8 @@ public final class Reporter {
 
   private void submit(Epoch epoch, long revision) {
     List<EpochSamples> oracles = collect(epoch);
-    EpochReport report = compute(epoch, oracles);
+    AuditedReport audited = compute(epoch, oracles);
+    EpochReport report = audited.uptime();
     Epoch next = revision == 1 ? epoch : chain.nextEpoch();
     var rules =
         new ReportRules(
@@ -145,9 +215,14 @@ public final class Reporter {
     if (refusal.isPresent()) {
       throw new IncentiveRefusedException(refusal.get());
     }
-    Bytes hash = chain.hash(report);
+    Bytes hash = hash(audited);
     store.keepEvidence(hash, oracles);
-    CallReceipt receipt = contracts.submit(new IncentiveCall.SubmitReport(report, revision));
+    CallReceipt receipt =
+        contracts.submit(
+            chain
+                .penalties()
+                .map(reader -> withSignatures(reader, audited, revision))
+                .orElseGet(() -> new IncentiveCall.SubmitReport(report, revision)));
     log.atInfo()
         .addKeyValue("epoch", epoch.number())
         .addKeyValue("revision", revision)
@@ -157,13 +232,29 @@ public final class Reporter {
         .log("A report was accepted");
   }
 
+  /** Publishes this oracle's signature, and gets those of its peers, if the contract needs them. */
+  private IncentiveCall withSignatures(PenaltyReader reader, AuditedReport report, long revision) {
+    if (reader.quorum().equals(OracleQuorum.ONE)) {
+      return new IncentiveCall.SubmitAuditedReport(report, revision, List.of());
+    }
+    Bytes digest = reader.digest(report, revision);
+    keys.ofReports.ifPresent(signer -> store.keepSignature(digest, signer.signDigest(digest)));
+    return new IncentiveCall.SubmitAuditedReport(
+        report, revision, peers.stream().flatMap(peer -> peer.signature(digest).stream()).toList());
+  }
+
   /** Returns why an attempt failed, with what to do if it will not pass by itself. */
   public static String explain(RuntimeException failure) {
-    boolean isEmpty =
-        failure instanceof IncentiveRefusedException refused
-            && refused.refusal().error() == IncentiveError.EMPTY_REPORT;
-    return isEmpty
-        ? "no operator was registered for all of the next epoch to report; the owner goes on with wcn admin incentives close-epoch"
-        : String.valueOf(failure.getMessage());
+    if (!(failure instanceof IncentiveRefusedException refused)) {
+      return String.valueOf(failure.getMessage());
+    }
+    return switch (refused.refusal().error()) {
+      case EMPTY_REPORT ->
+          "no operator was registered for all of the next epoch to report; the owner goes on with wcn admin incentives close-epoch";
+      case TOO_FEW_ORACLES ->
+          failure.getMessage()
+              + "; those in ORACLE_PEER_URLS have to compute the same report, and the last of them sends it";
+      default -> String.valueOf(failure.getMessage());
+    };
   }
 }

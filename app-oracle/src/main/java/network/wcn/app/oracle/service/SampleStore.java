@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import network.wcn.app.base.disk.DiskCalls;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
@@ -26,8 +27,9 @@ import network.wcn.wire.incentive.SamplesCodec;
  *
  * <p>{@code samples/EPOCH/HOUR.txt} holds one hour of all operators. It is replaced atomically and
  * synced after each round, so a crash loses at most the running round. {@code reports/HASH.txt}
- * holds the samples of all oracles from which the report with that hash was computed. {@code
- * NETWORK} names the network of all of them.
+ * holds the samples of all oracles from which the report with that hash was computed, and {@code
+ * signatures/DIGEST} this oracle's signature of a report. {@code NETWORK} names the network of all
+ * of them.
  *
  * <p>One thread records; any thread or process may read. Methods throw {@link UncheckedIOException}
  * if the disk fails or a file is damaged, or if an hour has fewer rounds than its {@link
@@ -53,6 +55,7 @@ public final class SampleStore {
   void create() throws IOException {
     Files.createDirectories(directory.resolve("samples"));
     Files.createDirectories(directory.resolve("reports"));
+    Files.createDirectories(directory.resolve("signatures"));
   }
 
   /** Binds a directory that is new or of an earlier release, and else {@link #requireOf} holds. */
@@ -93,14 +96,14 @@ public final class SampleStore {
    *
    * @param latencyMicros by the operator's ID in the registry; empty for one that is down
    */
-  void record(long time, Map<Long, OptionalLong> latencyMicros) {
+  void record(long time, Map<Long, OptionalLong> latencyMicros, Map<Long, AuditTally> audits) {
     Epoch epoch = Epoch.at(time);
     int unit = epoch.unitsBefore(time);
     int hour = unit / Epoch.UNITS_PER_HOUR;
     Path file = hourFile(epoch, hour);
     writing(() -> {
       EpochSamples before = readHour(epoch, file);
-      EpochSamples after = before.with(unit, latencyMicros);
+      EpochSamples after = before.with(unit, latencyMicros).withAudits(unit, audits);
       write(file, List.of(after));
       RoundCount.read(directory, epoch, hour).add(before, after);
     });
@@ -108,10 +111,13 @@ public final class SampleStore {
 
   public EpochSamples samples(Epoch epoch) {
     Map<EpochSamples.Key, HourSamples> hours = new HashMap<>();
+    Map<EpochSamples.Key, AuditTally> audits = new HashMap<>();
     for (int hour = 0; hour < Epoch.HOURS; hour++) {
-      hours.putAll(checkedHour(epoch, hour).hours());
+      EpochSamples samples = checkedHour(epoch, hour);
+      hours.putAll(samples.hours());
+      audits.putAll(samples.audits());
     }
-    return new EpochSamples(epoch, hours);
+    return new EpochSamples(epoch, hours, audits, Optional.empty());
   }
 
   private EpochSamples checkedHour(Epoch epoch, int hour) {
@@ -143,6 +149,19 @@ public final class SampleStore {
   /** Returns the text of the samples behind a report, if this oracle computed it. */
   public Optional<String> evidence(Bytes reportHash) {
     return disk.timed("a read", () -> read(evidenceFile(reportHash)));
+  }
+
+  void keepSignature(Bytes digest, Bytes signature) {
+    writing(() -> write(signatureFile(digest), signature.toHex() + "\n"));
+  }
+
+  /** Returns this oracle's signature of a report's digest as text, if it has signed that. */
+  Optional<String> signature(Bytes digest) {
+    return disk.timed("a read", () -> read(signatureFile(digest)));
+  }
+
+  private Path signatureFile(Bytes digest) {
+    return directory.resolve("signatures").resolve(digest.toHex());
   }
 
   private Path hourFile(Epoch epoch, int hour) {

@@ -1,10 +1,12 @@
 package network.wcn.app.oracle.service;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RoundRules;
@@ -35,11 +37,23 @@ final class Sampler {
   record Targets(
       ClusterView view, List<RegisteredOperator> operators, long readAt, long chainTime) {}
 
-  /** Asks all operators of a view whether they are up. */
+  /**
+   * What one round has found.
+   *
+   * @param latencyMicros the round trip of each operator that is up
+   * @param answers how many operators answered at all
+   */
+  record Round(
+      Map<OperatorId, Long> latencyMicros, int answers, Map<OperatorId, AuditTally> audits) {
+    static Round withoutAudits(Map<OperatorId, Long> latencyMicros) {
+      return new Round(latencyMicros, latencyMicros.size(), Map.of());
+    }
+  }
+
+  /** Calls all operators of a view. */
   @FunctionalInterface
   interface Probe {
-    /** Returns the round trip in microseconds of each operator that is up. */
-    Map<OperatorId, Long> round(ClusterView view) throws InterruptedException;
+    Round round(ClusterView view, long now) throws InterruptedException;
   }
 
   Sampler(Probe probe, Duration timeout, SampleStore store, Ticker ticker, Metrics metrics) {
@@ -61,18 +75,26 @@ final class Sampler {
     if (!isWarm) {
       // The first round makes all connections at once, in a JVM that is still slow: it is a
       // rehearsal.
-      Map<OperatorId, Long> _ = probe.round(targets.view());
+      Round _ = probe.round(targets.view(), now);
       isWarm = true;
     }
     long startNanos = ticker.nanos();
-    Map<OperatorId, Long> up = probe.round(targets.view());
-    drop = RoundRules.afterRound(Duration.ofNanos(ticker.nanos() - startNanos), timeout, up.size());
+    Round seen = probe.round(targets.view(), now);
+    drop =
+        RoundRules.afterRound(
+            Duration.ofNanos(ticker.nanos() - startNanos), timeout, seen.answers());
     if (drop.isPresent()) {
-      drop(drop.get(), now - targets.chainTime(), up.size());
+      drop(drop.get(), now - targets.chainTime(), seen.answers());
       return;
     }
-    Map<Long, OptionalLong> round = RoundRules.verdicts(targets.operators(), up);
-    store.record(now, round);
+    Map<Long, OptionalLong> round = RoundRules.verdicts(targets.operators(), seen.latencyMicros());
+    Map<Long, AuditTally> audits = new HashMap<>();
+    for (RegisteredOperator operator : targets.operators()) {
+      Optional.ofNullable(seen.audits().get(operator.clusterAddress()))
+          .ifPresent(tally -> audits.put(operator.id(), tally));
+    }
+    store.record(now, round, audits);
+    audits.forEach(this::count);
     round.forEach((id, latency) ->
         metrics
             .counter(
@@ -84,6 +106,15 @@ final class Sampler {
             .increment());
   }
 
+  private void count(long id, AuditTally audits) {
+    String name = "wcn_oracle_audits_total";
+    String operator = Long.toString(id);
+    metrics
+        .counter(name, "operator", operator, "result", "passed")
+        .add(audits.answered() - audits.failed());
+    metrics.counter(name, "operator", operator, "result", "failed").add(audits.failed());
+  }
+
   private void drop(Drop why, long clockOffsetSeconds, int answers) {
     String reason =
         switch (why) {
@@ -93,7 +124,7 @@ final class Sampler {
           case OVERRUN -> "the oracle itself was paused or overloaded";
           case TOO_FEW_ANSWERS ->
               answers
-                  + " operators answered; is SECRET_KEY that of a listed node, and does UDP get through?";
+                  + " operators answered; does the cluster list SECRET_KEY as a client, and does UDP get through?";
         };
     dropped.increment();
     log.atWarn().addKeyValue("reason", reason).log("A round of probes counts as uptime for all");

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
@@ -18,6 +17,7 @@ import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.input.TextFile;
 import network.wcn.app.base.lifecycle.ServerProcess;
@@ -28,21 +28,20 @@ import network.wcn.app.oracle.service.OracleServer;
 import network.wcn.app.oracle.service.Reporter;
 import network.wcn.app.oracle.service.SampleStore;
 import network.wcn.app.oracle.wiring.OracleAdapters;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
-import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.RegisteredOperator;
-import network.wcn.domain.incentive.Scores;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.incentive.SamplesCodec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,7 +51,7 @@ import picocli.CommandLine.Option;
 /** {@code wcn oracle}: runs an oracle, and computes, checks and sends reports by hand. */
 @Command(
     name = "oracle",
-    description = "Measures the uptime for which operators are paid, and reports it to the chain.",
+    description = "Measures and audits the operators, and reports to the chain what they earn.",
     footer = {"", "Settings are variables: see wcn oracle config."})
 public class OracleCommand extends CommandGroup implements TopLevelCommand {
   public static int execute(String... arguments) {
@@ -103,7 +102,9 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
                 .put("id", operator.id())
                 .put("cluster_address", operator.clusterAddress())
                 .put("seconds_observed", uptime.unitsObserved() * Epoch.UNIT_SECONDS)
-                .put("seconds_missed", uptime.unitsDown() * Epoch.UNIT_SECONDS));
+                .put("seconds_missed", uptime.unitsDown() * Epoch.UNIT_SECONDS)
+                .put("audits", samples.getFirst().auditsOf(operator.id()).answered())
+                .put("failed_audits", samples.getFirst().auditsOf(operator.id()).failed()));
       }
       output.answer(
           new JsonObject()
@@ -157,8 +158,9 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
               : publisher
                   .map(oracle -> published(oracle, epoch, accepted))
                   .orElseGet(() -> kept(settings, contracts, epoch, accepted));
-      EpochReport report = reporter(settings, contracts).compute(epoch, samples);
-      return show(output, report, chain.hash(report), accepted);
+      Reporter reporter = reporter(settings, contracts, Reporter.Keys.NONE);
+      AuditedReport report = reporter.compute(epoch, samples);
+      return new ReportOutput(report, reporter.hash(report), samples, accepted).print(output);
     }
   }
 
@@ -193,49 +195,6 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
     }
   }
 
-  private static int show(
-      Output output, EpochReport report, Bytes hash, Optional<AcceptedReport> accepted) {
-    Optional<Boolean> matches = accepted.map(onChain -> onChain.hash().equals(hash));
-    List<String> lines =
-        new ArrayList<>(
-            List.of("Epoch " + report.epoch(), "operator  units up  latency ms     score"));
-    List<JsonObject> entries = new ArrayList<>();
-    for (EpochReport.Entry entry : report.entries()) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "%8d  %8d  %10.1f  %8s",
-              entry.id(),
-              entry.uptimeUnits(),
-              entry.latencyMicros() / 1e3,
-              Scores.percent(entry.scoreBps())));
-      entries.add(
-          new JsonObject()
-              .put("id", entry.id())
-              .put("uptime_units", entry.uptimeUnits())
-              .put("latency_micros", entry.latencyMicros())
-              .put("score_bps", entry.scoreBps()));
-    }
-    Optional<String> chainHash = accepted.map(onChain -> "0x" + onChain.hash().toHex());
-    lines.add("Hash: 0x" + hash.toHex());
-    lines.add(
-        matches
-            .map(isEqual ->
-                isEqual
-                    ? "The chain has the same hash."
-                    : "The chain has ANOTHER hash: " + chainHash.orElseThrow())
-            .orElse("The chain has no report of this epoch yet."));
-    output.answer(
-        String.join("\n", lines),
-        new JsonObject()
-            .put("epoch", report.epoch().number())
-            .put("operators", entries)
-            .put("hash", "0x" + hash.toHex())
-            .put("chain_hash", chainHash)
-            .put("matches", matches));
-    return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
-  }
-
   @Command(
       name = "submit",
       description = "Sends the reports that are due now; safe while the oracle runs.")
@@ -260,7 +219,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
     requireDirectory(settings);
     try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
       SampleStore _ = store(settings, contracts);
-      Reporter reporter = reporter(settings, contracts);
+      Reporter reporter = reporter(settings, contracts, keys(settings));
       List<Epoch> sent =
           output.during(
               "Sending",
@@ -287,11 +246,20 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
     return store;
   }
 
-  private static Reporter reporter(OracleSettings settings, IncentiveContracts contracts) {
+  private Reporter.Keys keys(OracleSettings settings) {
+    Environment in = new Environment(variables());
+    Optional<SecretKey> key =
+        in.finish(in.optional("SECRET_KEY", SettingType.SECRET_KEY, "signs the samples"));
+    return new Reporter.Keys(key, OracleAdapters.reportSigner(settings), settings.peerIds());
+  }
+
+  private static Reporter reporter(
+      OracleSettings settings, IncentiveContracts contracts, Reporter.Keys keys) {
     return new Reporter(
         contracts,
         new SampleStore(settings.directory()),
-        settings.peers().stream().map(OracleClient::new).toList());
+        settings.peers().stream().map(OracleClient::new).toList(),
+        keys);
   }
 
   @Override

@@ -12,6 +12,7 @@ import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.oracle.OracleSettings;
 import network.wcn.app.oracle.ProbeSettings;
+import network.wcn.port.cluster.AccountSigner;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.incentive.IncentiveContracts;
@@ -36,6 +37,11 @@ public final class OracleAdapters {
     return EvmIncentiveContracts.connect(
         new EvmConnection(chain(settings), signer, metrics),
         connection -> EvmIncentiveContracts.ofRewards(connection, settings.rewards()));
+  }
+
+  /** Returns what signs reports for other oracles to send. A signing service cannot do that. */
+  public static Optional<AccountSigner> reportSigner(OracleSettings settings) {
+    return settings.signerKey().map(ChainSigner::of);
   }
 
   public static ClusterContract cluster(OracleSettings settings, ProbeSettings probe) {

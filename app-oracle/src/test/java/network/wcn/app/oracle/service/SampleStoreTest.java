@@ -13,7 +13,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import network.wcn.app.base.disk.DiskCalls;
+import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
@@ -27,9 +29,9 @@ class SampleStoreTest {
 
   @Test
   void samplesOutliveTheOracleAndAUnitCountsOnce() {
-    new SampleStore(directory).record(EPOCH.end() - 15, DOWN);
-    new SampleStore(directory).record(EPOCH.end() - 1, Map.of(1L, OptionalLong.of(500)));
-    new SampleStore(directory).record(EPOCH.end(), DOWN);
+    new SampleStore(directory).record(EPOCH.end() - 15, DOWN, Map.of());
+    new SampleStore(directory).record(EPOCH.end() - 1, Map.of(1L, OptionalLong.of(500)), Map.of());
+    new SampleStore(directory).record(EPOCH.end(), DOWN, Map.of());
 
     var uptime = new OperatorUptime(EPOCH, 1, List.of(new SampleStore(directory).samples(EPOCH)));
 
@@ -37,10 +39,30 @@ class SampleStoreTest {
         .containsExactly(new OperatorUptime.Outage(EPOCH.end() - 15, EPOCH.end()));
   }
 
+  /** The fixture was written by the oracle of 0.3.0. */
+  @Test
+  void aDirectoryOfTheLastReleaseOpensWholeAndTakesAudits() throws IOException {
+    Epoch epoch = new Epoch(2870);
+    Files.createDirectories(directory.resolve("samples/2870"));
+    for (String file : List.of("samples/2870/0.txt", "samples/2870/1.txt")) {
+      Files.copy(Path.of("src/test/resources/oracle-0.3.0", file), directory.resolve(file));
+    }
+    SampleStore store = new SampleStore(directory);
+
+    store.record(
+        epoch.startOfUnit(241), Map.of(2L, OptionalLong.of(1_200)), Map.of(2L, AuditTally.PASSED));
+
+    EpochSamples samples = store.samples(epoch);
+    var uptime = new OperatorUptime(epoch, 2, List.of(samples));
+    assertThat(List.of(uptime.unitsObserved(), uptime.unitsDown())).containsExactly(5, 1);
+    assertThat(samples.hour(0, 1).latencySumMicros()).isEqualTo(2_700);
+    assertThat(samples.auditsOf(2)).isEqualTo(AuditTally.PASSED);
+  }
+
   @Test
   void aDirectoryBelongsToTheFirstNetworkThatUsesIt() {
     SampleStore store = new SampleStore(directory);
-    store.record(EPOCH.start(), DOWN);
+    store.record(EPOCH.start(), DOWN, Map.of());
     store.bind(10, TestCluster.OWNER);
 
     store.bind(10, TestCluster.OWNER);
@@ -52,7 +74,7 @@ class SampleStoreTest {
   @Test
   void aDamagedHourIsNamedAndNeverPassesForUptime() throws IOException {
     SampleStore store = new SampleStore(directory);
-    store.record(EPOCH.start(), DOWN);
+    store.record(EPOCH.start(), DOWN, Map.of());
     Path hour = Files.writeString(directory.resolve("samples/2870/0.txt"), "");
 
     assertThatThrownBy(() -> store.samples(EPOCH)).hasMessageContaining(hour + " is damaged");
@@ -62,9 +84,9 @@ class SampleStoreTest {
   void aLostOrOlderHourIsNamedUntilItIsRestored() throws IOException {
     SampleStore store = new SampleStore(directory);
     Path hour = directory.resolve("samples/2870/0.txt");
-    store.record(EPOCH.start(), DOWN);
+    store.record(EPOCH.start(), DOWN, Map.of());
     String older = Files.readString(hour);
-    store.record(EPOCH.start() + 15, DOWN);
+    store.record(EPOCH.start() + 15, DOWN, Map.of());
     String whole = Files.readString(hour);
 
     FileTree.remove(directory.resolve("samples"));
@@ -82,10 +104,10 @@ class SampleStoreTest {
   @Test
   void laterRoundsAreKeptAndHideNoLossUntilItIsAccepted() throws IOException {
     SampleStore store = new SampleStore(directory);
-    store.record(EPOCH.start(), DOWN);
+    store.record(EPOCH.start(), DOWN, Map.of());
     Files.delete(directory.resolve("samples/2870/0.txt"));
-    store.record(EPOCH.start() + 15, DOWN);
-    store.record(EPOCH.start() + 30, DOWN);
+    store.record(EPOCH.start() + 15, DOWN, Map.of());
+    store.record(EPOCH.start() + 30, DOWN, Map.of());
     Path count = directory.resolve("rounds/2870/0");
 
     assertThatThrownBy(() -> store.samples(EPOCH)).hasMessageContaining("delete " + count);
@@ -97,12 +119,12 @@ class SampleStoreTest {
   @Test
   void aCrashBetweenTheSamplesAndTheirCountIsNoLoss() throws IOException {
     SampleStore store = new SampleStore(directory);
-    store.record(EPOCH.start(), DOWN);
-    store.record(EPOCH.start() + 15, DOWN);
+    store.record(EPOCH.start(), DOWN, Map.of());
+    store.record(EPOCH.start() + 15, DOWN, Map.of());
     Path count = Files.writeString(directory.resolve("rounds/2870/0"), "1\n");
 
     assertThat(store.samples(EPOCH).hour(0, 1).verdicts()).startsWith("DDN");
-    store.record(EPOCH.start() + 30, DOWN);
+    store.record(EPOCH.start() + 30, DOWN, Map.of());
     assertThat(count).hasContent("3");
   }
 
@@ -120,7 +142,7 @@ class SampleStoreTest {
               }
             });
 
-    store.record(EPOCH.start(), DOWN);
+    store.record(EPOCH.start(), DOWN, Map.of());
     var _ = store.samples(EPOCH);
 
     assertThat(calls).containsExactlyInAnyOrder("a write", "a read");
@@ -128,7 +150,8 @@ class SampleStoreTest {
 
   @Test
   void samplesAreNotPublishedWhileTheDiskIsStalled() {
-    OraclePages pages = new OraclePages(new SampleStore(directory), () -> true);
+    SampleStore store = new SampleStore(directory);
+    OraclePages pages = new OraclePages(store, store::samples, () -> true);
 
     assertThat(pages.route("/samples/2870").orElseThrow().get().status()).isEqualTo(503);
   }

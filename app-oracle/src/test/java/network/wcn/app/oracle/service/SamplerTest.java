@@ -45,12 +45,13 @@ class SamplerTest {
             1,
             0);
     Sampler.Probe probe =
-        _ -> {
+        (_, _) -> {
           nanos += roundTakes.toNanos();
           // While it connects, the oracle always misses the operator in slot 0.
-          return rounds++ == 0
-              ? Map.of(TestCluster.operator(1), 900L, TestCluster.operator(2), 900L)
-              : answers;
+          return Sampler.Round.withoutAudits(
+              rounds++ == 0
+                  ? Map.of(TestCluster.operator(1), 900L, TestCluster.operator(2), 900L)
+                  : answers);
         };
     Sampler sampler = new Sampler(probe, Duration.ofSeconds(5), store, () -> nanos, Metrics.none());
     var targets =

@@ -93,6 +93,27 @@ public final class RewardsPoller implements AutoCloseable {
                 .map(bps -> (double) bps / Scores.MAX_BPS)
                 .orElse(Double.NaN)));
     metrics.gauge(
+        "wcn_rewards_failed_audits",
+        known(own -> own.week().map(week -> (double) week.audits().failed()).orElse(Double.NaN)));
+    metrics.gauge(
+        "wcn_rewards_failed_audit_age_seconds",
+        known(own ->
+            own.week().stream()
+                .flatMap(week -> week.audits().examples().stream())
+                .mapToDouble(failure -> Math.max(0, own.now() - failure.askedAt()))
+                .min()
+                .orElse(Double.POSITIVE_INFINITY)));
+    metrics.gauge(
+        "wcn_rewards_penalties_in_review",
+        known(own ->
+            own.penalties().stream()
+                .flatMap(penalty -> own.contestableUntil(penalty).stream())
+                .toList()
+                .size()));
+    metrics.gauge(
+        "wcn_rewards_suspended",
+        known(own -> own.week().filter(RunningEpoch::isSuspended).isPresent() ? 1 : 0));
+    metrics.gauge(
         "wcn_rewards_missed_seconds",
         known(own ->
             own.week()

@@ -1,0 +1,157 @@
+package network.wcn.app.oracle.service;
+
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import network.wcn.app.oracle.ProbeSettings;
+import network.wcn.domain.audit.Audit;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.audit.ServiceRound;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+
+/**
+ * Takes the rounds of an oracle that the cluster lists as a client: visits all operators at once.
+ *
+ * <p>The audits to come are only in memory. A restart forgets them, which costs nobody anything.
+ * Their number is bounded by the records per round and the longest delay.
+ */
+final class Auditor implements AutoCloseable {
+  private final OperatorCalls calls;
+  private final ProbeSettings settings;
+  private final WallClock clock;
+  private final Ticker ticker;
+  private final Random random = new SecureRandom();
+  private final Map<OperatorId, Queue<Audit>> pending = new ConcurrentHashMap<>();
+  private Set<Integer> forwarders = Set.of();
+
+  Auditor(
+      RpcTransport transport,
+      ListedNodes nodes,
+      ProbeSettings settings,
+      WallClock clock,
+      Ticker ticker) {
+    this.calls = new OperatorCalls(transport, nodes, settings.secretKey().peerId(), clock, ticker);
+    this.settings = settings;
+    this.clock = clock;
+    this.ticker = ticker;
+  }
+
+  /** Returns the first namespace that the cluster gives {@code oracle}, if any. */
+  static Optional<Namespace> namespaceOf(PeerId oracle, ClusterView view) {
+    return view.operators().stream()
+        .flatMap(Optional::stream)
+        .flatMap(operator ->
+            operator.clients().stream()
+                .filter(client ->
+                    client.peerId().equals(oracle) && !client.namespaceIndexes().isEmpty())
+                .map(client ->
+                    new Namespace(
+                        operator.id(), Byte.toUnsignedInt(client.namespaceIndexes().at(0)))))
+        .findFirst();
+  }
+
+  /**
+   * Takes one round, within the timeout of probes.
+   *
+   * @param time under which failures are recorded, Unix seconds
+   */
+  Sampler.Round round(ClusterView view, Namespace namespace, long time)
+      throws InterruptedException {
+    calls.follow(view);
+    forgetVoidAudits(view);
+    var round =
+        new OperatorVisit.Round(
+            view,
+            namespace,
+            forwarders,
+            Deadline.after(ticker, settings.timeout().dividedBy(2)),
+            Deadline.after(ticker, settings.timeout()),
+            time,
+            settings.audits(),
+            clock,
+            ticker,
+            random);
+    Map<Integer, OperatorVisit.Result> results =
+        IntStream.range(0, view.operators().size())
+            .filter(slot -> view.operator(slot).isPresent())
+            .boxed()
+            .gather(
+                Gatherers.mapConcurrent(
+                    Keyspace.MAX_OPERATORS, slot -> Map.entry(slot, visit(round, slot))))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    forwarders =
+        results.entrySet().stream()
+            .filter(entry -> entry.getValue().canForward())
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    return outcome(view, results);
+  }
+
+  private OperatorVisit.Result visit(OperatorVisit.Round round, int slot) {
+    Queue<Audit> audits =
+        pending.computeIfAbsent(
+            idAt(round.view(), slot),
+            _ -> new PriorityQueue<>(Comparator.comparingLong(Audit::dueAt)));
+    return new OperatorVisit(round, calls, slot, audits).run();
+  }
+
+  private void forgetVoidAudits(ClusterView view) {
+    long now = clock.unixSeconds();
+    PeerId self = settings.secretKey().peerId();
+    pending.keySet().removeIf(operator -> view.slotOf(operator).isEmpty());
+    for (Queue<Audit> audits : pending.values()) {
+      audits.removeIf(audit ->
+          audit.isVoid(view.contract().migration().id(), now)
+              || !view.mayUse(self, audit.write().namespace()));
+    }
+  }
+
+  private static Sampler.Round outcome(
+      ClusterView view, Map<Integer, OperatorVisit.Result> results) {
+    var service =
+        new ServiceRound(
+            results.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().service())));
+    Map<OperatorId, Long> up = new HashMap<>();
+    Map<OperatorId, AuditTally> audits = new HashMap<>();
+    results.forEach((slot, result) -> {
+      if (service.isUp(slot)) {
+        up.put(idAt(view, slot), result.latencyMicros());
+      }
+      if (result.audits().answered() > 0) {
+        audits.put(idAt(view, slot), result.audits());
+      }
+    });
+    return new Sampler.Round(up, service.answers(), audits);
+  }
+
+  private static OperatorId idAt(ClusterView view, int slot) {
+    return view.operator(slot).orElseThrow().id();
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+}

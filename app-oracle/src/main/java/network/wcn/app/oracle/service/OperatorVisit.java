@@ -1,0 +1,298 @@
+package network.wcn.app.oracle.service;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.wcn.app.oracle.AuditSettings;
+import network.wcn.app.oracle.service.OperatorCalls.Route;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.audit.Audit;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.audit.ServiceRound;
+import network.wcn.domain.audit.ServiceRound.Storage;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterOperator;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+
+/**
+ * One round's calls to one operator: a probe of its database and of its coordinators, then the
+ * audits that are due, then records for later ones. All share one deadline.
+ */
+final class OperatorVisit {
+  private static final int KEY_BYTES = 16;
+  private static final int VALUE_BYTES = 64;
+  private static final long PROBE_TTL_SECONDS = 600;
+
+  /** With 256 operators, one key in 52 is of a given one. */
+  private static final int MAX_KEY_DRAWS = 2_000;
+
+  /** One of them may lie. */
+  private static final int MIN_FORWARDERS = 2;
+
+  private static final int MAX_FORWARDERS = 3;
+
+  private final Round round;
+  private final OperatorCalls calls;
+  private final ClusterView view;
+  private final int slot;
+  private final ClusterOperator operator;
+  private final Queue<Audit> pending;
+  private AuditTally audits = AuditTally.NONE;
+
+  /**
+   * What the visits of one round share.
+   *
+   * @param namespace which the cluster gives this oracle
+   * @param forwarders the slots of the operators that answered a direct call in the round before
+   * @param halfTime after which a database is tried through other operators
+   * @param time under which results are recorded, Unix seconds
+   */
+  record Round(
+      ClusterView view,
+      Namespace namespace,
+      Set<Integer> forwarders,
+      Deadline halfTime,
+      Deadline deadline,
+      long time,
+      AuditSettings settings,
+      WallClock clock,
+      Ticker ticker,
+      Random random) {}
+
+  /** What a visit has found. */
+  record Result(
+      ServiceRound.Service service, long latencyMicros, boolean canForward, AuditTally audits) {}
+
+  /**
+   * A route that works.
+   *
+   * @param showsHeaders whether the database shows what has overwritten or deleted a record
+   */
+  private record Contact(Route route, long latencyMicros, boolean showsHeaders) {}
+
+  /**
+   * @param pending the operator's audits, the earliest first
+   */
+  OperatorVisit(Round round, OperatorCalls calls, int slot, Queue<Audit> pending) {
+    this.round = round;
+    this.calls = calls;
+    this.view = round.view;
+    this.slot = slot;
+    this.operator = view.operator(slot).orElseThrow();
+    this.pending = pending;
+  }
+
+  Result run() {
+    Optional<Bytes> ownKey = drawOwnKey();
+    Operation.Set probe =
+        newRecord(
+            ownKey.orElseGet(() -> draw(KEY_BYTES)),
+            new Expiration(round.clock.unixSeconds() + PROBE_TTL_SECONDS));
+    List<Integer> forwarders = drawForwarders();
+    Optional<Contact> database = ownKey.flatMap(_ -> probeDatabase(probe, forwarders));
+    Optional<Contact> coordinator =
+        first(calls.toCoordinators(operator), route -> probeCoordinator(route, probe));
+
+    Storage storage =
+        ownKey.isPresent() && forwarders.size() >= MIN_FORWARDERS
+            ? Storage.FAILED
+            : Storage.NOT_ASKED;
+    if (database.isPresent()) {
+      storage = askForDueAudits(database.get().route) ? Storage.SERVED : Storage.FAILED;
+      writeAudits(database.get(), coordinator);
+    }
+    ShardId shard = ShardId.of(probe.key());
+    List<ReplicaSet> quorums =
+        Stream.concat(
+                Stream.of(view.primaryReplicas(shard)), view.migratingReplicas(shard).stream())
+            .toList();
+    return new Result(
+        new ServiceRound.Service(storage, coordinator.isPresent(), quorums),
+        database.or(() -> coordinator).map(Contact::latencyMicros).orElse(0L),
+        database.filter(contact -> contact.route.isDirect()).isPresent(),
+        audits);
+  }
+
+  private Optional<Contact> probeDatabase(Operation.Set probe, List<Integer> forwarders) {
+    List<Route> forwarded =
+        forwarders.stream()
+            .flatMap(other -> calls.toDatabaseThrough(view, operator, other))
+            .toList();
+    return first(
+            calls.toDatabase(view, operator), route -> writeAndRead(route, probe, round.halfTime))
+        .or(() -> first(forwarded, route -> writeAndRead(route, probe, round.deadline)));
+  }
+
+  private Optional<Contact> writeAndRead(Route route, Operation.Set probe, Deadline deadline) {
+    if (!calls.write(view, route, probe, deadline)) {
+      return Optional.empty();
+    }
+    long startNanos = round.ticker.nanos();
+    return calls
+        .read(view, route, probe.recordKey(), deadline)
+        .map(answer -> new Contact(route, microsSince(startNanos), answer.metadata().isPresent()));
+  }
+
+  private Optional<Contact> probeCoordinator(Route route, Operation.Set probe) {
+    long startNanos = round.ticker.nanos();
+    return calls.write(view, route, probe, round.deadline)
+        ? Optional.of(new Contact(route, microsSince(startNanos), false))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns false if the operator itself has refused an audit. That fails no audit, since a
+   * database that is being refilled does so too; but it is down, or silence would be free. An audit
+   * for which the round had no time left is the first of the next.
+   */
+  private boolean askForDueAudits(Route route) {
+    while (!pending.isEmpty()
+        && pending.element().dueAt() <= round.clock.unixSeconds()
+        && hasTime()) {
+      Audit audit = pending.remove();
+      Optional<StorageResponse.Succeeded> answer =
+          calls.read(view, route, audit.write().recordKey(), round.deadline);
+      if (answer.isEmpty()) {
+        boolean isCutShort = !hasTime() && audits.answered() > 0;
+        if (isCutShort) {
+          pending.add(audit);
+        }
+        return isCutShort || route.forwarder().isPresent();
+      }
+      long now = round.clock.unixSeconds();
+      audits =
+          audits.plus(
+              audit
+                  .check(answer.get(), route.forwarder(), now)
+                  .map(failure -> AuditTally.of(audit, failure, audit.ageSeconds(now), round.time))
+                  .orElse(AuditTally.PASSED));
+    }
+    return true;
+  }
+
+  /**
+   * A database of ours gets its records like a client's, on all replicas, so that a refill brings
+   * them back. Its own acknowledgement then makes them audits.
+   */
+  private void writeAudits(Contact database, Optional<Contact> coordinator) {
+    boolean isShared = database.showsHeaders || database.route.isDirect();
+    if (view.migration().isPresent() || (isShared && coordinator.isEmpty())) {
+      return;
+    }
+    for (int i = 0; i < round.settings.perRound() && hasTime(); i++) {
+      long dueAt =
+          round.clock.unixSeconds()
+              + Audit.delaySeconds(
+                  round.random.nextDouble(), round.settings.maxDelay().toSeconds());
+      Optional<Operation.Set> write =
+          drawOwnKey()
+              .map(key -> newRecord(key, Audit.expiration(dueAt)))
+              .filter(set ->
+                  !isShared
+                      || calls.write(view, coordinator.orElseThrow().route, set, round.deadline))
+              .filter(set -> calls.write(view, database.route, set, round.deadline));
+      write.ifPresent(set ->
+          pending.add(
+              new Audit(
+                  set,
+                  dueAt,
+                  view.contract().migration().id(),
+                  database.route.forwarder(),
+                  isShared ? otherReplicas(set.key()) : Set.of())));
+    }
+  }
+
+  private Set<Integer> otherReplicas(Bytes key) {
+    return view.primaryReplicas(ShardId.of(key)).slots().stream()
+        .filter(other -> other != slot)
+        .collect(Collectors.toSet());
+  }
+
+  private Operation.Set newRecord(Bytes key, Expiration expiration) {
+    return new Operation.Set(
+        round.namespace,
+        key,
+        draw(VALUE_BYTES),
+        expiration,
+        new RecordVersion(round.clock.unixMicros()));
+  }
+
+  /** Returns a key in a random shard of the operator; empty if it holds none. */
+  private Optional<Bytes> drawOwnKey() {
+    return Stream.generate(() -> draw(KEY_BYTES))
+        .limit(MAX_KEY_DRAWS)
+        .filter(key -> view.primaryReplicas(ShardId.of(key)).contains(slot))
+        .findFirst();
+  }
+
+  private Bytes draw(int sizeBytes) {
+    byte[] bytes = new byte[sizeBytes];
+    round.random.nextBytes(bytes);
+    return Bytes.wrap(bytes);
+  }
+
+  private List<Integer> drawForwarders() {
+    List<Integer> others = new ArrayList<>(round.forwarders);
+    others.removeIf(other -> other == slot);
+    Collections.shuffle(others, round.random);
+    return others.stream().limit(MAX_FORWARDERS).toList();
+  }
+
+  private boolean hasTime() {
+    return !round.deadline.hasPassed(round.ticker) && !Thread.currentThread().isInterrupted();
+  }
+
+  private long microsSince(long startNanos) {
+    return TimeUnit.NANOSECONDS.toMicros(round.ticker.nanos() - startNanos);
+  }
+
+  /**
+   * Tries all routes at once, and returns the first that works. The others end by their deadline.
+   */
+  private static Optional<Contact> first(
+      List<Route> routes, Function<Route, Optional<Contact>> attempt) {
+    BlockingQueue<Optional<Contact>> results = new LinkedBlockingQueue<>();
+    for (Route route : routes) {
+      Thread.ofVirtual()
+          .name("probe")
+          .start(() -> {
+            Optional<Contact> contact = Optional.empty();
+            try {
+              contact = attempt.apply(route);
+            } finally {
+              results.add(contact);
+            }
+          });
+    }
+    try {
+      for (int i = 0; i < routes.size(); i++) {
+        Optional<Contact> contact = results.take();
+        if (contact.isPresent()) {
+          return contact;
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,87 @@
+package network.wcn.app.oracle.shell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.AuditedReport;
+import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.incentive.Scores;
+
+/**
+ * Prints a computed report beside what the chain has.
+ *
+ * @param samples from which it was computed
+ */
+record ReportOutput(
+    AuditedReport audited,
+    Bytes hash,
+    List<EpochSamples> samples,
+    Optional<AcceptedReport> accepted) {
+  /** Returns the exit status. */
+  int print(Output output) {
+    EpochReport report = audited.uptime();
+    Optional<Boolean> matches = accepted.map(onChain -> onChain.hash().equals(hash));
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "Epoch " + report.epoch(),
+                "operator  units up  latency ms     score  failed audits"));
+    List<JsonObject> entries = new ArrayList<>();
+    for (EpochReport.Entry entry : report.entries()) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "%8d  %8d  %10.1f  %8s  %13s",
+              entry.id(),
+              entry.uptimeUnits(),
+              entry.latencyMicros() / 1e3,
+              Scores.percent(entry.scoreBps()),
+              audited.failedAuditsBps().isEmpty()
+                  ? "-"
+                  : Scores.percent(audited.failedAuditsBps(entry.id()))));
+      entries.add(
+          new JsonObject()
+              .put("id", entry.id())
+              .put("uptime_units", entry.uptimeUnits())
+              .put("latency_micros", entry.latencyMicros())
+              .put("score_bps", entry.scoreBps())
+              .put("failed_audits_bps", audited.failedAuditsBps(entry.id())));
+    }
+    Optional<String> chainHash = accepted.map(onChain -> "0x" + onChain.hash().toHex());
+    List<String> signers =
+        samples.stream()
+            .flatMap(oracle -> oracle.signature().stream())
+            .map(signature -> signature.oracle().toString())
+            .toList();
+    lines.add(
+        "Oracles: "
+            + samples.size()
+            + "; samples signed by: "
+            + (signers.isEmpty() ? "none" : String.join(", ", signers)));
+    lines.add("Hash: 0x" + hash.toHex());
+    lines.add(
+        matches
+            .map(isEqual ->
+                isEqual
+                    ? "The chain has the same hash."
+                    : "The chain has ANOTHER hash: " + chainHash.orElseThrow())
+            .orElse("The chain has no report of this epoch yet."));
+    output.answer(
+        String.join("\n", lines),
+        new JsonObject()
+            .put("epoch", report.epoch().number())
+            .put("operators", entries)
+            .put("signers", signers)
+            .put("hash", "0x" + hash.toHex())
+            .put("chain_hash", chainHash)
+            .put("matches", matches));
+    return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+}

@@ -1,0 +1,197 @@
+package network.wcn.devnet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.evm.EvmClusterContract;
+import network.wcn.adapter.evm.EvmSettings;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.tck.chain.DevelopmentChain;
+import network.wcn.tck.process.ChildProcess;
+import network.wcn.tck.process.CommandRun;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One epoch on a devnet in which four of five operators cheat, each in its own way. */
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+class CheatingOperatorsIT {
+  private static final int HONEST = 1;
+  private static final int EMPTY = 2;
+  private static final int DROPS_A_TENTH = 3;
+  private static final int BORROWS_NODES = 4;
+  private static final int REFUSES_CLIENTS = 5;
+  private static final List<Integer> CHEATS =
+      List.of(EMPTY, DROPS_A_TENTH, BORROWS_NODES, REFUSES_CLIENTS);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Class<?> ORACLE_MAIN = network.wcn.app.oracle.Main.class;
+
+  private final List<ChildProcess> servers = new ArrayList<>();
+
+  @TempDir Path directory;
+
+  @Test
+  void eachCheatEarnsLessAndTheHonestOperatorLosesNothing() throws IOException {
+    try (TestDevnet network = new TestDevnet(directory, "--incentives")) {
+      try {
+        CommandRun _ =
+            network.owner(
+                "admin",
+                "incentives",
+                "penalties",
+                "--score-factor",
+                "2",
+                "--withhold-at-bps",
+                "5000",
+                "--suspend-after",
+                "1",
+                "--yes");
+        CommandRun _ = network.devnet("next-epoch");
+        CommandRun _ = network.devnet("kill", "oracle");
+        cheat(network);
+        // The chain goes on to an epoch of which the oracle has seen nothing yet.
+        Epoch epoch = new Epoch(rewards(network, HONEST).path("epoch").asLong()).plus(1);
+        DevelopmentChain.moveTo(network.file().chain().port(), epoch.start());
+        startOracle(network);
+
+        TestDevnet.await(
+            () -> CHEATS.stream().allMatch(cheat -> score(network, cheat) < 10_000),
+            TIMEOUT,
+            "the oracle notices every cheat");
+        assertThat(network.operator(DROPS_A_TENTH, "operator", "rewards").out())
+            .contains("FAILED", "missing: key");
+        TestDevnet.await(
+            () -> nodePage(network, EMPTY, "/status/rewards").contains("key_hex"),
+            TIMEOUT,
+            "the node shows a failed audit");
+        assertThat(nodePage(network, EMPTY, "/metrics"))
+            .containsPattern("wcn_rewards_failed_audit_age_seconds \\d");
+        TestDevnet.await(
+            () -> rewards(network, EMPTY).at("/operator/audits/counted").asInt() >= 100,
+            TIMEOUT,
+            "enough audits to withhold an epoch");
+        CommandRun _ = network.devnet("next-epoch");
+
+        assertThat(earned(network, HONEST, epoch)).isEqualTo(Tokens.wei(1_000));
+        assertThat(CHEATS)
+            .allSatisfy(
+                cheat -> assertThat(earned(network, cheat, epoch)).isLessThan(Tokens.wei(1_000)));
+        assertThat(earned(network, EMPTY, epoch)).isZero();
+        TestDevnet.await(
+            () -> rewards(network, EMPTY).at("/operator/suspended").asBoolean(),
+            TIMEOUT,
+            "the oracle suspends the empty one");
+      } finally {
+        servers.forEach(ChildProcess::close);
+      }
+    }
+  }
+
+  private void cheat(TestDevnet network) throws IOException {
+    for (int operator : List.of(BORROWS_NODES, REFUSES_CLIENTS)) {
+      CommandRun _ = network.devnet("kill", operator + "/node-2");
+    }
+    CommandRun _ = network.devnet("kill", BORROWS_NODES + "/node-1");
+    CommandRun _ = network.devnet("kill", BORROWS_NODES + "/db");
+    listNodesOf(network.file(), BORROWS_NODES, HONEST);
+    replace(network, ServerName.database(EMPTY), "forget", "100");
+    replace(network, ServerName.database(DROPS_A_TENTH), "forget", "10");
+    replace(network, ServerName.node(REFUSES_CLIENTS, 1), "refuse-clients");
+    for (int operator : List.of(EMPTY, DROPS_A_TENTH, REFUSES_CLIENTS)) {
+      TestDevnet.await(
+          () ->
+              isReady(network, ServerName.database(operator))
+                  && isReady(network, ServerName.node(operator, 1)),
+          TIMEOUT,
+          "the cheats serve");
+    }
+  }
+
+  private void replace(TestDevnet network, ServerName server, String... cheat) throws IOException {
+    CommandRun _ = network.devnet("kill", server.toString());
+    servers.add(ChildProcess.start(network.process(server, CheatingServer.class, cheat)));
+  }
+
+  /** Commands refuse to list another operator's nodes, so this calls the contract itself. */
+  private static void listNodesOf(DevnetFile file, int borrower, int lender) {
+    DevnetFile.Operator own = file.operators().get(borrower - 1);
+    OperatorId id = OperatorId.parse(own.id());
+    Bytes data = DevnetGenesis.entry(file, file.operators().get(lender - 1)).data();
+    var settings =
+        EvmSettings.of(
+            List.of(URI.create(file.chain().rpcProviderUrl())),
+            OptionalLong.empty(),
+            Optional.empty());
+    try (var contract =
+        new EvmClusterContract(
+            settings,
+            OperatorId.parse(file.chain().contractAddress()),
+            Optional.of(ChainSigner.of(file.chain().ownerPrivateKey())),
+            Metrics.none())) {
+      CallReceipt _ = contract.submit(new ContractCall.UpdateNodeOperatorData(id, data));
+    }
+  }
+
+  /** Starts an oracle that audits often and soon, so that a few rounds find a lost tenth. */
+  private void startOracle(TestDevnet network) throws IOException {
+    ProcessBuilder oracle = network.process(ServerName.ORACLE, ORACLE_MAIN, "run");
+    oracle
+        .environment()
+        .putAll(
+            Map.of(
+                "ORACLE_AUDITS_PER_ROUND",
+                "100",
+                "ORACLE_AUDIT_MAX_DELAY_SECS",
+                "1",
+                "ORACLE_PROBE_TIMEOUT_MS",
+                "12000"));
+    servers.add(ChildProcess.start(oracle));
+  }
+
+  private static JsonNode rewards(TestDevnet network, int operator) {
+    return network.operator(operator, "operator", "rewards", "--json").json();
+  }
+
+  private static int score(TestDevnet network, int operator) {
+    return rewards(network, operator).at("/operator/score_bps").asInt(10_000);
+  }
+
+  private static BigInteger earned(TestDevnet network, int operator, Epoch epoch) {
+    JsonNode epochs = rewards(network, operator).path("epochs");
+    JsonNode newest = epochs.path(epochs.size() - 1);
+    assertThat(newest.path("epoch").asLong()).isEqualTo(epoch.number());
+    System.out.println("Operator " + operator + ": " + newest);
+    return new BigInteger(newest.path("amount_wei").asText());
+  }
+
+  private static boolean isReady(TestDevnet network, ServerName server) {
+    return Devnet.page(network.file().find(server).server().metricsPort(), "/health/ready")
+        .filter(HttpReply::isOk)
+        .isPresent();
+  }
+
+  private static String nodePage(TestDevnet network, int operator, String path) {
+    return Devnet.page(
+            network.file().find(ServerName.node(operator, 1)).server().metricsPort(), path)
+        .map(page -> page.body().toUtf8())
+        .orElse("");
+  }
+}
