@@ -114,7 +114,7 @@ final class ClientConfigJson {
 
   private ClientConfig config() {
     Value format = required("format");
-    if (!format.text().equals(FORMAT)) {
+    if (!parse("format", format, FORMAT, Integer::valueOf).toString().equals(FORMAT)) {
       throw refusal(
           format.line(),
           "\"format\" is not " + FORMAT + ", the only one that this release reads; upgrade it");
