@@ -25,6 +25,11 @@ class PackagesIT {
     run("first-hour");
   }
 
+  @Test
+  void threeHostsMakeANetworkThatIsMendedAndGrowsByItsPage() throws Exception {
+    run("three-hosts");
+  }
+
   @Tag("container-user")
   @Test
   void theContainersOfAnOperatorServe() throws Exception {

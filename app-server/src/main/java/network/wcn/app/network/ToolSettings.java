@@ -20,7 +20,7 @@ final class ToolSettings {
     x-server: &server
       image: wcn-server:%s
       # The owner of the folder.
-      user: "${WCN_USER:?}"
+      user: "${WCN_USER:?set it to UID:GID of the folder}"
       network_mode: host
       restart: unless-stopped
       stop_grace_period: 90s
