@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.cli.contract.VoterTable;
 import network.wcn.port.time.WallClock;
@@ -25,12 +26,23 @@ final class NetworkDoctor {
     }
   }
 
-  /** A machine's page {@code /status/paths}, and the time here when it came. */
-  private record Report(Machine machine, JsonNode page, long unixSeconds) {
+  /**
+   * What a machine has found on its paths.
+   *
+   * @param toNodes has no paths until the machine's node has a view
+   * @param unixSeconds the time here when {@code toVoters} came
+   */
+  private record Report(Machine machine, JsonNode toNodes, JsonNode toVoters, long unixSeconds) {
+    static Report ask(Machine machine) {
+      JsonNode toNodes = MachineHealth.page(machine, "/status/paths");
+      JsonNode toVoters = MachineHealth.page(machine, "/status/voter-paths");
+      return new Report(machine, toNodes, toVoters, WallClock.system().unixSeconds());
+    }
+
     /** Returns whether the port is open; nothing if the machine has not tried it. */
     Optional<Boolean> reaches(Machine other, Port port) {
-      return page.path("paths")
-          .valueStream()
+      return Stream.of(toNodes, toVoters)
+          .flatMap(page -> page.path("paths").valueStream())
           .filter(path ->
               path.path("host").asText().equals(other.address().toString())
                   && path.path("protocol").asText().equalsIgnoreCase(port.protocol())
@@ -46,18 +58,12 @@ final class NetworkDoctor {
 
   static Checkup examine(NetworkPlan plan) {
     NetworkDoctor doctor = new NetworkDoctor(plan);
-    MachineHealth.of(plan.machines()).forEach(doctor::machine);
+    List<MachineHealth> machines = MachineHealth.of(plan.machines());
+    machines.forEach(doctor::machine);
     doctor.voters();
-    MachineHealth.atOnce(
-            plan.machines(),
-            machine ->
-                new Report(
-                    machine,
-                    MachineHealth.page(machine, "/status/paths"),
-                    WallClock.system().unixSeconds()))
-        .stream()
-        .filter(report -> report.page().has("paths"))
-        .forEach(doctor::report);
+    List<Machine> answering =
+        machines.stream().filter(MachineHealth::answers).map(MachineHealth::machine).toList();
+    MachineHealth.atOnce(answering, Report::ask).forEach(doctor::report);
     return doctor.checkup;
   }
 
@@ -67,7 +73,7 @@ final class NetworkDoctor {
         health.problem().isEmpty(),
         health.problem().orElse("ready"),
         health.answers()
-            ? "wcn-server --dir " + MachineFolder.INSTALLED + " doctor there says more"
+            ? "wcn-server doctor on that machine says more"
             : "start it, or open that port to this machine");
   }
 
@@ -88,15 +94,21 @@ final class NetworkDoctor {
   }
 
   private void report(Report report) {
-    long difference = report.page().path("unix_seconds").asLong() - report.unixSeconds();
+    if (report.toVoters().has("unix_seconds")) {
+      clock(report);
+    }
+    plan.machines().stream()
+        .filter(other -> !other.equals(report.machine()))
+        .forEach(other -> paths(report, other));
+  }
+
+  private void clock(Report report) {
+    long difference = report.toVoters().get("unix_seconds").asLong() - report.unixSeconds();
     checkup.recommend(
         "clock of " + report.machine().host(),
         Math.abs(difference) <= MAX_CLOCK_DIFFERENCE_SECONDS,
         Math.abs(difference) + " s " + (difference > 0 ? "ahead of" : "behind") + " this machine's",
         "synchronise both: timedatectl set-ntp true");
-    plan.machines().stream()
-        .filter(other -> !other.equals(report.machine()))
-        .forEach(other -> paths(report, other));
   }
 
   private void paths(Report report, Machine to) {

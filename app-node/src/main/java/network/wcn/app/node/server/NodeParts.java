@@ -25,6 +25,7 @@ import network.wcn.app.node.service.status.ClusterStatusPage;
 import network.wcn.app.node.service.status.MaintenanceReminder;
 import network.wcn.app.node.service.status.NodeHealth;
 import network.wcn.app.node.service.status.NodeMetricsService;
+import network.wcn.app.node.service.status.PathsPage;
 import network.wcn.app.node.service.status.RegionGauges;
 import network.wcn.app.node.service.status.SharedSignerWarning;
 import network.wcn.app.node.service.status.StatusPage;
@@ -84,6 +85,8 @@ interface NodeParts {
   ClusterMetricsPage clusterMetrics();
 
   ClusterStatusPage clusterStatus();
+
+  PathsPage paths();
 
   SharedSignerWarning signerWarning();
 

@@ -53,6 +53,7 @@ public final class NodeServer {
     followCluster(parts);
     startBackgroundWork(parts);
     pages.show(parts.rewards());
+    pages.show(parts.paths());
     pages.show(parts.clusterMetrics(), parts.status(), parts.clusterStatus());
     serve(parts, ports);
     startChecks(parts);

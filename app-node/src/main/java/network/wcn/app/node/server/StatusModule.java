@@ -19,6 +19,7 @@ import network.wcn.app.node.service.status.ClusterStatusPage;
 import network.wcn.app.node.service.status.MaintenanceReminder;
 import network.wcn.app.node.service.status.NodeHealth;
 import network.wcn.app.node.service.status.NodeMetricsService;
+import network.wcn.app.node.service.status.PathsPage;
 import network.wcn.app.node.service.status.RegionGauges;
 import network.wcn.app.node.service.status.SharedSignerWarning;
 import network.wcn.app.node.service.status.StatusPage;
@@ -106,6 +107,13 @@ final class StatusModule {
       StatusPage status,
       ClusterMetricsPage clusterMetrics) {
     return new ClusterStatusPage(status, tracker, inspector, clusterMetrics);
+  }
+
+  @Provides
+  @Singleton
+  static PathsPage paths(
+      WallClock clock, Ticker ticker, NodeInspector inspector, ClusterTracker tracker) {
+    return PathsPage.toNodes(tracker, inspector, clock, ticker);
   }
 
   @Provides

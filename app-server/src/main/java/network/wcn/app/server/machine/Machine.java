@@ -2,10 +2,13 @@ package network.wcn.app.server.machine;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.input.InputException;
@@ -15,6 +18,7 @@ import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.status.PathsPage;
 import network.wcn.app.voter.VoterServer;
 import network.wcn.app.voter.VoterSettings;
 import network.wcn.port.cluster.ChainException;
@@ -54,7 +58,10 @@ public final class Machine {
     createDataDirectory();
     Optional<VoterSupervisor> voter = settings.voter().map(this::supervisor);
     new MachinePages(readiness, database, node, () -> voter.map(VoterSupervisor::current))
-        .open(new ServedPorts(lifecycle), settings.node());
+        .open(
+            new ServedPorts(lifecycle),
+            settings.node(),
+            PathsPage.toTcpPorts(this::voterPorts, nodeAdapters.clock(), nodeAdapters.ticker()));
     // The node closes these two itself, but they are used before it starts.
     lifecycle.onClose("node's transport", nodeAdapters.transports().get());
     ClusterContract contract = nodeAdapters.contracts().get();
@@ -72,6 +79,17 @@ public final class Machine {
       node.start(new NodeServer(nodeAdapters)::start);
       log.atInfo().addKeyValue("folder", settings.folder().path()).log("The machine runs");
     }
+  }
+
+  private List<InetSocketAddress> voterPorts() {
+    if (!(nodeAdapters.contracts().get() instanceof RaftClusterContract group)) {
+      return List.of();
+    }
+    return group.voters().stream()
+        .flatMap(voter ->
+            Stream.of(voter.port(), voter.peerPort())
+                .map(port -> InetSocketAddress.createUnresolved(voter.host(), port)))
+        .toList();
   }
 
   private void createDataDirectory() {

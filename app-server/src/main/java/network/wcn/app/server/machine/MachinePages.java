@@ -13,6 +13,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
 import network.wcn.app.node.service.status.HttpPages;
 import network.wcn.app.node.settings.NodeSettings;
+import network.wcn.app.node.service.status.PathsPage;
 import network.wcn.port.time.Ticker;
 
 /**
@@ -37,7 +38,7 @@ final class MachinePages {
     this.voter = voter;
   }
 
-  void open(ServedPorts ports, NodeSettings settings) {
+  void open(ServedPorts ports, NodeSettings settings, PathsPage toVoters) {
     SystemGauges.register(ofProcess);
     readiness.include(database.readiness);
     readiness.include(node.readiness);
@@ -46,6 +47,7 @@ final class MachinePages {
             ofProcess, readiness, () -> parts().values().stream().allMatch(Part::isLive));
     routes.put(READY, this::ready);
     routes.put("/metrics", this::metrics);
+    routes.put("/status/voter-paths", toVoters::reply);
     ports.openHttp(
         settings.common().metricsPort(), routes, HttpPages.localPaths(settings), this::otherPage);
   }

@@ -140,6 +140,11 @@ public final class NodeInspector {
     return isReachable(addresses.primary(node, Api.REPLICA));
   }
 
+  /** Returns whether a node's port for bulk data answers, within 2 s. */
+  public boolean isSecondaryReachable(NodeEndpoint node) {
+    return isReachable(addresses.secondary(node, Api.METRICS));
+  }
+
   /** Returns whether somebody answers there within 2 s, and proves the right identity. */
   public boolean isReachable(LinkTarget target) {
     try (RpcLink link = transport.dial(target, SETTINGS)) {

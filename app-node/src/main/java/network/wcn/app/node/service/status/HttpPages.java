@@ -37,6 +37,7 @@ public final class HttpPages {
             "/status",
             "/status/cluster",
             "/status/migration",
+            "/status/paths",
             "/status/rewards")) {
       routes.put(path, () -> ofCluster.getOrDefault(path, HttpPages::starting).get());
     }
@@ -53,6 +54,11 @@ public final class HttpPages {
   /** Returns the answer of a page that is not there yet. */
   public static HttpReply starting() {
     return HttpReply.json(503, "{\"error\":\"starting\"}\n");
+  }
+
+  /** Shows the paths to the other nodes from now on. */
+  public void show(PathsPage paths) {
+    ofCluster.put("/status/paths", paths::reply);
   }
 
   /** Shows stake and rewards from now on. */

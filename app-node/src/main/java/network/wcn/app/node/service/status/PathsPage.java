@@ -1,0 +1,125 @@
+package network.wcn.app.node.service.status;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+
+/**
+ * Tries the paths from this machine to other servers, for {@code wcn network doctor}. Safe for use
+ * by many threads.
+ */
+public final class PathsPage {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+  /** So long an answer is kept, because a new one calls every node of the network. */
+  private static final Duration KEPT = Duration.ofSeconds(2);
+
+  private final Supplier<Stream<Trial>> trials;
+  private final WallClock clock;
+  private final Ticker ticker;
+
+  @GuardedBy("this")
+  private ArrayNode paths = JsonNodeFactory.instance.arrayNode();
+
+  @GuardedBy("this")
+  private Deadline expiry;
+
+  private record Trial(String protocol, String host, int port, BooleanSupplier isOpen) {
+    ObjectNode run() {
+      return JsonNodeFactory.instance
+          .objectNode()
+          .put("protocol", protocol)
+          .put("host", host)
+          .put("port", port)
+          .put("open", isOpen.getAsBoolean());
+    }
+  }
+
+  private PathsPage(Supplier<Stream<Trial>> trials, WallClock clock, Ticker ticker) {
+    this.trials = trials;
+    this.clock = clock;
+    this.ticker = ticker;
+    this.expiry = Deadline.after(ticker, Duration.ZERO);
+  }
+
+  /** Returns a page that tries both UDP ports of every listed node. */
+  public static PathsPage toNodes(
+      ViewSource views, NodeInspector inspector, WallClock clock, Ticker ticker) {
+    return new PathsPage(
+        () -> nodes(views.view()).flatMap(node -> trials(node, inspector)), clock, ticker);
+  }
+
+  /** Returns a page that tries these TCP ports; their hosts are looked up each time. */
+  public static PathsPage toTcpPorts(
+      Supplier<List<InetSocketAddress>> ports, WallClock clock, Ticker ticker) {
+    return new PathsPage(
+        () ->
+            ports.get().stream()
+                .map(port ->
+                    new Trial("tcp", port.getHostString(), port.getPort(), () -> accepts(port))),
+        clock,
+        ticker);
+  }
+
+  /** Returns the page; takes up to 2 s. */
+  public synchronized HttpReply reply() {
+    if (expiry.hasPassed(ticker)) {
+      paths =
+          JsonNodeFactory.instance
+              .arrayNode()
+              .addAll(
+                  trials
+                      .get()
+                      .gather(Gatherers.mapConcurrent(NodeInspector.MAX_CONCURRENT, Trial::run))
+                      .toList());
+      expiry = Deadline.after(ticker, KEPT);
+    }
+    ObjectNode page =
+        JsonNodeFactory.instance.objectNode().put("unix_seconds", clock.unixSeconds());
+    page.set("paths", paths);
+    return StatusPage.reply(page);
+  }
+
+  private static Stream<NodeEndpoint> nodes(ClusterView view) {
+    return IntStream.range(0, view.operators().size())
+        .boxed()
+        .flatMap(slot -> view.nodes(slot).stream());
+  }
+
+  private static Stream<Trial> trials(NodeEndpoint node, NodeInspector inspector) {
+    String host = node.address().toString();
+    return Stream.of(
+        new Trial("udp", host, node.primaryPort(), () -> inspector.isReachable(node)),
+        new Trial("udp", host, node.secondaryPort(), () -> inspector.isSecondaryReachable(node)));
+  }
+
+  private static boolean accepts(InetSocketAddress port) {
+    try (Socket socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(port.getHostString(), port.getPort()),
+          (int) CONNECT_TIMEOUT.toMillis());
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

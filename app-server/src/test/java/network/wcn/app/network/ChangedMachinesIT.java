@@ -1,0 +1,110 @@
+package network.wcn.app.network;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.client.WcnClient;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Makes the changes that {@code packaging/three-hosts} does not: mistakes, new keys, and machines
+ * that are down.
+ */
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+class ChangedMachinesIT {
+  private static final int RECORDS = 100;
+
+  @TempDir private Path directory;
+
+  @Test
+  @Timeout(1_200)
+  void recordsOutliveAllTheFirstMachines() throws IOException {
+    try (LocalMachines machines = new LocalMachines(directory, 23_000)) {
+      machines.start(1, 2, 3);
+      String _ = machines.network("status --wait").done();
+      storeRecords();
+
+      takeBackAMistypedMachine(machines);
+      replaceByNewKeys(machines, 1, 4);
+      replaceByNewKeys(machines, 4, 4);
+      addTwoAtOnce(machines);
+      removeTwoThatAreDown(machines);
+
+      machines.stop(4);
+      try (WcnClient client = WcnClient.connect(directory.resolve("client.json"))) {
+        for (int i = 0; i < RECORDS; i++) {
+          assertEquals(Optional.of("value " + i), client.records().getString("key " + i));
+        }
+      }
+    }
+  }
+
+  private void storeRecords() {
+    try (WcnClient client = WcnClient.connect(directory.resolve("client.json"))) {
+      for (int i = 0; i < RECORDS; i++) {
+        client.records().set("key " + i, "value " + i, Duration.ofDays(1));
+      }
+    }
+  }
+
+  private static void takeBackAMistypedMachine(LocalMachines machines) throws IOException {
+    assertEquals(
+        "waiting",
+        machines.network("add 127.0.0.44 --no-wait --json").json().get("result").asText());
+    String _ = machines.network("remove 127.0.0.44").done();
+    assertShape(machines, 3, List.of("127.0.0.1", "127.0.0.2", "127.0.0.3"));
+  }
+
+  private void replaceByNewKeys(LocalMachines machines, int lost, int next) throws IOException {
+    String command = "replace 127.0.0.%d --with 127.0.0.%d".formatted(lost, next);
+    machines.lose(lost);
+    String _ = machines.network(command + " --no-wait").done();
+    String keys = Files.readString(directory.resolve("127.0.0." + next).resolve("node.env"));
+    machines.start(next);
+    String _ = machines.network(command).done();
+
+    assertEquals(keys, Files.readString(directory.resolve("127.0.0." + next).resolve("node.env")));
+    assertShape(machines, 3, List.of("127.0.0." + next, "127.0.0.2", "127.0.0.3"));
+  }
+
+  private static void addTwoAtOnce(LocalMachines machines) throws IOException {
+    String _ = machines.network("add 127.0.0.5 127.0.0.6 --no-wait").done();
+    machines.start(5, 6);
+    String _ = machines.network("add 127.0.0.5 127.0.0.6").done();
+    assertShape(
+        machines, 5, List.of("127.0.0.4", "127.0.0.2", "127.0.0.3", "127.0.0.5", "127.0.0.6"));
+  }
+
+  private static void removeTwoThatAreDown(LocalMachines machines) throws IOException {
+    machines.lose(2);
+    machines.lose(3);
+    assertTrue(machines.network("remove 127.0.0.2 127.0.0.3").err().contains("give --replicas 3"));
+    assertTrue(
+        machines.network("remove 127.0.0.2 --replicas 3").err().contains("have to be ready"));
+
+    String _ = machines.network("remove 127.0.0.2 127.0.0.3 --replicas 3").done();
+    assertShape(machines, 3, List.of("127.0.0.4", "127.0.0.5", "127.0.0.6"));
+  }
+
+  /** Checks that these machines, and no others, are ready and vote. */
+  private static void assertShape(LocalMachines machines, int replicas, List<String> hosts)
+      throws IOException {
+    JsonNode status = machines.network("status --wait --json").json();
+    assertEquals(replicas, status.get("replicas").asInt());
+    assertEquals(hosts, status.get("machines").findValuesAsText("host"));
+    assertEquals(hosts.size(), status.get("machines").findValues("voter").size());
+    assertTrue(status.get("next").isEmpty(), status::toString);
+    String findings = machines.network("doctor").out();
+    assertTrue(findings.contains("voters: " + hosts.size() + " members"), findings);
+  }
+}

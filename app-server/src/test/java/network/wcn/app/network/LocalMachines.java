@@ -1,0 +1,81 @@
+package network.wcn.app.network;
+
+import static network.wcn.app.network.Commands.wcn;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.server.machine.MachineFolder;
+import network.wcn.app.server.machine.MachineSettings;
+import network.wcn.app.server.wiring.MachineComponent;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.time.Ticker;
+
+/**
+ * A network of {@code wcn network init} whose machines run in this JVM. Machine N has the address
+ * 127.0.0.N.
+ */
+final class LocalMachines implements AutoCloseable {
+  private final Path directory;
+  private final Map<Integer, Lifecycle> running = new HashMap<>();
+
+  /** Writes a network of three machines, and starts none. */
+  LocalMachines(Path directory, int basePort) {
+    this.directory = directory;
+    String _ =
+        wcn(
+                "network init --host 127.0.0.1,127.0.0.2,127.0.0.3 --out %s --base-port %d",
+                directory, basePort)
+            .done();
+  }
+
+  private Path folder(int machine) {
+    return directory.resolve("127.0.0." + machine);
+  }
+
+  void start(int... machines) {
+    for (int machine : machines) {
+      Readiness readiness = new Readiness();
+      Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
+      running.put(machine, lifecycle);
+      MachineSettings settings =
+          MachineSettings.from(new MachineFolder(folder(machine), Map.of("EVENT_LOOPS", "1")));
+      // A start blocks until the network is founded.
+      Thread.ofPlatform()
+          .daemon()
+          .start(() -> {
+            MachineComponent.of(settings).machine().start(lifecycle, readiness);
+            lifecycle.serving();
+          });
+    }
+  }
+
+  void stop(int machine) {
+    Objects.requireNonNull(running.remove(machine)).shutDown();
+  }
+
+  void lose(int machine) throws IOException {
+    stop(machine);
+    FileTree.remove(folder(machine).resolve("data"));
+  }
+
+  /** Runs a command of {@code wcn network}. */
+  Commands.Result network(String words) {
+    return wcn("network %s --dir %s", words, directory);
+  }
+
+  /** Runs a command of {@code wcn client} with a file in the network's directory. */
+  Commands.Result client(String file, String words) {
+    return wcn("client %s --config %s", words, directory.resolve(file));
+  }
+
+  @Override
+  public void close() {
+    List.copyOf(running.values()).parallelStream().forEach(Lifecycle::shutDown);
+  }
+}
