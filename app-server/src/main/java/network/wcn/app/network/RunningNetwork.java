@@ -45,7 +45,7 @@ final class RunningNetwork implements AutoCloseable {
     } catch (ChainException e) {
       network.close();
       throw new CommandException(
-          "nothing was changed: %s. See wcn network status; if most voters are lost for good, see docs/voters.md, Back up and restore"
+          "nothing was changed: %s. See wcn network status; if most voters are lost for good, see docs/server.md, Restore the voters"
               .formatted(e.getMessage()),
           e);
     }

@@ -35,7 +35,6 @@ final class ToolSettings {
         + plan.staying().stream().map(ToolSettings::service).collect(joining());
   }
 
-  /** The port is in the environment for the image's health check. */
   private static String service(Machine machine) {
     return """
       "%1$s":
@@ -43,7 +42,7 @@ final class ToolSettings {
         volumes: ["./%1$s:%2$s"]
         environment: {METRICS_SERVER_PORT: %3$d}
     """
-        .formatted(machine.host(), MachineFolder.INSTALLED, machine.nodePorts().metrics());
+        .formatted(machine.host(), MachineFolder.INSTALLED);
   }
 
   /**
