@@ -1,8 +1,11 @@
 package network.wcn.wire.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.Optional;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,7 @@ import network.wcn.domain.membership.NodeOwners;
  * @see "docs/protocol.md#metrics-api"
  */
 public final class OwnersJson {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final JsonFactory FACTORY = new JsonFactory();
 
   private OwnersJson() {}
 
@@ -29,23 +32,28 @@ public final class OwnersJson {
    * @throws IllegalArgumentException if the answer is no JSON, or names what is no ID
    */
   public static void apply(String json, ClusterView view, NodeEndpoint node, NodeOwners owners) {
-    JsonNode answer;
-    try {
-      answer = MAPPER.readTree(json);
-    } catch (JsonProcessingException e) {
+    Optional<OperatorId> operator = Optional.empty();
+    Map<PeerId, OperatorId> remembered = new HashMap<>();
+    try (JsonParser parser = FACTORY.createParser(json)) {
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        JsonStreamContext place = parser.getParsingContext();
+        if (!token.isScalarValue() || !place.inObject()) {
+          continue;
+        }
+        int depth = place.getNestingDepth();
+        if (depth == 1 && "operator".equals(place.getCurrentName())) {
+          operator = Optional.of(OperatorId.parse(parser.getText()));
+        } else if (depth == 2 && "first_listers".equals(place.getParent().getCurrentName())) {
+          remembered.put(PeerId.parse(place.getCurrentName()), OperatorId.parse(parser.getText()));
+        }
+      }
+    } catch (IOException e) {
       throw new IllegalArgumentException("the answer is no JSON", e);
     }
     List<Integer> listers = view.slotsOfNode(node.peerId());
-    if (listers.size() > 1 && answer.has("operator")) {
-      owners.nodeSaid(node, OperatorId.parse(answer.get("operator").asText()));
+    if (listers.size() > 1) {
+      operator.ifPresent(id -> owners.nodeSaid(node, id));
     }
-    Map<PeerId, OperatorId> remembered = new HashMap<>();
-    answer
-        .path("first_listers")
-        .properties()
-        .forEach(entry ->
-            remembered.put(
-                PeerId.parse(entry.getKey()), OperatorId.parse(entry.getValue().asText())));
     if (listers.size() == 1 && !remembered.isEmpty()) {
       owners.witnessSaid(view.operator(listers.getFirst()).orElseThrow().id(), remembered);
     }
