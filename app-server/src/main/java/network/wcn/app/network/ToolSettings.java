@@ -40,7 +40,6 @@ final class ToolSettings {
       "%1$s":
         <<: *server
         volumes: ["./%1$s:%2$s"]
-        environment: {METRICS_SERVER_PORT: %3$d}
     """
         .formatted(machine.host(), MachineFolder.INSTALLED);
   }
