@@ -24,6 +24,8 @@ import network.wcn.domain.membership.NodeOwners;
 public final class OwnersJson {
   private static final JsonFactory FACTORY = new JsonFactory();
 
+  record Answer(Optional<OperatorId> operator, Map<PeerId, OperatorId> firstListers) {}
+
   private OwnersJson() {}
 
   /**
@@ -32,6 +34,18 @@ public final class OwnersJson {
    * @throws IllegalArgumentException if the answer is no JSON, or names what is no ID
    */
   public static void apply(String json, ClusterView view, NodeEndpoint node, NodeOwners owners) {
+    Answer answer = parse(json);
+    List<Integer> listers = view.slotsOfNode(node.peerId());
+    if (listers.size() > 1) {
+      answer.operator().ifPresent(id -> owners.nodeSaid(node, id));
+    }
+    if (listers.size() == 1 && !answer.firstListers().isEmpty()) {
+      owners.witnessSaid(
+          view.operator(listers.getFirst()).orElseThrow().id(), answer.firstListers());
+    }
+  }
+
+  static Answer parse(String json) {
     Optional<OperatorId> operator = Optional.empty();
     Map<PeerId, OperatorId> remembered = new HashMap<>();
     try (JsonParser parser = FACTORY.createParser(json)) {
@@ -50,12 +64,6 @@ public final class OwnersJson {
     } catch (IOException e) {
       throw new IllegalArgumentException("the answer is no JSON", e);
     }
-    List<Integer> listers = view.slotsOfNode(node.peerId());
-    if (listers.size() > 1) {
-      operator.ifPresent(id -> owners.nodeSaid(node, id));
-    }
-    if (listers.size() == 1 && !remembered.isEmpty()) {
-      owners.witnessSaid(view.operator(listers.getFirst()).orElseThrow().id(), remembered);
-    }
+    return new Answer(operator, remembered);
   }
 }
