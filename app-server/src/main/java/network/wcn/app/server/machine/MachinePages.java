@@ -12,8 +12,8 @@ import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
 import network.wcn.app.node.service.status.HttpPages;
-import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.node.service.status.PathsPage;
+import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.port.time.Ticker;
 
 /**
