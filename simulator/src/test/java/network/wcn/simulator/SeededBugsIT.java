@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that the simulator finds bugs: puts one at a time into the code, and a simulation must
  * fail.
  */
-class SeededBugsTest {
+class SeededBugsIT {
   private static final SeededBug.Sources SOURCES =
       new SeededBug.Sources(
           Path.of(System.getProperty("wcn.root", "..")), System.getProperty("java.class.path"));
