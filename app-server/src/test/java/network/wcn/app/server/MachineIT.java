@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,15 +15,20 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import network.wcn.adapter.raft.VoterConfig;
 import network.wcn.adapter.raft.VoterLink;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.app.db.shell.DatabaseCommand;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.wiring.NodeComponent;
+import network.wcn.app.server.machine.FoundingGuard;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
+import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.CommandRun;
@@ -129,6 +135,30 @@ class MachineIT {
   @Test
   void theOwnerOfTheGenesisOwnsTheNetwork() {
     assertEquals(TestAccount.OWNER.id(), VoterLink.exportOf(machines.voter(1)).view().owner());
+  }
+
+  @Test
+  void aUsedDatabaseOrARunningNodeForbidsAnotherFounding(@TempDir Path withoutData)
+      throws IOException {
+    for (String file : List.of("db.env", "node.env", "voter.env", "genesis")) {
+      Files.copy(machines.folder(0).resolve(file), withoutData.resolve(file));
+    }
+
+    assertEquals("no genesis", objection(machines.folder(0)));
+    assertTrue(objection(withoutData).startsWith("the network exists: its node at 127.0.0.1 runs"));
+  }
+
+  private static String objection(Path folder) {
+    MachineSettings settings = MachineSettings.from(new MachineFolder(folder, Map.of()));
+    NodeAdapters node = NodeComponent.of(settings.node());
+    try (RpcTransport _ = node.transports().get()) {
+      return new FoundingGuard(settings, node)
+          .guard(settings.voter().orElseThrow())
+          .config()
+          .flatMap(VoterConfig::firstView)
+          .map(first -> first.objection().get().orElse("none"))
+          .orElse("no genesis");
+    }
   }
 
   @Test

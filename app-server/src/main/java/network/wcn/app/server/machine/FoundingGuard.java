@@ -20,13 +20,13 @@ import network.wcn.port.time.Deadline;
  * Keeps a machine's voter from founding a network that exists although all of its first voters have
  * lost their directories. Its view would go back to the genesis, whatever data has moved since.
  */
-final class FoundingGuard {
+public final class FoundingGuard {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
   private final MachineSettings settings;
   private final NodeAdapters node;
 
-  FoundingGuard(MachineSettings settings, NodeAdapters node) {
+  public FoundingGuard(MachineSettings settings, NodeAdapters node) {
     this.settings = settings;
     this.node = node;
   }
@@ -35,7 +35,7 @@ final class FoundingGuard {
    * Returns the voter's settings: without the genesis if the database has served a network, and
    * else with the condition that no node of the genesis runs.
    */
-  VoterSettings guard(VoterSettings voter) {
+  public VoterSettings guard(VoterSettings voter) {
     return voter.withFirstView(
         voter
             .config()

@@ -34,7 +34,11 @@ public record MachineFolder(Path path, Map<String, String> environment) {
 
   /** Returns the variables with which a server reads one of the files. */
   public Map<String, String> variables(String file) {
-    return GivenVariables.ofFolder(environment, path, file);
+    Map<String, String> variables = GivenVariables.ofFolder(environment, path, file);
+    if (!file.equals(NODE)) {
+      variables.remove("METRICS_SERVER_PORT"); // The machine's one port is that of its node.
+    }
+    return variables;
   }
 
   /**
