@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.TypedAddress;
+import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.identity.Namespace;
@@ -17,7 +18,7 @@ public sealed interface NamespaceChoice {
   /** The type of a setting that names a namespace of an operator. */
   SettingType<Namespace> NAMESPACE =
       SettingType.open(
-          "<operator address>/<0 to 255>",
+          "OPERATOR_ADDRESS/N, with N from 0 to 255",
           new Namespace(OperatorId.ZERO, 0),
           TypedAddress::parseNamespace);
 
@@ -38,6 +39,13 @@ public sealed interface NamespaceChoice {
     public Records open(WcnClient client) {
       return isEncrypted ? client.privateNamespace(key) : client.namespace(key);
     }
+  }
+
+  /** Returns the namespace that a {@code client.json} names, if it names one. */
+  static Optional<NamespaceChoice> of(ClientConfig file) {
+    return file.namespaceKey()
+        .<NamespaceChoice>map(key -> new Private(key, /* isEncrypted= */ false))
+        .or(() -> file.namespace().map(OfOperator::new));
   }
 
   /** Reads the namespace, if a variable names one; problems are noted in {@code in}. */

@@ -1,10 +1,17 @@
 package network.wcn.clientapp;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.InputException;
+import network.wcn.client.ClientConfig;
+import network.wcn.client.ClientNode;
 import network.wcn.client.OperationException;
 import network.wcn.client.WcnClient;
 import network.wcn.client.WcnClientBuilder;
@@ -24,6 +31,9 @@ public record NetworkAccess(
     boolean makesDirectCalls,
     Duration operationTimeout,
     NamespaceChoice namespace) {
+  private static final String CONFIG = "WCN_CONFIG";
+  private static final String NODES = "WCN_NODES";
+  private static final String KEY = "WCN_CLIENT_SECRET_KEY";
   private static final String CLUSTER_KEY = "WCN_CLUSTER_SMART_CONTRACT_ENCRYPTION_KEY";
   private static final String DIRECT_CALLS = "WCN_DIRECT_CALLS";
   private static final SettingType<String> NODE =
@@ -35,18 +45,26 @@ public record NetworkAccess(
 
   /** Reads the settings; problems are noted in {@code in}. */
   public static NetworkAccess read(Environment in) {
-    List<String> nodes =
-        in.required("WCN_NODES", SettingType.listOf(NODE), "nodes to begin with; one is enough");
-    SecretKey key =
-        in.required(
-            "WCN_CLIENT_SECRET_KEY",
-            SettingType.SECRET_KEY,
-            "the client's key, whose peer ID an operator has listed");
+    Optional<Path> path =
+        in.optional(
+            CONFIG, SettingType.PATH, "a `client.json`; the next variables replace its fields");
+    Optional<ClientConfig> file = path.flatMap(named -> config(in, named));
+    Optional<List<String>> nodes =
+        in.optional(NODES, SettingType.listOf(NODE), "nodes to begin with; one is enough")
+            .or(() -> file.map(own -> own.nodes().stream().map(ClientNode::toString).toList()));
+    Optional<SecretKey> key =
+        in.optional(KEY, SettingType.SECRET_KEY, "the client's key, whose peer ID an operator has listed")
+            .or(() -> file.map(ClientConfig::secretKey));
     Optional<ClusterKey> clusterKey =
-        in.optional(CLUSTER_KEY, SettingType.CLUSTER_KEY, "lets the server find and use all nodes");
-    Optional<NamespaceChoice> namespace = NamespaceChoice.read(in);
-    if (namespace.isEmpty()) {
-      in.problem("WCN_NAMESPACE", "is not set", "a namespace, or WCN_PRIVATE_NAMESPACE_KEY");
+        in.optional(CLUSTER_KEY, SettingType.CLUSTER_KEY, "lets the server find and use all nodes")
+            .or(() -> file.flatMap(ClientConfig::clusterKey));
+    Optional<NamespaceChoice> namespace =
+        NamespaceChoice.read(in).or(() -> file.flatMap(NamespaceChoice::of));
+    // What a file lacks that cannot be read is no further problem.
+    if (path.isEmpty() || file.isPresent()) {
+      require(in, NODES, nodes, NODE.expected() + ", or " + CONFIG);
+      require(in, KEY, key, SettingType.SECRET_KEY.expected() + ", or " + CONFIG);
+      require(in, "WCN_NAMESPACE", namespace, "a namespace, or WCN_PRIVATE_NAMESPACE_KEY");
     }
     boolean isDirect =
         in.optional(
@@ -61,13 +79,32 @@ public record NetworkAccess(
             "10000",
             "time for one operation, retries included");
     return new NetworkAccess(
-        nodes,
-        key,
+        nodes.orElse(List.of()),
+        key.orElseGet(SettingType.SECRET_KEY.placeholder()),
         clusterKey,
         isDirect,
         Duration.ofMillis(timeoutMillis),
         namespace.orElseGet(
             () -> new NamespaceChoice.OfOperator(NamespaceChoice.NAMESPACE.placeholder().get())));
+  }
+
+  private static Optional<ClientConfig> config(Environment in, Path file) {
+    in.addSecretFile(file);
+    try {
+      return Optional.of(ClientConfig.read(file));
+    } catch (UncheckedIOException e) {
+      IOException cause = Objects.requireNonNull(e.getCause());
+      in.problem(CONFIG, "cannot be read: " + InputException.describe(cause), "a client.json");
+    } catch (IllegalArgumentException e) {
+      in.problem(CONFIG, String.valueOf(e.getMessage()), "a client.json");
+    }
+    return Optional.empty();
+  }
+
+  private static void require(Environment in, String name, Optional<?> value, String expected) {
+    if (value.isEmpty()) {
+      in.problem(name, "is not set", expected);
+    }
   }
 
   /** The builder checks the form, and looks no name up. */

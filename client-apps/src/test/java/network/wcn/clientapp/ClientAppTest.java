@@ -173,6 +173,29 @@ class ClientAppTest {
   }
 
   @Test
+  void clientJsonNamesTheNetworkAndVariablesReplaceItsFields(@TempDir Path directory)
+      throws IOException {
+    String node = LocalNetwork.nodeKey(0).peerId() + "@localhost:3010";
+    Path file = directory.resolve("client.json");
+    variables.clear();
+    variables.put("WCN_CONFIG", file.toString());
+    assertEquals(
+        List.of("WCN_CONFIG: cannot be read: there is no " + file + "; expected a client.json"),
+        problems());
+
+    Files.writeString(
+        file,
+        "{'format': 1, 'nodes': ['%s'], 'secret_key': '%s', 'namespace_key': '%s'}"
+            .formatted(node, LocalNetwork.key(1).secretText(), LocalNetwork.key(2).secretText()));
+    assertEquals(List.of(node), settings().network().nodes());
+    assertEquals(
+        new NamespaceChoice.Private(LocalNetwork.key(2), false), settings().network().namespace());
+    variables.put("WCN_NAMESPACE", TestNetwork.NAMESPACE.toString());
+    assertEquals(
+        new NamespaceChoice.OfOperator(TestNetwork.NAMESPACE), settings().network().namespace());
+  }
+
+  @Test
   void aRealNetworkPassesTheDoctorUnlessTheNamespaceIsNotGranted(@TempDir Path directory)
       throws IOException {
     try (AppNetwork real = new AppNetwork(directory, 3)) {

@@ -101,6 +101,11 @@ public final class Environment {
             .anyMatch(variable -> variable.isSecret() && name.equals(variable.name() + IN_FILE));
   }
 
+  /** Notes that a setting names a file with secrets, which the caller reads itself. */
+  public void addSecretFile(Path file) {
+    secretFiles.add(file);
+  }
+
   /** Returns the files that hold secrets. */
   public List<Path> secretFiles() {
     return List.copyOf(secretFiles);
