@@ -109,7 +109,7 @@ class HouseTest {
   /** The client library and app-base show values of the domain, keys, metrics and clocks. */
   @Test
   void relayAndGatewayKnowTheClientLibraryAndWhatServersShare() {
-    for (String part : List.of("relay", "clientapp")) {
+    for (String part : List.of("relay", "gateway", "clientapp")) {
       HouseRules.knowsOnly(
               "network.wcn." + part + "..",
               "network.wcn." + part + "..",
@@ -120,6 +120,7 @@ class HouseTest {
               "network.wcn.domain.identity",
               "network.wcn.domain.record",
               "network.wcn.domain.operation",
+              "network.wcn.wire.encryption",
               "network.wcn.wire.identity",
               "network.wcn.port.metrics",
               "network.wcn.port.thread",

@@ -1,0 +1,56 @@
+package network.wcn.gateway;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.command.SettingsOutput;
+import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.input.ProcessText;
+import network.wcn.clientapp.ClientAppDoctor;
+import network.wcn.clientapp.NamespaceChoice;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code wcn gateway}: the commands that check a gateway. {@link Main} starts one. */
+@Command(
+    name = "gateway",
+    description = "Serves the network to clients of Redis. Without a command, it starts.",
+    footer = {
+      "",
+      "Settings are variables (WCN_CONFIG, GATEWAY_PORT, GATEWAY_PASSWORD, ...).",
+      "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
+    })
+public final class GatewayCommand extends CommandGroup implements TopLevelCommand {
+  private final Map<String, String> variables;
+
+  public GatewayCommand() {
+    this(ProcessText.environment());
+  }
+
+  GatewayCommand(Map<String, String> variables) {
+    this.variables = Map.copyOf(variables);
+  }
+
+  @Command(name = "config", description = "Shows and checks the settings, without secrets.")
+  int config(@Mixin SettingsOutput output) {
+    Environment in = new Environment(variables);
+    GatewaySettings _ = GatewaySettings.read(in);
+    return output.show(in);
+  }
+
+  @Command(
+      name = "doctor",
+      description = {
+        "Checks settings, port, certificate and each user's namespace: OK, WARN or FAIL.",
+        "Exit status 1 after a FAIL."
+      })
+  int doctor(@Mixin Output output) {
+    Environment in = new Environment(variables);
+    GatewaySettings settings = GatewaySettings.read(in);
+    Map<String, NamespaceChoice> namespaces = new LinkedHashMap<>();
+    settings.users().forEach(user -> namespaces.put("user " + user.name(), user.namespace()));
+    return ClientAppDoctor.examine(in, settings.app(), namespaces).show(output);
+  }
+}

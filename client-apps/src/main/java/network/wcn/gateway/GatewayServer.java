@@ -1,0 +1,63 @@
+package network.wcn.gateway;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.ThreadFactory;
+import java.util.stream.Collectors;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.client.Records;
+import network.wcn.clientapp.ClientApp;
+import network.wcn.clientapp.TcpListener;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Store;
+import network.wcn.gateway.connection.GatewayProtocol;
+
+/** Puts a gateway together. Each command that calls the network gets a virtual thread. */
+final class GatewayServer {
+  private final GatewaySettings settings;
+  private final ClientApp app;
+  private final InstantSource clock;
+
+  /** {@code clock} is the one from which the client library counts lifetimes. */
+  GatewayServer(GatewaySettings settings, ClientApp app, InstantSource clock) {
+    this.settings = settings;
+    this.app = app;
+    this.clock = clock;
+  }
+
+  /** Connects to the network of the settings, and begins to serve. */
+  static TcpListener start(GatewaySettings settings, Lifecycle lifecycle, Readiness readiness) {
+    ClientApp app =
+        new ClientApp(settings.app(), settings.app().network()::connect, lifecycle, readiness);
+    InstantSource clock = () -> Instant.now().plus(app.client().clockCorrection());
+    return new GatewayServer(settings, app, clock).listen();
+  }
+
+  TcpListener listen() {
+    ThreadFactory threads = Thread.ofVirtual().name("gateway-command").factory();
+    return app.listen(
+        "gateway",
+        new GatewayProtocol(
+            accounts(), settings.limits(), task -> threads.newThread(task).start(), app.metrics()));
+  }
+
+  private Accounts accounts() {
+    if (settings.users().isEmpty()) {
+      return new Accounts.Open(store(app.records()));
+    }
+    return new Accounts.Listed(
+        settings.users().stream()
+            .collect(Collectors.toMap(user -> Bytes.utf8(user.name()), this::account)));
+  }
+
+  private Accounts.Account account(User user) {
+    return new Accounts.Account(
+        Bytes.utf8(user.password()), store(user.namespace().open(app.client())));
+  }
+
+  private Store store(Records records) {
+    return new Store(records, clock, settings.defaultTtl());
+  }
+}

@@ -1,0 +1,98 @@
+package network.wcn.gateway;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.base.environment.ConfigurationException;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.InputException;
+import network.wcn.clientapp.ClientAppSettings;
+import network.wcn.clientapp.ListenerSettings;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.connection.ConnectionLimits;
+
+/**
+ * The settings of a gateway.
+ *
+ * @param users without any, everybody who can connect gets the namespace of {@code app}
+ * @param defaultTtl of what is written without a lifetime
+ */
+record GatewaySettings(
+    ClientAppSettings app, List<User> users, Duration defaultTtl, ConnectionLimits limits) {
+  private static final ListenerSettings.Defaults PORT =
+      new ListenerSettings.Defaults("GATEWAY", 6379, 10_000);
+  private static final String PASSWORD = "GATEWAY_PASSWORD";
+  private static final String USERS_FILE = "GATEWAY_USERS_FILE";
+
+  /**
+   * Returns the settings in {@code variables}.
+   *
+   * @throws ConfigurationException with everything that is wrong
+   */
+  static GatewaySettings from(Map<String, String> variables) {
+    Environment in = new Environment(variables);
+    return in.finishAndWarn(read(in));
+  }
+
+  /** Reads the settings; problems are noted in {@code in}. */
+  static GatewaySettings read(Environment in) {
+    ClientAppSettings app = ClientAppSettings.read(in, PORT);
+    List<User> users = users(in, app);
+    int maxTtlSeconds = Math.toIntExact(TimeToLive.MAX.toSeconds());
+    int ttlSeconds =
+        in.optional(
+            "GATEWAY_DEFAULT_TTL_SECS",
+            SettingType.integer(1, maxTtlSeconds),
+            String.valueOf(maxTtlSeconds),
+            "lifetime of what is written without one");
+    int maxParallel =
+        in.optional(
+            "GATEWAY_MAX_PARALLEL_COMMANDS",
+            SettingType.integer(1, 1024),
+            "128",
+            "commands of one connection that run at once; 1 keeps the order across keys");
+    long maxBufferBytes =
+        in.optional(
+            "GATEWAY_MAX_BUFFER_BYTES",
+            SettingType.bytes(1 << 20),
+            String.valueOf(128 << 20),
+            "memory of all requests and replies; one of them may have a quarter");
+    return new GatewaySettings(
+        app,
+        users,
+        Duration.ofSeconds(ttlSeconds),
+        new ConnectionLimits(maxParallel, maxBufferBytes));
+  }
+
+  private static List<User> users(Environment in, ClientAppSettings app) {
+    Optional<String> password =
+        in.optional(PASSWORD, User.PASSWORD, "password of the user `default`");
+    Optional<Path> file =
+        in.optional(USERS_FILE, SettingType.PATH, "users with their passwords and namespaces");
+    if (password.isEmpty() && file.isEmpty() && !app.listener().isLoopback()) {
+      in.problem(
+          "GATEWAY_BIND_ADDRESS",
+          "lets other machines connect, and there is no password",
+          "a loopback address, or %s or %s".formatted(PASSWORD, USERS_FILE));
+    }
+    List<User> users = new ArrayList<>();
+    try {
+      file.ifPresent(in::addSecretFile);
+      file.map(User::readAll).ifPresent(users::addAll);
+    } catch (InputException e) {
+      in.problem(USERS_FILE, String.valueOf(e.getMessage()), "");
+    }
+    if (password.isPresent()) {
+      if (users.stream().anyMatch(user -> user.name().equals(Accounts.DEFAULT_USER))) {
+        in.problem(PASSWORD, "is set, and the file of users has `default`, too", "one of the two");
+      }
+      users.add(new User(Accounts.DEFAULT_USER, password.get(), app.network().namespace()));
+    }
+    return List.copyOf(users);
+  }
+}

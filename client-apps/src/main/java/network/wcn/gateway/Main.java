@@ -1,0 +1,19 @@
+package network.wcn.gateway;
+
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.lifecycle.ServerProcess;
+
+/** Starts a gateway, or runs one of its commands. */
+public final class Main {
+  private Main() {}
+
+  public static void main(String[] arguments) {
+    if (arguments.length > 0) {
+      System.exit(
+          CommandShell.of(new GatewayCommand()).setCommandName("wcn gateway").execute(arguments));
+    }
+    ServerProcess.run((lifecycle, readiness) ->
+        GatewayServer.start(GatewaySettings.from(ProcessText.environment()), lifecycle, readiness));
+  }
+}

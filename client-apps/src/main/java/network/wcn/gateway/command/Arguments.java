@@ -1,0 +1,80 @@
+package network.wcn.gateway.command;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+
+/** The words of a request. Word 0 is the command's name. */
+record Arguments(List<Bytes> words) {
+  /** Longer words are no names or numbers, and errors show only so much of them. */
+  private static final int MAX_TEXT_BYTES = 128;
+
+  int count() {
+    return words.size();
+  }
+
+  Bytes at(int index) {
+    return words.get(index);
+  }
+
+  Bytes key() {
+    return at(1);
+  }
+
+  List<Bytes> from(int index) {
+    return words.subList(index, words.size());
+  }
+
+  /** Returns the beginning of a word, for messages. */
+  String text(int index) {
+    Bytes word = at(index);
+    return word.slice(0, Math.min(word.size(), MAX_TEXT_BYTES)).toUtf8();
+  }
+
+  /** Returns a word in lower case. */
+  String option(int index) {
+    return text(index).toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the first index from {@code from} on that has this option and a word behind it. */
+  OptionalInt findOption(String option, int from) {
+    return IntStream.range(from, count() - 1).filter(i -> option(i).equals(option)).findFirst();
+  }
+
+  String name() {
+    return option(0);
+  }
+
+  /** Returns a word as a number, unless it has a plus, leading zeros, or anything but digits. */
+  OptionalLong findInteger(int index) {
+    String text = text(index);
+    try {
+      long value = Long.parseLong(text);
+      return Long.toString(value).equals(text) ? OptionalLong.of(value) : OptionalLong.empty();
+    } catch (NumberFormatException _) {
+      return OptionalLong.empty();
+    }
+  }
+
+  long integer(int index) {
+    return findInteger(index)
+        .orElseThrow(() -> new ErrorReplyException("ERR value is not an integer or out of range"));
+  }
+
+  /** Returns names and their values from {@code index} on; of equal names the last counts. */
+  Map<Bytes, Bytes> pairs(int index) {
+    if ((count() - index) % 2 != 0) {
+      throw ErrorReplyException.argumentCount(name());
+    }
+    Map<Bytes, Bytes> pairs = new LinkedHashMap<>();
+    for (int i = index; i < count(); i += 2) {
+      pairs.put(at(i), at(i + 1));
+    }
+    return pairs;
+  }
+}

@@ -1,0 +1,142 @@
+package network.wcn.gateway.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import network.wcn.app.base.environment.BuildVersion;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.resp.Reply;
+
+/** The commands with which client libraries and tools find out what they are connected to. */
+final class ServerCommands {
+  static final String SERVER_NAME = "wcn-gateway";
+
+  /** Clients choose commands by it. This release of Redis was the first with all that we serve. */
+  static final String REDIS_VERSION = "8.0.0";
+
+  private static final List<Map.Entry<String, List<String>>> INFO_SECTIONS =
+      List.of(
+          Map.entry(
+              "Server",
+              List.of(
+                  "redis_version:" + REDIS_VERSION,
+                  "redis_mode:standalone",
+                  "server_name:" + SERVER_NAME,
+                  "wcn_version:" + BuildVersion.current().text())),
+          Map.entry("Memory", List.of("maxmemory_policy:noeviction")),
+          Map.entry("Persistence", List.of("loading:0")),
+          Map.entry("Replication", List.of("role:master")),
+          Map.entry("Cluster", List.of("cluster_enabled:0")));
+  private static final Set<String> ALL_SECTIONS = Set.of("all", "default", "everything");
+
+  /** The gateway itself keeps nothing on a disk. */
+  private static final List<Map.Entry<String, String>> PARAMETERS =
+      List.of(
+          Map.entry("save", ""),
+          Map.entry("appendonly", "no"),
+          Map.entry("databases", "1"),
+          Map.entry("maxmemory-policy", "noeviction"));
+
+  private ServerCommands() {}
+
+  static Reply ping(Session session, Arguments arguments) {
+    if (arguments.count() > 2) {
+      throw ErrorReplyException.argumentCount("ping");
+    }
+    return arguments.count() == 1 ? new Reply.Status("PONG") : echo(session, arguments);
+  }
+
+  static Reply echo(Session session, Arguments arguments) {
+    return Reply.of(arguments.at(1));
+  }
+
+  static Reply time(Session session, Arguments arguments) {
+    long millis = session.store().nowUnixMillis();
+    return Reply.array(
+        Reply.of(Long.toString(millis / 1000)), Reply.of(Long.toString(millis % 1000 * 1000)));
+  }
+
+  static Reply info(Session session, Arguments arguments) {
+    List<String> asked = options(arguments, 1);
+    boolean isAll = asked.isEmpty() || asked.stream().anyMatch(ALL_SECTIONS::contains);
+    return new Reply.Verbatim(
+        INFO_SECTIONS.stream()
+            .filter(section -> isAll || asked.contains(section.getKey().toLowerCase(Locale.ROOT)))
+            .map(section ->
+                "# " + section.getKey() + "\r\n" + String.join("\r\n", section.getValue()) + "\r\n")
+            .collect(Collectors.joining("\r\n")));
+  }
+
+  private static List<String> options(Arguments arguments, int from) {
+    return IntStream.range(from, arguments.count()).mapToObj(arguments::option).toList();
+  }
+
+  static Reply config(Session session, Arguments arguments) {
+    if (!arguments.option(1).equals("get")) {
+      return SessionCommands.otherSubcommand(arguments, "GET");
+    }
+    if (arguments.count() < 3) {
+      throw ErrorReplyException.argumentCount("config|get");
+    }
+    List<Glob> patterns = options(arguments, 2).stream().map(Bytes::utf8).map(Glob::new).toList();
+    List<Reply> found = new ArrayList<>();
+    for (Map.Entry<String, String> parameter : PARAMETERS) {
+      if (patterns.stream().anyMatch(pattern -> pattern.matches(Bytes.utf8(parameter.getKey())))) {
+        found.addAll(List.of(Reply.of(parameter.getKey()), Reply.of(parameter.getValue())));
+      }
+    }
+    return new Reply.Pairs(found);
+  }
+
+  static Reply command(Session session, Arguments arguments) {
+    String subcommand = arguments.count() == 1 ? "info" : arguments.option(1);
+    List<Command> all = Commands.SERVED;
+    return switch (subcommand) {
+      case "count" -> Reply.of(all.size());
+      case "list" -> new Reply.Array(all.stream().map(each -> Reply.of(each.name())).toList());
+      case "info" ->
+          new Reply.Array(
+              arguments.count() <= 2
+                  ? all.stream().map(ServerCommands::describe).toList()
+                  : options(arguments, 2).stream().map(ServerCommands::describe).toList());
+      default -> SessionCommands.otherSubcommand(arguments, "COUNT", "INFO", "LIST");
+    };
+  }
+
+  private static Reply describe(String name) {
+    return Commands.find(name).map(ServerCommands::describe).orElse(Reply.Nil.INSTANCE);
+  }
+
+  private static Reply describe(Command command) {
+    return switch (command) {
+      case Command.OfSession _ -> describe(command, "fast", 0, 0, 0);
+      case Command.OfRecords remote ->
+          describe(
+              command,
+              remote.writes() ? "write" : "readonly",
+              1,
+              remote.keys().hasSeveralKeys() ? -1 : 1,
+              remote.keys().keyStep());
+    };
+  }
+
+  /** Without categories, tips, key specifications and subcommands, which are the last four. */
+  private static Reply describe(Command command, String flag, int firstKey, int lastKey, int step) {
+    Reply none = Reply.array();
+    return Reply.array(
+        Reply.of(command.name()),
+        Reply.of(command.arity()),
+        Reply.array(new Reply.Status(flag)),
+        Reply.of(firstKey),
+        Reply.of(lastKey),
+        Reply.of(step),
+        none,
+        none,
+        none,
+        none);
+  }
+}

@@ -1,0 +1,75 @@
+package network.wcn.gateway.command;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What the network cannot promise, with the reason and the commands that need it.
+ *
+ * <p>A command is refused if what it writes depends on what is stored, or if its purpose is that
+ * only one client wins. One whose reply only reports what was there, such as {@code DEL}, is
+ * served.
+ */
+enum Unsupported {
+  CONDITION(
+      "the network has no compare-and-set, so two clients could both succeed",
+      "SETNX MSETNX HSETNX GETSET GETDEL HGETDEL DELIFEQ DELEX"),
+  UPDATE(
+      "the network cannot read and write in one step, so updates could be lost",
+      "INCR INCRBY INCRBYFLOAT DECR DECRBY HINCRBY HINCRBYFLOAT APPEND SETRANGE SETBIT BITFIELD"
+          + " RENAME RENAMENX COPY MOVE"),
+  TRANSACTION("the network has no transactions; use a pipeline without MULTI", "MULTI EXEC WATCH"),
+  SCRIPT(
+      "the network cannot run several commands as one step",
+      "EVAL EVALSHA EVAL_RO EVALSHA_RO SCRIPT FCALL FCALL_RO FUNCTION"),
+  LISTING(
+      "the network cannot list keys; keep their names as fields of a hash",
+      "KEYS SCAN RANDOMKEY DBSIZE FLUSHDB FLUSHALL"),
+  LIFETIME("a record lives for at most 30 days", "PERSIST HPERSIST"),
+  TYPE(
+      "the network stores only strings and hashes",
+      "LPUSH RPUSH LPOP RPOP BLPOP BRPOP LRANGE LLEN SADD SREM SPOP SMEMBERS SISMEMBER SCARD ZADD"
+          + " ZREM ZRANGE ZSCORE ZCARD XADD XREAD XRANGE PFADD GEOADD"),
+  NOTIFICATION(
+      "the network does not notify clients", "PUBLISH SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR");
+
+  private static final Map<String, Unsupported> BY_COMMAND =
+      Arrays.stream(values())
+          .flatMap(kind -> kind.commands().stream().map(name -> Map.entry(name, kind)))
+          .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+
+  private final String reason;
+  private final String commands;
+
+  Unsupported(String reason, String commands) {
+    this.reason = reason;
+    this.commands = commands;
+  }
+
+  /** Returns why a command is refused, given its name in lower case. */
+  static Optional<Unsupported> of(String command) {
+    return Optional.ofNullable(BY_COMMAND.get(command));
+  }
+
+  String reason() {
+    return reason;
+  }
+
+  /** Returns the names in lower case. */
+  List<String> commands() {
+    return List.of(commands.toLowerCase(Locale.ROOT).split(" ", -1));
+  }
+
+  /** Returns the error for a command, or for a command and its option. */
+  ErrorReplyException refusal(String... words) {
+    return refusalOf(String.join(" ", words).toUpperCase(Locale.ROOT));
+  }
+
+  ErrorReplyException refusalOf(String subject) {
+    return new ErrorReplyException("ERR " + subject + " is not supported: " + reason);
+  }
+}

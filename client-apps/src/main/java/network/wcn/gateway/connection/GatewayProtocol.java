@@ -1,0 +1,83 @@
+package network.wcn.gateway.connection;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.flush.FlushConsolidationHandler;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.clientapp.TcpListener;
+import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Session;
+import network.wcn.gateway.resp.RequestDecoder;
+import network.wcn.port.metrics.Metrics;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sets up each new connection of a gateway. */
+public final class GatewayProtocol implements TcpListener.Protocol {
+  private static final Logger log = LoggerFactory.getLogger(GatewayProtocol.class);
+  private static final long MAX_REQUEST_BYTES_BEFORE_AUTH = 16 * 1024;
+  private static final int MAX_REPLIES_PER_FLUSH = 256;
+
+  private final Accounts accounts;
+  private final ConnectionLimits limits;
+  private final Executor workers;
+  private final BufferBudget budget;
+  private final CommandMetrics commandMetrics;
+  private final Metrics.Counter evictions;
+  private final AtomicLong lastId = new AtomicLong();
+
+  /** {@code workers} runs commands, each of which blocks its thread. */
+  public GatewayProtocol(
+      Accounts accounts, ConnectionLimits limits, Executor workers, Metrics metrics) {
+    this.accounts = accounts;
+    this.limits = limits;
+    this.workers = workers;
+    this.budget = new BufferBudget(limits.maxBufferBytes());
+    this.commandMetrics = new CommandMetrics(metrics);
+    this.evictions = metrics.counter("wcn_gateway_evicted_connections_total");
+    metrics.gauge("wcn_gateway_buffer_bytes", budget::totalBytes);
+  }
+
+  @Override
+  public void serve(SocketChannel connection) {
+    // A client may close its side as soon as it has asked.
+    connection.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    addHandlers(connection);
+  }
+
+  void addHandlers(Channel channel) {
+    Session session = new Session(lastId.incrementAndGet(), accounts);
+    BufferBudget.Share memory = budget.open(() -> evict(channel));
+    channel.pipeline().addLast(new FlushConsolidationHandler(MAX_REPLIES_PER_FLUSH, true));
+    new RequestDecoder(
+            () ->
+                session.isAuthenticated()
+                    ? limits.maxMessageBytes()
+                    : MAX_REQUEST_BYTES_BEFORE_AUTH,
+            memory::reserve)
+        .addTo(channel.pipeline());
+    channel
+        .pipeline()
+        .addLast(new Connection(channel, session, memory, limits, workers, commandMetrics));
+  }
+
+  private void evict(Channel channel) {
+    evictions.increment();
+    log.atWarn()
+        .addKeyValue("client", channel.remoteAddress())
+        .log("GATEWAY_MAX_BUFFER_BYTES is used up: the connection that holds the most is closed");
+    // Past TLS, which would wait until its last message is sent.
+    ChannelHandlerContext first = channel.pipeline().firstContext();
+    if (first != null) {
+      var _ = first.close();
+    }
+  }
+
+  @Override
+  public String refusal() {
+    return "-ERR max number of clients reached\r\n";
+  }
+}

@@ -1,0 +1,58 @@
+package network.wcn.gateway.resp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+
+/** Writes replies. Netty's encoder has none of the types of RESP3. */
+public final class ReplyEncoder {
+  private static final byte[] LINE_END = {'\r', '\n'};
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final boolean isResp3;
+
+  private ReplyEncoder(Version version) {
+    this.isResp3 = version == Version.RESP3;
+  }
+
+  public static byte[] encode(Reply reply, Version version) {
+    ReplyEncoder encoder = new ReplyEncoder(version);
+    encoder.write(reply);
+    return encoder.out.toByteArray();
+  }
+
+  private void write(Reply reply) {
+    switch (reply) {
+      case Reply.Status(String text) -> line('+', text);
+      // An error may repeat a client's bytes, in which a line break would begin another reply.
+      case Reply.Failure(String text) -> line('-', text.replace('\r', ' ').replace('\n', ' '));
+      case Reply.Int(long value) -> line(':', Long.toString(value));
+      case Reply.Bulk(var value) -> sized('$', value.unsafeArray());
+      case Reply.Verbatim(String text) when isResp3 -> sized('=', ("txt:" + text).getBytes(UTF_8));
+      case Reply.Verbatim(String text) -> sized('$', text.getBytes(UTF_8));
+      case Reply.Nil _ when isResp3 -> line('_', "");
+      case Reply.Nil _ -> line('$', "-1");
+      case Reply.Array(var elements) -> aggregate('*', elements.size(), elements);
+      case Reply.Pairs(var elements) when isResp3 -> aggregate('%', elements.size() / 2, elements);
+      case Reply.Pairs(var elements) -> aggregate('*', elements.size(), elements);
+    }
+  }
+
+  private void line(char type, String text) {
+    out.write(type);
+    out.writeBytes(text.getBytes(UTF_8));
+    out.writeBytes(LINE_END);
+  }
+
+  private void sized(char type, byte[] content) {
+    line(type, Integer.toString(content.length));
+    out.writeBytes(content);
+    out.writeBytes(LINE_END);
+  }
+
+  private void aggregate(char type, int count, List<Reply> elements) {
+    line(type, Integer.toString(count));
+    elements.forEach(this::write);
+  }
+}

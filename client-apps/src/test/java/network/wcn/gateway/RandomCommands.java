@@ -1,0 +1,169 @@
+package network.wcn.gateway;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Draws requests to which the gateway and Valkey give the same replies. It avoids what the table of
+ * commands names as different: a key has one type, and a hash has a lifetime as a whole or in its
+ * fields. {@link Replies} says how times are written.
+ */
+final class RandomCommands {
+  private final SplittableRandom random;
+
+  RandomCommands(long seed) {
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** Returns at least {@code count} requests, which begin on an empty database. */
+  List<String> draw(int count) {
+    List<String> requests = new ArrayList<>();
+    while (requests.size() < count) {
+      switch (random.nextInt(20)) {
+        case 0 -> requests.addAll(wholeHash());
+        case 1 -> requests.add(ofConnection());
+        case 2, 3, 4 -> requests.add(wrong());
+        case 5, 6 -> requests.add(ofAnyKey());
+        case 7, 8, 9, 10, 11 -> requests.add(ofString());
+        default -> requests.add(ofHash());
+      }
+    }
+    return requests;
+  }
+
+  private String ofString() {
+    String key = string();
+    return any(
+        "GET " + key,
+        "STRLEN " + key,
+        "MGET " + some(this::string),
+        "SET " + key + " " + value(),
+        "set " + key + " " + value() + " " + lifetimeOption(),
+        "SETEX " + key + " " + seconds() + " " + value(),
+        "PSETEX " + key + " " + seconds() + "000 " + value(),
+        "MSET " + some(() -> string() + " " + value()),
+        "GETEX " + key + any("", " " + lifetimeOption()),
+        expiry(key, true),
+        lifetimeQuery() + " " + key);
+  }
+
+  private String ofHash() {
+    String key = hash();
+    List<String> fields = Stream.generate(this::field).limit(1 + random.nextInt(3)).toList();
+    String names = String.join(" ", fields);
+    String pairs = fields.stream().map(f -> f + " " + value()).collect(Collectors.joining(" "));
+    String counted = " FIELDS " + fields.size() + " ";
+    return any(
+        any("HSET ", "HMSET ") + key + " " + pairs,
+        "HSET " + key + " " + pairs,
+        any("HGET ", "HEXISTS ", "HSTRLEN ") + key + " " + field(),
+        any("HMGET ", "HDEL ") + key + " " + names,
+        any("HLEN ", "HGETALL ", "HKEYS ", "HVALS ") + key,
+        "HSCAN " + key + " 0 COUNT 200" + any("", " NOVALUES") + " MATCH " + pattern(),
+        "HSETEX " + key + any("", " " + lifetimeOption()) + counted + pairs,
+        "HGETEX " + key + any("", " " + lifetimeOption()) + counted + names,
+        "H" + expiry(key, false) + counted + names,
+        "H" + lifetimeQuery() + " " + key + counted + names);
+  }
+
+  private List<String> wholeHash() {
+    return List.of(
+        any("HSET whole " + field() + " " + value(), "HGETALL whole"),
+        expiry("whole", true),
+        lifetimeQuery() + " whole");
+  }
+
+  private String ofAnyKey() {
+    Supplier<String> key = () -> any(string(), hash(), "whole");
+    return any(any("DEL ", "UNLINK ", "EXISTS ", "TOUCH ") + some(key), "TYPE " + key.get());
+  }
+
+  private String ofConnection() {
+    return any(
+        "PING",
+        "PING " + value(),
+        "ECHO " + value(),
+        "SELECT 0",
+        "CLIENT GETNAME",
+        "CLIENT SETNAME " + value(),
+        "CLIENT SETINFO " + any("lib-name", "LIB-VER", "other") + " " + value(),
+        "AUTH " + any("secret", "default secret", "nobody secret", "a b c"),
+        "HELLO " + any("1", "4", "x", "2 other", "3 AUTH default"),
+        any("EXEC", "DISCARD"));
+  }
+
+  private String wrong() {
+    String number =
+        any("x", "1.5", "\"\"", "+1", "01", "9223372036854775807", "9223372036854775808");
+    return any(
+        any("GET", "SET s", "HSET h f", "HSET h f v f", "MSET s v s", "DEL", "TTL", "PING a b"),
+        any("HGET h", "HEXPIRE h 1 FIELDS 1", "HTTL h FIELDS 1", "CLIENT SETNAME", "CLIENT other"),
+        "NOTHING " + some(() -> any("a", "bc", "\"\"")),
+        "SET s v " + any("EX", "EX 0", "PX -1", "EX 9 PX 9", "OTHER", "EX " + number),
+        any("SETEX s 0 v", "PSETEX s -1 v", "GETEX s EX 0", "GETEX s OTHER", "SELECT x"),
+        "EXPIRE s " + any(number, "9 OTHER"),
+        "HEXPIRE h " + any("-1 FIELDS 1", number + " FIELDS 1", "9 FIELDS 2", "9 FIELDS x") + " f",
+        "HEXPIRE h 9 " + any("FIELD 1 f", "OTHER FIELDS 1 f", "FIELDS 0 f"),
+        "HTTL h " + any("FIELDS 2 f", "FIELDS x f", "FIELDS 0 f"),
+        "HSETEX h " + any("EX -1 FIELDS 1", "EX 9 FIELDS 2", "EX 9 PX 9 FIELDS 1") + " f v",
+        "HGETEX h " + any("EX -1 FIELDS 1", "EX 9 FIELDS 2", "OTHER FIELDS 1") + " f",
+        "HSCAN h " + any("x", "-1"));
+  }
+
+  private String expiry(String key, boolean mayBeNegative) {
+    String over = mayBeNegative ? any("0", "-1") : "0";
+    return any(
+        "EXPIRE " + key + " " + any(seconds(), seconds(), over),
+        "PEXPIRE " + key + " " + seconds() + "000",
+        "EXPIREAT " + key + " " + any("@" + seconds(), "@" + seconds(), "1"),
+        "PEXPIREAT " + key + " @" + seconds() + "ms");
+  }
+
+  private String lifetimeOption() {
+    return any(
+        "EX " + seconds(),
+        "px " + seconds() + "000",
+        "EXAT " + any("@" + seconds(), "1"),
+        "PXAT @" + seconds() + "ms");
+  }
+
+  private String lifetimeQuery() {
+    return any("TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME");
+  }
+
+  private String seconds() {
+    return String.valueOf((1 + random.nextInt(9)) * Replies.STEP_SECONDS);
+  }
+
+  private String string() {
+    return any("s1", "s2", "s%00%ff", "\"\"");
+  }
+
+  private String hash() {
+    return any("h1", "h2", "h%0d%0a");
+  }
+
+  private String field() {
+    return any("a", "b", "ab", "ba", "a*", "%00", "\"\"");
+  }
+
+  private String value() {
+    return any("1", "hello", "two%20words", "%0d%0a", "%ff%00", "\"\"");
+  }
+
+  private String pattern() {
+    return any("*", "a*", "*a", "?", "??", "[ab]", "[^a]*", "[a-b]?", "a\\*", "[a", "*b*", "a**b");
+  }
+
+  private String some(Supplier<String> word) {
+    return Stream.generate(word).limit(1 + random.nextInt(3)).collect(Collectors.joining(" "));
+  }
+
+  private String any(String... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+}

@@ -1,0 +1,34 @@
+package network.wcn.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Holds the gateway against replies of Valkey that {@link ValkeyComparisonIT} has recorded. */
+class RecordedRepliesTest {
+  static Path file(int protocol) {
+    return Path.of("src/test/resources/gateway/valkey-resp" + protocol + ".txt");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void theGatewayAnswersAsValkeyDid(int protocol) throws IOException {
+    List<String> recorded =
+        Files.readAllLines(file(protocol)).stream().filter(line -> !line.startsWith("#")).toList();
+    List<String> requests =
+        recorded.stream().map(line -> line.substring(0, line.indexOf(" => "))).toList();
+    assertTrue(requests.size() > 100);
+    try (TestGateway gateway = new TestGateway(Map.of());
+        RespClient client = gateway.connect()) {
+      String _ = client.call("HELLO " + protocol);
+      assertIterableEquals(recorded, Replies.of(client, gateway.network::now, requests));
+    }
+  }
+}

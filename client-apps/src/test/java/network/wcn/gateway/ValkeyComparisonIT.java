@@ -1,0 +1,118 @@
+package network.wcn.gateway;
+
+import static network.wcn.app.node.service.LocalNetwork.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import network.wcn.tck.process.TestPorts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Sends the same random commands to Valkey 9 and to the gateway. {@code -Dwcn.record=true} writes
+ * the files of {@link RecordedRepliesTest} anew.
+ */
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+@Timeout(600)
+class ValkeyComparisonIT {
+  private static final int SEEDS = 20;
+  private static final int COMMANDS = 2000;
+  private static final int RECORDED_COMMANDS = 400;
+
+  private final long firstSeed = Long.getLong("wcn.seed", System.nanoTime());
+  private final int port = TestPorts.reserve();
+  private final List<Process> started = new ArrayList<>();
+
+  @BeforeEach
+  void startValkey(@TempDir Path directory) throws IOException {
+    Process valkey =
+        new ProcessBuilder(
+                "valkey-server", "--bind", "127.0.0.1", "--port", "" + port, "--save", "")
+            .directory(directory.toFile())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    started.add(valkey);
+    await(() -> !valkey.isAlive() || isListening());
+    assertTrue(valkey.isAlive());
+  }
+
+  private boolean isListening() {
+    try (RespClient _ = new RespClient(port)) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  @AfterEach
+  void stopValkey() {
+    started.forEach(process -> process.destroyForcibly().onExit().join());
+  }
+
+  private List<String> ofValkey(int protocol, List<String> requests) throws IOException {
+    try (RespClient client = new RespClient(port)) {
+      var _ = client.pipeline(List.of("FLUSHALL", "HELLO " + protocol));
+      return Replies.of(client, InstantSource.system(), requests);
+    }
+  }
+
+  private void compare(long seed, int count, RespClient client, InstantSource clock)
+      throws IOException {
+    int protocol = 2 + (int) (seed & 1);
+    List<String> requests = new RandomCommands(seed).draw(count);
+    String _ = client.call("HELLO " + protocol);
+    List<String> ours = Replies.of(client, clock, requests);
+    List<String> theirs = ofValkey(protocol, requests);
+    assertEquals(
+        List.of(),
+        IntStream.range(0, requests.size())
+            .filter(i -> !ours.get(i).equals(theirs.get(i)))
+            .mapToObj(
+                i -> "\n%d Valkey: %s\n%d ours:   %s".formatted(i, theirs.get(i), i, ours.get(i)))
+            .limit(8)
+            .toList(),
+        "-Dwcn.seed=" + seed);
+  }
+
+  @Test
+  void randomCommandsGetTheRepliesOfValkey() throws IOException {
+    for (int i = 0; i < SEEDS; i++) {
+      try (TestGateway gateway = new TestGateway(Map.of());
+          RespClient client = gateway.connect()) {
+        compare(firstSeed + i, COMMANDS, client, gateway.network::now);
+      }
+    }
+  }
+
+  @Test
+  void theyDoSoOnRealNodesAndDatabases(@TempDir Path directory) throws IOException {
+    try (RealGateway gateway = new RealGateway(directory, Map.of());
+        RespClient client = new RespClient(gateway.port)) {
+      compare(firstSeed, COMMANDS, client, InstantSource.system());
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.record", matches = "true")
+  void recordsTheRepliesOfValkey() throws IOException {
+    for (int protocol : List.of(2, 3)) {
+      List<String> lines = new ArrayList<>();
+      lines.add("# Replies of Valkey 9, written by ValkeyComparisonIT. Replies.java has the form.");
+      lines.addAll(ofValkey(protocol, new RandomCommands(protocol).draw(RECORDED_COMMANDS)));
+      assertTrue(lines.size() > RECORDED_COMMANDS);
+      Files.write(RecordedRepliesTest.file(protocol), lines);
+    }
+  }
+}

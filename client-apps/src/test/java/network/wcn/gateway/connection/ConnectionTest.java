@@ -1,0 +1,168 @@
+package network.wcn.gateway.connection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import network.wcn.client.InMemoryNetwork;
+import network.wcn.client.Records;
+import network.wcn.client.WcnClient;
+import network.wcn.clientapp.TcpListener;
+import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Store;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs a connection without sockets; the test chooses when each started command runs. */
+class ConnectionTest {
+  private final InMemoryNetwork network = new InMemoryNetwork();
+  private final WcnClient client = network.connect();
+  private final Records records = client.namespace(SecretKey.random());
+  private final Accounts open =
+      new Accounts.Open(new Store(records, network::now, Duration.ofDays(1)));
+  private final List<Runnable> started = new ArrayList<>();
+  private final EmbeddedChannel channel = new EmbeddedChannel();
+
+  @AfterEach
+  void stop() {
+    channel.finishAndReleaseAll();
+    client.close();
+  }
+
+  private void serve(Accounts accounts, int maxParallel) {
+    new GatewayProtocol(
+            accounts, new ConnectionLimits(maxParallel, 1 << 20), started::add, Metrics.none())
+        .addHandlers(channel);
+  }
+
+  private void send(String text) {
+    channel.writeInbound(Unpooled.copiedBuffer(text, UTF_8));
+  }
+
+  private void run(int index) {
+    started.remove(index).run();
+    channel.runPendingTasks();
+  }
+
+  private String received() {
+    channel.runPendingTasks();
+    StringBuilder text = new StringBuilder();
+    for (ByteBuf bytes = channel.readOutbound(); bytes != null; bytes = channel.readOutbound()) {
+      text.append(bytes.toString(UTF_8));
+      bytes.release();
+    }
+    return text.toString();
+  }
+
+  @Test
+  void inWhateverOrderCommandsEndTheRepliesAreThoseOfOneAfterAnother() {
+    long seed = Long.getLong("wcn.seed", System.nanoTime());
+    SplittableRandom random = new SplittableRandom(seed);
+    serve(open, 16);
+    Map<String, String> model = new HashMap<>();
+    StringBuilder expected = new StringBuilder();
+    for (int i = 1000; i < 2000; i++) {
+      String key = "k" + random.nextInt(5);
+      String other = "k" + random.nextInt(5);
+      if (random.nextBoolean()) {
+        send("MSET %s %d %s %d\r\n".formatted(key, i, other, i));
+        model.put(key, "$4\r\n" + i);
+        model.put(other, "$4\r\n" + i);
+        expected.append("+OK\r\n");
+      } else {
+        send("GET " + key + "\r\n");
+        expected.append(model.getOrDefault(key, "$-1")).append("\r\n");
+      }
+    }
+    while (!started.isEmpty()) {
+      run(random.nextInt(started.size()));
+    }
+    assertEquals(expected.toString(), received(), "-Dwcn.seed=" + seed);
+  }
+
+  @Test
+  void readsOfOneKeyAndWritesOfOthersRunAtOnce() {
+    serve(open, 16);
+    send("GET a\r\nGET a\r\nSET a 1\r\nSET b 1\r\n");
+    assertEquals(3, started.size());
+  }
+
+  @Test
+  void writesOfDifferentFieldsRunAtOnceButNotBesideTheWholeHash() {
+    serve(open, 16);
+    send("HSET h a v\r\nHSETEX h EX 9 FIELDS 1 b v\r\nHDEL h c\r\n");
+    send("HGET h a\r\nHTTL h FIELDS 1 b\r\nHLEN h\r\nHSET h d v\r\n");
+    assertEquals(3, started.size());
+    while (!started.isEmpty()) {
+      run(started.size() - 1);
+    }
+    assertEquals(":1 :1 :0 $1 v *1 :9 :2 :1 ", received().replace("\r\n", " "));
+  }
+
+  @Test
+  void withALimitOfOneEachCommandWaitsAndNothingMoreIsRead() {
+    serve(open, 1);
+    send("SET a 1\r\nSET b 1\r\n");
+    assertEquals(1, started.size());
+    assertFalse(channel.config().isAutoRead());
+    run(0);
+    assertTrue(channel.config().isAutoRead());
+  }
+
+  @Test
+  void anEndingGatewayAnswersWhatItHasRead() {
+    serve(open, 1);
+    send("SET a 1\r\nSET b 1\r\n");
+    channel.pipeline().fireUserEventTriggered(TcpListener.Event.DRAIN);
+    run(0);
+    run(0);
+    assertEquals("+OK\r\n+OK\r\n", received());
+    assertFalse(channel.isOpen());
+  }
+
+  @Test
+  void writesOfAClientThatHasLeftAreStillMade() {
+    serve(open, 1);
+    send("SET a 1\r\nSET b 1\r\n");
+    var _ = channel.close();
+    run(0);
+    run(0);
+    assertTrue(records.get("b").isPresent());
+  }
+
+  @Test
+  void aRequestMayArriveByteByByte() {
+    serve(open, 1);
+    "*2\r\n$4\r\nECHO\r\n$5\r\nhello\r\n".chars().mapToObj(Character::toString).forEach(this::send);
+    assertEquals("$5\r\nhello\r\n", received());
+  }
+
+  @Test
+  void aLineWithoutEndIsRefused() {
+    serve(open, 1);
+    send("*" + "1".repeat(70_000));
+    assertTrue(received().startsWith("-ERR Protocol error: "));
+    assertFalse(channel.isOpen());
+  }
+
+  @Test
+  void aConnectionThatDoesNotAuthenticateIsClosedAfterAMinute() {
+    serve(new Accounts.Listed(Map.of()), 1);
+    channel.advanceTimeBy(61, TimeUnit.SECONDS);
+    channel.runScheduledPendingTasks();
+    assertFalse(channel.isOpen());
+  }
+}
