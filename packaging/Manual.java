@@ -20,7 +20,7 @@ void main(String[] arguments) throws IOException {
   write(
       folders.resolve("wcn/share/bash-completion/completions/wcn"), AutoComplete.bash("wcn", wcn));
   writePage(folders, "wcn", wcn, arguments[1]);
-  for (String server : List.of("db", "node", "voter", "server")) {
+  for (String server : List.of("db", "node", "voter", "server", "gateway", "relay")) {
     writePage(folders, "wcn-" + server, wcn.getSubcommands().get(server), arguments[1]);
   }
 }
@@ -46,7 +46,8 @@ static void writePage(Path folders, String program, CommandLine command, String 
     each.getUsageMessage(Ansi.OFF).lines().forEach(line -> page.append(literal(line)).append('\n'));
     page.append(".fi\n");
   }
-  page.append(".SH SEE ALSO\nwcn(1), wcn-db(1), wcn-node(1), wcn-voter(1), wcn-server(1)\n");
+  page.append(".SH SEE ALSO\nwcn(1), wcn-db(1), wcn-node(1), wcn-voter(1), wcn-server(1),\n");
+  page.append("wcn-gateway(1), wcn-relay(1)\n");
   write(folders.resolve(program + "/share/man/man1/" + program + ".1"), page.toString());
 }
 

@@ -16,7 +16,7 @@ class ManualIT {
   @Test
   void theHelpListsTheServers() {
     String help = Main.commandLine("--help").getUsageMessage(CommandLine.Help.Ansi.OFF);
-    for (String server : List.of("db", "node", "voter")) {
+    for (String server : List.of("db", "node", "voter", "gateway", "relay")) {
       assertTrue(help.contains("\n  " + server + " "), help);
     }
   }
