@@ -3,6 +3,7 @@ package network.wcn.devnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import network.wcn.devnet.DevnetFile.NamedServer;
 
@@ -33,7 +34,21 @@ record DevnetApps(DevnetFile file) {
   }
 
   private int port(ServerName name) {
-    return file.chain().port() - PORTS_BELOW_BASE + 2 * (name.index() - 1);
+    int position = name.equals(ServerName.GATEWAY) ? RELAYS.size() : name.index() - 1;
+    return file.chain().port() - PORTS_BELOW_BASE + 2 * position;
+  }
+
+  /** Returns the port for clients of Redis, if there is a gateway. */
+  Optional<Integer> gatewayPort() {
+    return Optional.of(ServerName.GATEWAY).filter(names()::contains).map(this::port);
+  }
+
+  /** Adds the variables of the gateway. */
+  void putGateway(Map<String, String> settings) {
+    putClient(settings, ServerName.GATEWAY);
+    settings.put("GATEWAY_PORT", String.valueOf(port(ServerName.GATEWAY)));
+    // A quarter of the least heap that a server has here.
+    settings.put("GATEWAY_MAX_BUFFER_BYTES", String.valueOf(64 << 20));
   }
 
   /** Returns what SDKs take as {@code relayUrl}, for each relay. */

@@ -70,6 +70,9 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
           "Add two relays for WalletConnect apps and wallets, for good; see examples/relay.")
   private boolean hasRelays;
 
+  @Option(names = "--gateway", description = "Add a gateway for clients of Redis, for good.")
+  private boolean hasGateway;
+
   @Option(names = "--detach", description = "Return when the network is ready; it goes on.")
   private boolean detach;
 
@@ -154,6 +157,9 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     }
     if (hasRelays) {
       devnet.network().update(file -> file.withApps(DevnetApps.RELAYS));
+    }
+    if (hasGateway) {
+      devnet.network().update(file -> file.withApps(List.of(ServerName.GATEWAY)));
     }
     warnOfLittleMemory(devnet.network().read().memoryMib());
     new DevnetSession(devnet, place, place.directory()).run(detach);

@@ -63,11 +63,12 @@ final class DevnetSession {
             : " --config " + file;
     Optional<String> page = statusPage();
     List<String> relays = new DevnetApps(devnet.network().read()).relayUrls();
+    Optional<Integer> gateway = new DevnetApps(devnet.network().read()).gatewayPort();
     output.answer(
         String.format(
                 "ready in %.1f s; %s says how to reach it.%n%s%sTry:%n%n"
                     + "  ./wcn client set%s greeting hello%n  ./wcn client get%s greeting%n"
-                    + "  ./wcn status%s%n%s",
+                    + "  ./wcn status%s%n%s%s",
                 seconds,
                 file,
                 relays.isEmpty() ? "" : "Relays: " + String.join(" and ", relays) + "\n",
@@ -75,6 +76,7 @@ final class DevnetSession {
                 config,
                 config,
                 config,
+                gateway.map(port -> "  redis-cli -p " + port + " get greeting\n").orElse(""),
                 devnet.network().read().findIncentives().map(_ -> rewardHints(config)).orElse(""))
             .replace(
                 "  ./wcn ", ProjectDirectory.installation().isPresent() ? "  wcn " : "  ./wcn "),
@@ -83,6 +85,7 @@ final class DevnetSession {
             .put("seconds", seconds)
             .put("status_page", page)
             .put("relays", relays)
+            .put("gateway_port", gateway)
             .put("config", file.toAbsolutePath()));
   }
 

@@ -66,7 +66,8 @@ final class ServerCommand {
         switch (name.role()) {
           case CHAIN -> flags(CHAIN_HEAP_MIB, memory.directMiB());
           case VOTER, WAN -> flags(INFRASTRUCTURE_MIB, INFRASTRUCTURE_MIB);
-          case DATABASE, NODE, ORACLE, RELAY -> flags(memory.heapMiB(), memory.directMiB());
+          case DATABASE, NODE, ORACLE, RELAY, GATEWAY ->
+              flags(memory.heapMiB(), memory.directMiB());
         });
     command.addAll(classArchive(name));
     Optional.ofNullable(System.getenv("JAVA_OPTS"))
@@ -81,6 +82,7 @@ final class ServerCommand {
           case DATABASE -> List.of("network.wcn.app.db.Main");
           case NODE -> List.of("network.wcn.app.node.Main");
           case RELAY -> List.of("network.wcn.relay.Main");
+          case GATEWAY -> List.of("network.wcn.gateway.Main");
           case ORACLE -> List.of("network.wcn.app.node.Main", "oracle", "run");
         });
     return command;
@@ -99,7 +101,7 @@ final class ServerCommand {
         switch (name.role()) {
           case CHAIN, VOTER, WAN -> "chain";
           case DATABASE -> "db";
-          case NODE, ORACLE, RELAY -> "node";
+          case NODE, ORACLE, RELAY, GATEWAY -> "node";
         };
     List<String> flags = new ArrayList<>();
     flags.add("-XX:SharedArchiveFile=" + ProjectDirectory.buildDirectory().resolve(kind + ".jsa"));
@@ -108,6 +110,7 @@ final class ServerCommand {
         && name.index() <= 1
         && !name.isOracle()
         && name.role() != ServerName.Role.RELAY
+        && !name.equals(ServerName.GATEWAY)
         && !name.equals(ServerName.WAN)) {
       flags.add("-XX:+AutoCreateSharedArchive");
     }
@@ -150,6 +153,7 @@ final class ServerCommand {
       case VOTER -> putVoter(settings, file.find(name).server());
       case ORACLE -> putOracle(settings);
       case RELAY -> new DevnetApps(file).putRelay(settings, name);
+      case GATEWAY -> new DevnetApps(file).putGateway(settings);
       case DATABASE, NODE -> putOperatorServer(settings, name, program);
     }
     return settings;

@@ -16,6 +16,9 @@ public record ServerName(Role role, int operator, int index) {
   /** The oracle of a network with rewards. */
   public static final ServerName ORACLE = new ServerName(Role.ORACLE, 0, 0);
 
+  /** The gateway for clients of Redis. */
+  static final ServerName GATEWAY = new ServerName(Role.GATEWAY, 0, 0);
+
   /** The {@link WanRelay} of a network with regions. */
   static final ServerName WAN = new ServerName(Role.WAN, 0, 0);
 
@@ -32,7 +35,8 @@ public record ServerName(Role role, int operator, int index) {
     DATABASE,
     NODE,
     ORACLE,
-    RELAY
+    RELAY,
+    GATEWAY
   }
 
   public static ServerName database(int operator) {
@@ -60,6 +64,7 @@ public record ServerName(Role role, int operator, int index) {
     return switch (text) {
       case "chain", "ledger" -> CHAIN;
       case "oracle" -> ORACLE;
+      case "gateway" -> GATEWAY;
       case "wan" -> WAN;
       default -> parseNumbered(text);
     };
@@ -116,6 +121,7 @@ public record ServerName(Role role, int operator, int index) {
       case NODE -> operator + "/node-" + index;
       case ORACLE -> "oracle";
       case RELAY -> "relay-" + index;
+      case GATEWAY -> "gateway";
     };
   }
 }
