@@ -90,7 +90,10 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     if (ready.has("contract") || !status.has("node")) {
       return Optional.of("not in the network");
     }
-    return missing > 0 ? Optional.of("incomplete" + lack) : Optional.empty();
+    // An empty database is ready until its node has told it what it lacks.
+    boolean isEmpty =
+        ready.path("data").asText().equals("incomplete") && machine.stage() != Machine.Stage.ADDING;
+    return missing > 0 || isEmpty ? Optional.of("incomplete" + lack) : Optional.empty();
   }
 
   /** Returns {@link #problem} as a sentence with the machine's name. */
