@@ -16,9 +16,9 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * A new self-signed certificate for 127.0.0.1 in PEM files.
  *
- * @param sockets trust only this certificate
+ * @param trust trusts only this certificate
  */
-public record TestCertificate(TlsFiles files, SSLSocketFactory sockets) {
+public record TestCertificate(TlsFiles files, SSLContext trust) {
   private static final String PASSWORD = "password";
 
   /** Makes one that is valid for {@code days}, with the JDK's keytool. */
@@ -41,7 +41,12 @@ public record TestCertificate(TlsFiles files, SSLSocketFactory sockets) {
     trust.init(store);
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, trust.getTrustManagers(), null);
-    return new TestCertificate(files, context.getSocketFactory());
+    return new TestCertificate(files, context);
+  }
+
+  /** Returns sockets that trust only this certificate. */
+  public SSLSocketFactory sockets() {
+    return trust.getSocketFactory();
   }
 
   private static void write(Path file, String label, byte[] der) throws IOException {

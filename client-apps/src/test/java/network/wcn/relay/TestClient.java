@@ -36,7 +36,11 @@ final class TestClient implements WebSocket.Listener {
   }
 
   TestClient(String address, Map<String, String> headers) {
-    WebSocket.Builder builder = HTTP.newWebSocketBuilder();
+    this(HTTP, address, headers);
+  }
+
+  TestClient(HttpClient http, String address, Map<String, String> headers) {
+    WebSocket.Builder builder = http.newWebSocketBuilder();
     headers.forEach(builder::header);
     this.socket = builder.buildAsync(URI.create(address), this).join();
   }

@@ -114,7 +114,7 @@ public final class Session {
 
   /** A fetch has no acknowledgement: its messages count as received once they are sent. */
   private CompletableFuture<?> receiveFetched(Answer answer) {
-    return isOpen && answer instanceof Answer.Fetched fetched
+    return connection.isOpen() && answer instanceof Answer.Fetched fetched
         ? Futures.inParallel(
             fetched.deliveries(), each -> mailboxes.receive(client, each.message()))
         : Futures.done();

@@ -2,7 +2,10 @@ package network.wcn.relay.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -24,8 +27,13 @@ import network.wcn.relay.rules.Topic;
 
 /** Reads the frames of clients. Unknown fields are ignored. */
 public final class InboundParser {
+  /** A tree of many small values would take thirty times the memory of its frame. */
+  private static final StreamReadConstraints MAX_TOKENS =
+      StreamReadConstraints.builder().maxTokenCount(100_000).build();
+
   private static final ObjectMapper JSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+      new ObjectMapper(JsonFactory.builder().streamReadConstraints(MAX_TOKENS).build())
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final JsonNode NO_ID = IntNode.valueOf(0);
   private static final int MAX_BATCH = 500;
   private static final int MAX_ID_LENGTH = 128;
@@ -68,6 +76,8 @@ public final class InboundParser {
     JsonNode root;
     try {
       root = JSON.readTree(frame);
+    } catch (StreamConstraintsException _) {
+      throw new RefusedException(Refusal.PAYLOAD_SIZE, "the frame has too many or too deep values");
     } catch (JsonProcessingException _) {
       throw new RefusedException(Refusal.SERIALIZATION, "the frame is not JSON");
     }

@@ -196,6 +196,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
   }
 
   @Override
+  public boolean isOpen() {
+    return channel.isActive() && !closing.hasBegun();
+  }
+
+  @Override
   public boolean isWritable() {
     return channel.isWritable();
   }

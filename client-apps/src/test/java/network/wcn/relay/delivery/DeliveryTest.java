@@ -80,6 +80,16 @@ class DeliveryTest {
   }
 
   @Test
+  void aFetchWhoseConnectionHasEndedTakesNothing() {
+    wallet.acknowledges = false;
+    publish("sign");
+    wallet.request(new Request.Fetch(List.of(TOPIC)));
+    wallet.disconnect();
+    settle();
+    assertEquals(1, world.store.messages.size());
+  }
+
+  @Test
   void everyTabOfAClientGetsTheMessage() {
     List<SimulatedClient> tabs = List.of(wallet, connected("wallet", 1), connected("wallet", 2));
     publish("sign");
@@ -95,7 +105,7 @@ class DeliveryTest {
 
     offline.connect(3);
     settle();
-    offline.unsubscribe();
+    offline.request(new Request.Unsubscribe(List.of(TOPIC)));
     settle();
     publish("second");
     assertEquals(List.of("first"), offline.pushed);

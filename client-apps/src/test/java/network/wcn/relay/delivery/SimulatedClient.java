@@ -64,6 +64,11 @@ final class SimulatedClient {
     }
 
     @Override
+    public boolean isOpen() {
+      return isUp();
+    }
+
+    @Override
     public boolean isWritable() {
       return isReading;
     }
@@ -158,10 +163,7 @@ final class SimulatedClient {
     }
   }
 
-  void unsubscribe() {
-    var _ =
-        Objects.requireNonNull(link)
-            .session
-            .handle(new Request.Unsubscribe(List.of(topic)), _ -> {});
+  void request(Request request) {
+    var _ = Objects.requireNonNull(link).session.handle(request, _ -> {});
   }
 }

@@ -31,9 +31,11 @@ class InboundParserTest {
 
   @Test
   void eachMistakeHasItsName() {
-    for (String frame : List.of("", "[]", "{} {}", "null", "[".repeat(100_000))) {
+    for (String frame : List.of("", "[]", "{} {}", "null")) {
       assertRefused(Refusal.SERIALIZATION, frame);
     }
+    assertRefused(Refusal.PAYLOAD_SIZE, "[".repeat(100_000));
+    assertRefused(Refusal.PAYLOAD_SIZE, call("irn_subscribe", "[" + "{},".repeat(100_000) + "{}]"));
     assertRefused(Refusal.INVALID_REQUEST_ID, "{'jsonrpc':'2.0','method':'irn_subscribe'}");
     assertRefused(Refusal.INVALID_VERSION, "{'id':1,'jsonrpc':'1.0','method':'irn_subscribe'}");
     assertRefused(Refusal.INVALID_METHOD, call("irn_watchRegister", "{}"));

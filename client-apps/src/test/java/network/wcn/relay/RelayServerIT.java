@@ -10,8 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.http.HttpClient;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,14 +25,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.clientapp.AppNetwork;
+import network.wcn.clientapp.TestCertificate;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Relays with real sockets, on a network in memory. */
 @Timeout(120)
-class RelayServerTest {
+class RelayServerIT {
   private static final String TOPIC = "a".repeat(64);
   private static final String OTHER = "b".repeat(64);
   private static final SecretKey APP = SecretKey.random();
@@ -225,6 +231,22 @@ class RelayServerTest {
         "3000 this relay does not admit the projectId",
         new TestClient(url + "?useOnCloseEvent=true", bearer).closed.join());
     assertEquals("", error(new TestClient(url + "?projectId=ours", bearer).subscribe(TOPIC)));
+  }
+
+  @Test
+  void clientsConnectOverTls(@TempDir Path directory)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    TestCertificate certificate = TestCertificate.create(directory, 1);
+    String url =
+        start(
+                "RELAY_TLS_CERT_FILE=" + certificate.files().chain(),
+                "RELAY_TLS_KEY_FILE=" + certificate.files().key())
+            .url()
+            .replace("ws:", "wss:");
+    HttpClient http = HttpClient.newBuilder().sslContext(certificate.trust()).build();
+    TestClient app = new TestClient(http, url + "?auth=" + TestTokens.of(APP, url), Map.of());
+    assertTrue(app.publish(TOPIC, "m").path("result").asBoolean());
+    http.shutdownNow();
   }
 
   private static int status(String address, Map<String, String> headers) {
