@@ -59,9 +59,9 @@ class RelaySdkIT {
     ProcessBuilder tests =
         new ProcessBuilder("unshare", "--net", "--map-root-user", "sh", "-ec", ONLY_LOOPBACK)
             .directory(copy.toFile());
-    List<String> wcn = ChildProcess.java(Main.class).command();
-    wcn.add(1, "-Djava.library.path=" + System.getProperty("java.library.path"));
-    tests.environment().put("WCN", new ObjectMapper().writeValueAsString(wcn));
+    ProcessBuilder wcn = ChildProcess.java(Main.class);
+    PackedServers.applyTo(wcn);
+    tests.environment().put("WCN", new ObjectMapper().writeValueAsString(wcn.command()));
 
     try (ChildProcess run = ChildProcess.start(tests)) {
       int status = run.awaitExit();

@@ -38,6 +38,16 @@ class DeliveryTest {
   }
 
   @Test
+  void aSmallMessageReachesAnotherRelayWithTwoOperations() {
+    wallet.acknowledges = false;
+    world.store.operationCount = 0;
+    publish("first");
+    publish("second");
+    assertEquals(2 + 2, world.store.operationCount);
+    assertEquals(List.of("first", "second"), wallet.pushed);
+  }
+
+  @Test
   void aLostWakeUpDelaysAMessageUntilTheNextSweep() {
     world.isCut = true;
     publish("sign");
@@ -77,6 +87,16 @@ class DeliveryTest {
     world.run(Duration.ofMinutes(10));
     assertEquals(List.of("sign"), wallet.pushed);
     assertEquals(Map.of(), world.store.messages);
+  }
+
+  @Test
+  void aReceiptOutlivesARepetitionThatWaitsForSomebodyElse() {
+    connected("offline", 2).disconnect();
+    publish("sign");
+    world.run(Duration.ofSeconds(90));
+    publish("sign");
+    world.run(Duration.ofMinutes(10));
+    assertEquals(List.of("sign"), wallet.pushed);
   }
 
   @Test

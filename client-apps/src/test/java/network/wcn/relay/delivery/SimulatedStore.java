@@ -25,6 +25,8 @@ final class SimulatedStore {
   /** Each with the time at which it was first stored. */
   final Map<Receipt, Long> receipts = new LinkedHashMap<>();
 
+  int operationCount;
+
   private final Map<Receipt, Topic> receiptTopics = new HashMap<>();
   private final Map<Topic, List<Route>> routes = new HashMap<>();
   private final Simulation world;
@@ -53,6 +55,7 @@ final class SimulatedStore {
   TopicStore of(BooleanSupplier isAlive) {
     return new TopicStore() {
       private <T> CompletableFuture<T> run(Supplier<T> operation) {
+        operationCount++;
         CompletableFuture<T> result = new CompletableFuture<>();
         Runnable fail =
             () -> result.completeExceptionally(new RefusedException(Refusal.STORAGE, "simulated"));
