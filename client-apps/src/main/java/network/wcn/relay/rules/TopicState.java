@@ -65,6 +65,7 @@ public final class TopicState {
   public WakeUp wakeUp(Message message, ClientId client) {
     Optional<MessageId> previous =
         waitingFor(client).stream()
+            .filter(earlier -> earlier.publisher().equals(message.publisher()))
             .takeWhile(earlier -> earlier.publishedAtMicros() < message.publishedAtMicros())
             .map(Message::id)
             .takeWhile(id -> !id.equals(message.id()))

@@ -47,6 +47,23 @@ class RelayHistoryTest {
         });
   }
 
+  @Test
+  void aPublisherAndANewSubscriberNeverMissEachOther() {
+    Topic topic = new Topic("a".repeat(64));
+    seeds()
+        .forEach(seed -> {
+          Simulation world = new Simulation(seed, 2, Duration.ofDays(1));
+          SimulatedClient app = new SimulatedClient(world, "app", topic);
+          SimulatedClient wallet = new SimulatedClient(world, "wallet", topic);
+          app.connect(0);
+          world.run(Duration.ofSeconds(3));
+          wallet.connect(1);
+          app.publish("proposal");
+          world.run(Duration.ofSeconds(5));
+          assertEquals(List.of("proposal"), wallet.pushed, "seed " + seed);
+        });
+  }
+
   /**
    * Two clients share one topic, and three another. In the end all are connected, without faults.
    */
