@@ -237,6 +237,10 @@ class FuzzTest {
           if (!name.endsWith("_data")) {
             add("StorageCodec.decodeRequest", r -> StorageCodec.decodeRequest(method, r), requests);
             add(
+                "StorageCodec.operationOfNodes",
+                r -> StorageCodec.operationOfNodes(method, r),
+                requests);
+            add(
                 "StorageCodec.keyspaceVersion",
                 r -> {
                   OptionalLong version = StorageCodec.keyspaceVersion(method, r);

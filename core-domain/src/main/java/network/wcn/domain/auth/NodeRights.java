@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 
 /**
@@ -17,6 +19,7 @@ import network.wcn.domain.operation.Refusal;
  *
  * <pre>
  *  read or write a record   every node, with a keyspace version that counts now
+ *  write the nodes' records nobody: they hold this operator's progress in a migration
  *  have that forwarded      the same nodes, to any operator
  *  copy shards              during a migration every node, once copying has begun;
  *                           otherwise nodes of an operator that holds all of these shards,
@@ -43,6 +46,14 @@ public final class NodeRights {
         keyspaceVersion.isPresent()
             && view.schedule().acceptsOperation(keyspaceVersion.getAsLong(), nowUnixNanos);
     return isAccepted ? Optional.empty() : Optional.of(Refusal.keyspaceVersionMismatch());
+  }
+
+  /**
+   * Returns whether another node may make {@code operation} at all. With a write to {@link
+   * Namespace#OF_NODES} it could tell this operator's nodes that shards were copied which were not.
+   */
+  public static boolean mayAsk(Operation operation) {
+    return operation instanceof Operation.Read || !operation.namespace().equals(Namespace.OF_NODES);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
@@ -30,6 +31,9 @@ import network.wcn.wire.postcard.PostcardWriter;
 public final class StorageCodec {
   private static final int OK = 0;
   private static final int ERR = 1;
+
+  /** Every request begins with its namespace. */
+  private static final Bytes OF_NODES = Namespace.OF_NODES.toBytes();
 
   /** The usual size of a page entry's lengths, expiration, version and metadata. */
   private static final int ENTRY_OVERHEAD_BYTES = 40;
@@ -80,6 +84,15 @@ public final class StorageCodec {
     PostcardReader in = new PostcardReader(payload).withoutContent();
     Operation _ = RequestCodec.read(method, in);
     return in.optionalU64();
+  }
+
+  /**
+   * Returns the operation of a request if it is in {@link Namespace#OF_NODES}; decodes no other.
+   */
+  public static Optional<Operation> operationOfNodes(RpcMethod method, Bytes payload) {
+    return payload.startsWith(OF_NODES)
+        ? Optional.of(decodeRequest(method, payload).operation())
+        : Optional.empty();
   }
 
   public static Bytes encodeResponse(StorageResponse response) {

@@ -47,7 +47,7 @@ public final class Forwarder {
             forward.replica(),
             StorageCodec.keyspaceVersion(forward.method(), forward.request()),
             KeyspaceSchedule.unixNanos(clock.unixMicros()));
-    if (slot.isEmpty()) {
+    if (slot.isEmpty() || !ReplicaService.mayAsk(forward.method(), forward.request())) {
       call.answer(NO_ROUTE);
       return;
     }

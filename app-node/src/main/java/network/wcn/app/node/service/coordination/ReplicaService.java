@@ -90,12 +90,20 @@ public final class ReplicaService implements RpcService {
       call.fail();
       return;
     }
-    Optional<Refusal> refusal = refusal(call.peer(), version);
+    Optional<Refusal> refusal =
+        mayAsk(call.method(), call.request())
+            ? refusal(call.peer(), version)
+            : Optional.of(Refusal.unauthorized());
     if (refusal.isPresent()) {
       refuse(call, refusal.get());
       return;
     }
     database.call(call.method(), call.request(), call.deadline(), relayingTo(call));
+  }
+
+  /** Applies {@link NodeRights#mayAsk} to a request that is passed on undecoded. */
+  static boolean mayAsk(RpcMethod method, Bytes request) {
+    return StorageCodec.operationOfNodes(method, request).map(NodeRights::mayAsk).orElse(true);
   }
 
   private Optional<Refusal> refusal(PeerId peer, OptionalLong version) {

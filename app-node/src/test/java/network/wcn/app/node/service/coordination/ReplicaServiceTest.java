@@ -25,6 +25,7 @@ import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
@@ -108,6 +109,19 @@ class ReplicaServiceTest {
 
     assertEquals(answer, call.outcome().answer());
     assertEquals(1, call.outcome().times());
+  }
+
+  @Test
+  void noOtherNodeWritesTheRecordsOfOurNodes() {
+    Operation write =
+        new Operation.Del(Namespace.OF_NODES, Bytes.utf8("progress"), TestNetwork.VERSION);
+    StorageRequest request = new StorageRequest(write, OptionalLong.of(0), Optional.empty());
+    RecordedCall direct = RecordedCall.of(NODE, request, TestNetwork.soon());
+
+    service.serve(direct);
+
+    assertEquals(Refusal.unauthorized(), refusalOf(direct));
+    assertEquals(List.of(), database.calls());
   }
 
   @Test
