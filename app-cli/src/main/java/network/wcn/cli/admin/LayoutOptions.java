@@ -14,6 +14,7 @@ import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.Placement.Member;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.wire.onchain.SettingsCodec;
 import picocli.CommandLine.Option;
 
 /** Command-line options with which the owner chooses how shards are spread over operators. */
@@ -91,6 +92,10 @@ final class LayoutOptions {
     }
     if (count != 3 && count != 5) {
       throw contract.output().wrongUsage("--replicas is 3 or 5, got " + count);
+    }
+    if (count == 3 && SettingsCodec.decode(view.settings()).allowsVerifiedNamespaces()) {
+      throw new CommandException(
+          "verified namespaces need five replicas, and their records could no longer be read. To give them up, run wcn admin settings set --verified-namespaces false");
     }
     requireOperators(members, count);
     requireRegions(members);

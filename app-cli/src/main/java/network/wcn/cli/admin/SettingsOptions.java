@@ -47,6 +47,14 @@ final class SettingsOptions {
       description = "Bytes per second that a node receives for migrations; 0: no limit.")
   private Optional<Long> migrationRxBytesPerSecond = Optional.empty();
 
+  @Option(
+      names = "--verified-namespaces",
+      arity = "1",
+      paramLabel = "true|false",
+      description =
+          "Whether clients may use verified namespaces. All operators need 0.4.0 or later.")
+  private Optional<Boolean> allowsVerifiedNamespaces = Optional.empty();
+
   /** Returns {@code old} with what is given; defaults replace what cannot be read. */
   ContractSettings applyTo(ContractSettings old) {
     NetworkSettings base = readable(old);
@@ -62,7 +70,8 @@ final class SettingsOptions {
             migrationConcurrency.orElse(base.migrationConcurrency()),
             migrationTxBytesPerSecond.orElse(base.migrationTxBytesPerSecond()),
             migrationRxBytesPerSecond.orElse(base.migrationRxBytesPerSecond()),
-            base.placements()));
+            base.placements(),
+            allowsVerifiedNamespaces.orElse(base.allowsVerifiedNamespaces())));
   }
 
   private static NetworkSettings readable(ContractSettings settings) {

@@ -84,7 +84,8 @@ public final class ContractText {
           .put("clock_skew_ms", decoded.clockSkew().toMillis())
           .put("migration_concurrency", decoded.migrationConcurrency())
           .put("migration_tx_bandwidth", decoded.migrationTxBytesPerSecond())
-          .put("migration_rx_bandwidth", decoded.migrationRxBytesPerSecond());
+          .put("migration_rx_bandwidth", decoded.migrationRxBytesPerSecond())
+          .put("verified_namespaces", decoded.allowsVerifiedNamespaces());
     } catch (MalformedMessageException e) {
       return object.put("corrupted", String.valueOf(e.getMessage()));
     }

@@ -114,6 +114,15 @@ class PlacementCommandsTest {
   }
 
   @Test
+  void aNetworkWithVerifiedNamespacesKeepsFiveReplicasAndItsSetting() {
+    assertDone(OWNER, "admin settings set --verified-namespaces true --yes");
+    migrate("--strategy placement");
+
+    assertRefused(
+        "verified namespaces need five replicas", "admin migration start --replicas 3 --yes");
+  }
+
+  @Test
   void aNetworkGoesToThreeReplicasAndBack() {
     migrate("--add 5 --replicas 3 --weight 0=300");
     assertEquals(3, layout().replicas());

@@ -93,7 +93,8 @@ public final class ClientRights {
 
   /**
    * Returns whether {@code client} may call this node as a replica for {@code namespace}. One that
-   * only another node lists may use the private namespaces of a token that admits it.
+   * only another node lists may use the private namespaces of a token that admits it. Both may use
+   * every verified namespace, which no coordinator serves.
    *
    * @param opened as for {@link #mayUse}
    */
@@ -103,6 +104,14 @@ public final class ClientRights {
       Namespace namespace,
       Map<Namespace, TokenClaims> opened,
       long nowUnixSeconds) {
+    if (namespace.isVerified()) {
+      // Only its owner's signature grants a write, and its ID cannot be guessed.
+      return view.settings().allowsVerifiedNamespaces()
+          && (isClient(view, client)
+              || opened.values().stream()
+                  .anyMatch(
+                      token -> refusalOfAdmission(view, client, token, nowUnixSeconds).isEmpty()));
+    }
     if (isClient(view, client)) {
       return mayUse(view, client, namespace, opened, nowUnixSeconds);
     }

@@ -25,6 +25,9 @@ import network.wcn.domain.replication.admission.RequestLimits;
  *  reads         at the present time, in bounded parts, and never of an expired value
  * </pre>
  *
+ * <p>In a verified namespace no coordinator can take over. There a client writes back records of
+ * any age, whose signatures the database checks, and a long read keeps the time at which it began.
+ *
  * <p>Each call needs a namespace of the client, the keyspace that is in force, and an operator that
  * holds the key. A node cannot check that the client also calls the other replicas.
  *
@@ -100,7 +103,11 @@ public final class DirectRights {
     if (write instanceof Operation.SetExp) {
       return new Verdict.Refuse(isRepair ? DirectRefusal.REPAIR : DirectRefusal.SET_EXP);
     }
-    if (RequestLimits.DEFAULT.check(write, nowUnixSeconds).isPresent()) {
+    RequestLimits limits =
+        write.namespace().isVerified()
+            ? RequestLimits.OF_VERIFIED_NAMESPACE
+            : RequestLimits.DEFAULT;
+    if (limits.check(write, nowUnixSeconds).isPresent()) {
       return new Verdict.Refuse(isRepair ? DirectRefusal.REPAIR : DirectRefusal.LIMITS);
     }
     if (isRepair && !request.incoming().equals(write.incoming())) {
@@ -116,8 +123,7 @@ public final class DirectRights {
       return new Verdict.Refuse(DirectRefusal.LIMITS);
     }
     if (!(request.trailer().orElse(null) instanceof RequestTrailer.Read asked)
-        || asked.nowUnixSeconds() < nowUnixSeconds - READ_TIME_TOLERANCE_SECONDS
-        || asked.nowUnixSeconds() > nowUnixSeconds + READ_TIME_TOLERANCE_SECONDS) {
+        || !(read.namespace().isVerified() || isPresentTime(asked, nowUnixSeconds))) {
       return new Verdict.Refuse(DirectRefusal.READ_TIME);
     }
     boolean isScopeAllowed =
@@ -129,6 +135,11 @@ public final class DirectRights {
     return isScopeAllowed
         ? new Verdict.Serve(slot, request)
         : new Verdict.Refuse(DirectRefusal.SCOPE);
+  }
+
+  private static boolean isPresentTime(RequestTrailer.Read asked, long nowUnixSeconds) {
+    return asked.nowUnixSeconds() >= nowUnixSeconds - READ_TIME_TOLERANCE_SECONDS
+        && asked.nowUnixSeconds() <= nowUnixSeconds + READ_TIME_TOLERANCE_SECONDS;
   }
 
   /**

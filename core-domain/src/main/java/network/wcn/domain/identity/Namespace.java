@@ -24,6 +24,13 @@ public record Namespace(OperatorId operator, int index) {
   /** Marks private namespaces for readers; operators may use this index, too. */
   private static final int PRIVATE_INDEX = 255;
 
+  /**
+   * With {@link #VERIFIED_PREFIX} it marks a verified namespace, so that every replica knows one.
+   */
+  private static final int VERIFIED_INDEX = 254;
+
+  private static final Bytes VERIFIED_PREFIX = Bytes.utf8("WCNV");
+
   /** Where nodes keep records of their own, in their operator's database: no client may use it. */
   public static final Namespace OF_NODES = new Namespace(OperatorId.ZERO, 255);
 
@@ -44,12 +51,30 @@ public record Namespace(OperatorId operator, int index) {
    * @see "docs/protocol.md#private-namespaces"
    */
   public static Namespace ofKey(Bytes publicKey) {
+    Bytes hash = sha256(Bytes.utf8("WCN-KEY-NS-V1").concat(publicKey));
+    return new Namespace(new OperatorId(hash.slice(0, OperatorId.SIZE_BYTES)), PRIVATE_INDEX);
+  }
+
+  /**
+   * Returns the verified namespace whose records are signed with the secret key of {@code
+   * publicKey}.
+   *
+   * @see "docs/protocol.md#verified-namespaces"
+   */
+  public static Namespace verifiedOfKey(Bytes publicKey) {
+    Bytes hash = sha256(Bytes.utf8("WCN-VERIFIED-NS-V1").concat(publicKey));
+    Bytes address = VERIFIED_PREFIX.concat(hash).slice(0, OperatorId.SIZE_BYTES);
+    return new Namespace(new OperatorId(address), VERIFIED_INDEX);
+  }
+
+  /** Returns whether this namespace holds only records that its owner has signed. */
+  public boolean isVerified() {
+    return index == VERIFIED_INDEX && operator.address().startsWith(VERIFIED_PREFIX);
+  }
+
+  private static Bytes sha256(Bytes message) {
     try {
-      Bytes hash =
-          Bytes.wrap(
-              MessageDigest.getInstance("SHA-256")
-                  .digest(Bytes.utf8("WCN-KEY-NS-V1").concat(publicKey).unsafeArray()));
-      return new Namespace(new OperatorId(hash.slice(0, OperatorId.SIZE_BYTES)), PRIVATE_INDEX);
+      return Bytes.wrap(MessageDigest.getInstance("SHA-256").digest(message.unsafeArray()));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }

@@ -23,6 +23,7 @@ import network.wcn.domain.keyspace.UniformLayout;
  * @param migrationRxBytesPerSecond bytes per second a node receives for migrations, unsigned 32
  *     bits; 0 means no limit
  * @param placements by the numbers with which keyspaces name them
+ * @param allowsVerifiedNamespaces whether nodes serve them, and protect their records in migrations
  * @see "docs/contract.md#settings"
  */
 public record NetworkSettings(
@@ -33,7 +34,8 @@ public record NetworkSettings(
     int migrationConcurrency,
     long migrationTxBytesPerSecond,
     long migrationRxBytesPerSecond,
-    Map<Integer, Placement> placements) {
+    Map<Integer, Placement> placements,
+    boolean allowsVerifiedNamespaces) {
   private static final long MAX_U32 = 0xffff_ffffL;
 
   /** The settings of a network whose contract has none. */
@@ -57,7 +59,7 @@ public record NetworkSettings(
     placements = Collections.unmodifiableMap(new TreeMap<>(placements));
   }
 
-  /** Makes settings without placements. */
+  /** Makes settings without placements and verified namespaces. */
   public NetworkSettings(
       int maxOperatorDataBytes,
       int minOperators,
@@ -74,7 +76,8 @@ public record NetworkSettings(
         migrationConcurrency,
         migrationTxBytesPerSecond,
         migrationRxBytesPerSecond,
-        Map.of());
+        Map.of(),
+        false);
   }
 
   public NetworkSettings withPlacements(Map<Integer, Placement> next) {
@@ -86,7 +89,21 @@ public record NetworkSettings(
         migrationConcurrency,
         migrationTxBytesPerSecond,
         migrationRxBytesPerSecond,
-        next);
+        next,
+        allowsVerifiedNamespaces);
+  }
+
+  public NetworkSettings withVerifiedNamespaces(boolean allowed) {
+    return new NetworkSettings(
+        maxOperatorDataBytes,
+        minOperators,
+        eventPropagationLatency,
+        clockSkew,
+        migrationConcurrency,
+        migrationTxBytesPerSecond,
+        migrationRxBytesPerSecond,
+        placements,
+        allowed);
   }
 
   /**

@@ -76,6 +76,8 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
               ? ShardTransfer.ofLateJoiner(plan, slot, awaited)
               : ShardTransfer.ofMigration(plan, slot, awaited));
     }
-    return transfers;
+    return view.settings().allowsVerifiedNamespaces()
+        ? transfers.stream().map(ShardTransfer::withWitnesses).toList()
+        : transfers;
   }
 }

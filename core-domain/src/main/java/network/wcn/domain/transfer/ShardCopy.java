@@ -28,12 +28,16 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * acknowledged write, so at least two of the four have it. With three replicas to read, one holder
  * is enough: in doubt a value is kept.
  *
+ * <p>There is no vote on the records of verified namespaces: their deletions outlive all values,
+ * and a liar would have a say.
+ *
  * <p>Not safe for use by several threads at once.
  *
  * @see "docs/consistency.md#deleted-stays-deleted"
  */
 public final class ShardCopy {
   private final List<Pass> passes = new ArrayList<>();
+  private final List<Integer> witnesses;
   private final int minHolders;
   private final long nowUnixSeconds;
 
@@ -66,7 +70,8 @@ public final class ShardCopy {
       passes.add(new Pass.Vote());
     }
     attempt.sources().forEach(slot -> passes.add(new Pass.Copy(slot)));
-    this.minHolders = passes.size() - attempt.transfer().majority() + 1;
+    this.witnesses = attempt.witnesses();
+    this.minHolders = passes.size() - witnesses.size() - attempt.transfer().majority() + 1;
     this.nowUnixSeconds = nowUnixSeconds;
     // A joiner has removed what it had of the shards.
     if (purpose != Purpose.JOIN && minHolders > 0) {
@@ -79,10 +84,20 @@ public final class ShardCopy {
     return List.copyOf(passes);
   }
 
+  /** Returns whether {@code pass} is for the records of verified namespaces only. */
+  public boolean isWitness(Pass pass) {
+    return pass instanceof Pass.Copy(int slot) && witnesses.contains(slot);
+  }
+
   /** Takes a record that {@code pass} has read, maybe twice, and returns what is to be stored. */
   public Optional<StoredRecord> toStore(Pass pass, RecordKey key, StoredRecord record) {
+    boolean isVerified = key.namespace().isVerified();
+    if (isWitness(pass) && !isVerified) {
+      return Optional.empty();
+    }
     RecordHeader header = record.header();
-    boolean isVotedOn = minHolders > 0 && OldValues.isOldValue(header, nowUnixSeconds);
+    boolean isVotedOn =
+        minHolders > 0 && !isVerified && OldValues.isOldValue(header, nowUnixSeconds);
     return switch (pass) {
       case Pass.Vote _ -> {
         if (isVotedOn) {

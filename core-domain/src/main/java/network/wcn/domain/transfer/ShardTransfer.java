@@ -27,10 +27,16 @@ import network.wcn.domain.keyspace.ShardSet;
  * @param replaced slot of the one operator that is enough, if there is one: as a rule it is
  *     replaced
  * @param others slots of the other operators that hold the shards, the one to ask first first
+ * @param witnesses how many of the others send their verified records beside the one that is enough
+ *     for all other records
  * @see "docs/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public record ShardTransfer(
-    List<ShardSet.Range> ranges, OptionalInt replaced, List<Integer> others, Purpose purpose) {
+    List<ShardSet.Range> ranges,
+    OptionalInt replaced,
+    List<Integer> others,
+    Purpose purpose,
+    int witnesses) {
   /** How many transfers an operator gets from another one at once while no migration runs. */
   public static final int MAX_CONCURRENT_REFILLS = 8;
 
@@ -55,6 +61,12 @@ public record ShardTransfer(
     others = List.copyOf(others);
   }
 
+  /** Makes a transfer without witnesses. */
+  public ShardTransfer(
+      List<ShardSet.Range> ranges, OptionalInt replaced, List<Integer> others, Purpose purpose) {
+    this(ranges, replaced, others, purpose, 0);
+  }
+
   /** Makes the transfer of a joiner if an operator is {@code replaced}, else that of a refill. */
   public ShardTransfer(List<ShardSet.Range> ranges, OptionalInt replaced, List<Integer> others) {
     this(ranges, replaced, others, replaced.isPresent() ? Purpose.JOIN : Purpose.REFILL);
@@ -71,6 +83,16 @@ public record ShardTransfer(
    */
   public int sourcesNeeded() {
     return purpose == Purpose.STAY ? majority() - 1 : majority();
+  }
+
+  /**
+   * Returns this transfer for a network with verified namespaces. The replaced operator may be the
+   * liar, and hide their records; so with it a majority of the replicas sends them.
+   */
+  ShardTransfer withWitnesses() {
+    return replaced.isEmpty()
+        ? this
+        : new ShardTransfer(ranges, replaced, others, purpose, majority() - 1);
   }
 
   public ShardSet shards() {

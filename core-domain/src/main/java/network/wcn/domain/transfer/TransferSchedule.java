@@ -131,6 +131,12 @@ public final class TransferSchedule {
     public ShardSet shards() {
       return transfer.shards();
     }
+
+    /** Returns the sources that send only their verified records: those after the replaced one. */
+    List<Integer> witnesses() {
+      boolean isFromReplaced = transfer.replaced().stream().anyMatch(sources::contains);
+      return isFromReplaced ? sources.subList(1, sources.size()) : List.of();
+    }
   }
 
   private record Running(TransferTask task, List<Integer> sources) {}

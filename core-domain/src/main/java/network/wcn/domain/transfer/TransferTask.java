@@ -1,5 +1,6 @@
 package network.wcn.domain.transfer;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ final class TransferTask {
     if (transfer.replaced().isPresent() && !unusable.contains(transfer.replaced().getAsInt())) {
       int slot = transfer.replaced().getAsInt();
       if (sources.apply(slot).mayBeAsked(nowNanos)) {
-        return List.of(slot);
+        return withWitnesses(slot, nowNanos);
       }
       if (!sources.apply(slot).isGivenUp()) {
         return List.of();
@@ -53,6 +54,20 @@ final class TransferTask {
             .sorted(Comparator.comparing(slot -> !sources.apply(slot).hasFailed()))
             .toList();
     return areEnough(available) ? available : List.of();
+  }
+
+  /** Returns the replaced operator and then its witnesses; nobody while too few can be asked. */
+  private List<Integer> withWitnesses(int replaced, long nowNanos) {
+    if (count(slot -> !unusable.contains(slot)) < transfer.witnesses()) {
+      unusable.clear(); // A migration cannot do without.
+    }
+    List<Integer> asked = new ArrayList<>(List.of(replaced));
+    transfer.others().stream()
+        .filter(slot -> !unusable.contains(slot) && sources.apply(slot).mayBeAsked(nowNanos))
+        .sorted(Comparator.comparing(slot -> sources.apply(slot).hasFailed()))
+        .limit(transfer.witnesses())
+        .forEach(asked::add);
+    return asked.size() > transfer.witnesses() ? asked : List.of();
   }
 
   private boolean areEnough(List<Integer> asked) {

@@ -19,6 +19,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.verified.Owners;
 import org.junit.jupiter.api.Test;
 
 /** Checks what clients and other nodes may do. */
@@ -150,5 +151,19 @@ class RightsTest {
     assertEquals(
         OptionalInt.empty(),
         NodeRights.slotToForwardTo(view, NODE, ViewFixture.id(99), current, now));
+  }
+
+  @Test
+  void aVerifiedNamespaceIsOpenToDirectCallsOfClientsOnceTheOwnerAllowsIt() {
+    ClientRights plain = new ClientRights("network", false, _ -> false, _ -> false);
+    ClusterView off = ViewFixture.view(ViewFixture.sixOperators());
+    ClusterView on = ViewFixture.view(ViewFixture.withVerifiedNamespaces(off.contract()));
+    Namespace verified = Owners.OWNER.namespace();
+    PeerId listed = ViewFixture.peer(0, 100);
+
+    assertTrue(plain.mayUseDirectly(on, listed, verified, Map.of(), 0));
+    assertFalse(plain.mayUseDirectly(off, listed, verified, Map.of(), 0));
+    assertFalse(plain.mayUseDirectly(on, ViewFixture.peer(0, 101), verified, Map.of(), 0));
+    assertFalse(plain.mayUse(on, listed, verified, Map.of(), 0));
   }
 }

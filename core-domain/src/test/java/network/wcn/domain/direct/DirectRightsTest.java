@@ -33,6 +33,7 @@ import network.wcn.domain.replication.RequestTrailer.Scope;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.domain.verified.Owners;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a replica does for a client only what a coordinator would do on its word. */
@@ -255,5 +256,26 @@ class DirectRightsTest {
     isClockWrong = true;
 
     assertRefused(DirectRefusal.CLOCK, check(SET));
+  }
+
+  @Test
+  void inAVerifiedNamespaceAClientWritesBackOldRecordsAndReadsAtLength() {
+    RecordKey key = new RecordKey.Single(Owners.OWNER.namespace(), KEY.key());
+    Function<StorageRequest, Verdict> check =
+        request ->
+            DirectRights.check(
+                view,
+                new DirectRequest(replica, 0, request),
+                _ -> true,
+                false,
+                NOW * 1_000_000_000);
+    Operation old = new Operation.Set(key, VALUE, SET.expiration(), version(NOW - 500 * HOUR));
+    Operation early = new Operation.Set(key, VALUE, SET.expiration(), version(NOW + HOUR));
+
+    assertInstanceOf(Verdict.Serve.class, check.apply(request(old)));
+    assertInstanceOf(
+        Verdict.Serve.class,
+        check.apply(request(new Operation.Get(key), at(NOW - 60, Scope.LIVE))));
+    assertRefused(DirectRefusal.LIMITS, check.apply(request(early)));
   }
 }

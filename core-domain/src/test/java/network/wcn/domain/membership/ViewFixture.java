@@ -13,6 +13,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 
@@ -64,6 +65,26 @@ public final class ViewFixture {
         NEVER,
         Optional.empty(),
         BigInteger.ONE);
+  }
+
+  /** Returns {@code contract} with settings that allow verified namespaces. */
+  public static ContractView withVerifiedNamespaces(ContractView contract) {
+    Bytes extra = contract.settings().extra().concat(Bytes.utf8("/verified"));
+    return contract.withSettings(new ContractSettings(4096, 5, extra));
+  }
+
+  /** Returns a network that allows verified namespaces, and has a placement of three replicas. */
+  public static ClusterView verifiedWithThreeReplicas() {
+    FakeData data = new FakeData();
+    List<Placement.Member> members =
+        FIRST_FIVE.operators().slots().stream()
+            .map(slot -> new Placement.Member(slot, Labels.NONE, 100))
+            .toList();
+    data.placements = Map.of(1, new Placement(3, members));
+    ContractView contract =
+        withVerifiedNamespaces(sixOperators())
+            .withMigration(0, List.of(new KeyspaceSpec(FIRST_FIVE.operators(), 1), NOBODY), NEVER);
+    return new ClusterViewReader(data).read(contract).orElseThrow();
   }
 
   /** The tests' settings are text: latency and skew. */
@@ -119,7 +140,8 @@ public final class ViewFixture {
           10,
           0,
           0,
-          placements);
+          placements,
+          millis.length > 2);
     }
   }
 }

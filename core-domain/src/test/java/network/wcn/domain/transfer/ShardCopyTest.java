@@ -17,6 +17,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
+import network.wcn.domain.verified.Owners;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,9 @@ class ShardCopyTest {
   private static final long NOW = 1_800_000_000;
   private static final long HOUR = 3_600;
   private static final RecordKey KEY = new RecordKey.Single(Namespace.OF_NODES, Bytes.utf8("key"));
+
+  private static final RecordKey VERIFIED_KEY =
+      new RecordKey.Single(Owners.OWNER.namespace(), KEY.key());
 
   private static Optional<StoredRecord> record(char letter) {
     return switch (letter) {
@@ -126,5 +130,27 @@ class ShardCopyTest {
     assertFalse(copy.toStore(copy.passes().get(0), KEY, old).isPresent());
     assertFalse(copy.toStore(copy.passes().get(0), KEY, old).isPresent());
     assertTrue(copy.toStore(copy.passes().get(1), KEY, old).isPresent());
+  }
+
+  @Test
+  void aWitnessAddsVerifiedRecordsOnlyAndHasNoVote() {
+    ShardTransfer transfer =
+        new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.of(5), List.of(1, 2, 3, 4))
+            .withWitnesses();
+    ShardCopy copy = new ShardCopy(new Attempt(1, transfer, List.of(5, 1, 2)), NOW);
+    StoredRecord old = valueAged(72 * HOUR);
+
+    assertEquals(Optional.of(old), copy.toStore(copy.passes().getFirst(), KEY, old));
+    assertEquals(Optional.empty(), copy.toStore(copy.passes().getLast(), KEY, old));
+    assertEquals(Optional.of(old), copy.toStore(copy.passes().getLast(), VERIFIED_KEY, old));
+  }
+
+  @Test
+  void aRefillKeepsAnOldVerifiedRecordThatOneSourceHas() {
+    ShardCopy copy = copy(Purpose.REFILL, 4);
+    StoredRecord old = valueAged(72 * HOUR);
+
+    assertEquals(Optional.of(old), copy.toStore(copy.passes().getFirst(), VERIFIED_KEY, old));
+    assertEquals(Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), VERIFIED_KEY, old));
   }
 }

@@ -318,4 +318,24 @@ class TransferScheduleTest {
     run(schedule, 120);
     assertTrue(schedule.isComplete());
   }
+
+  @Test
+  void twoWitnessesFollowTheReplacedOperatorAndOneThatFailsIsPassedOver() {
+    List<ShardTransfer> plan = List.of(moving(1).getFirst().withWitnesses());
+
+    assertEquals(List.of(9, 1, 2), run(new TransferSchedule(plan, 1), 1));
+    assertEquals(List.of(9, 1, 9, 2, 3), run(new TransferSchedule(plan, 1), 1, 1));
+  }
+
+  @Test
+  void aCopyWaitsForItsSecondWitness() {
+    TransferSchedule schedule =
+        new TransferSchedule(List.of(moving(1).getFirst().withWitnesses()), 1);
+
+    var _ = run(schedule, 100, 1, 2, 3);
+    assertFalse(schedule.isComplete());
+
+    var _ = run(schedule, 100, 1, 2);
+    assertTrue(schedule.isComplete());
+  }
 }

@@ -87,7 +87,16 @@ public final class SecretKey {
   /** Returns the 64 bytes of the signature; the same message always gives the same one. */
   public Bytes sign(Bytes message) {
     byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
-    Ed25519.sign(seed.unsafeArray(), 0, message.unsafeArray(), 0, message.size(), signature, 0);
+    Ed25519.sign(
+        seed.unsafeArray(),
+        0,
+        publicKey.unsafeArray(),
+        0,
+        message.unsafeArray(),
+        0,
+        message.size(),
+        signature,
+        0);
     return Bytes.wrap(signature);
   }
 

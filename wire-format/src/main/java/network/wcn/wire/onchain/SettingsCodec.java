@@ -31,6 +31,8 @@ public final class SettingsCodec {
   /** The ID of the placements; those below are left to the reference. */
   private static final int PLACEMENTS = 16;
 
+  private static final int VERIFIED_NAMESPACES = 17;
+
   private SettingsCodec() {}
 
   /** Returns the settings of a new contract; durations are cut to whole milliseconds. */
@@ -59,6 +61,9 @@ public final class SettingsCodec {
     set(values, 4, bigEndian(settings.migrationRxBytesPerSecond(), 4));
     if (!settings.placements().equals(placements(old))) {
       set(values, PLACEMENTS, PlacementCodec.encode(settings.placements()));
+    }
+    if (settings.allowsVerifiedNamespaces() != allowsVerifiedNamespaces(old)) {
+      set(values, VERIFIED_NAMESPACES, bigEndian(settings.allowsVerifiedNamespaces() ? 1 : 0, 1));
     }
     Bytes extra =
         PostcardWriter.encode(sink -> {
@@ -92,7 +97,12 @@ public final class SettingsCodec {
         (int) read(values, 2, 2, defaults.migrationConcurrency()),
         read(values, 3, 4, defaults.migrationTxBytesPerSecond()),
         read(values, 4, 4, defaults.migrationRxBytesPerSecond()),
-        placements(values));
+        placements(values),
+        allowsVerifiedNamespaces(values));
+  }
+
+  private static boolean allowsVerifiedNamespaces(List<Bytes> values) {
+    return read(values, VERIFIED_NAMESPACES, 1, 0) == 1;
   }
 
   private static List<Bytes> values(ContractSettings settings) {

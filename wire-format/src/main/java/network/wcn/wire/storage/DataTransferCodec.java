@@ -41,7 +41,10 @@ public final class DataTransferCodec {
           request.among(),
           (to, shards) -> {
             to.fixed(shards.toBytes());
-            if (request.allowsIncomplete()) {
+            if (request.allowsIncomplete() || request.isVerifiedOnly()) {
+              to.bool(request.allowsIncomplete());
+            }
+            if (request.isVerifiedOnly()) {
               to.bool(true);
             }
           });
@@ -61,6 +64,7 @@ public final class DataTransferCodec {
                     last,
                     keyspaceVersion,
                     Optional.of(ShardSet.fromBytes(body.fixed(ShardSet.SIZE_BYTES))),
+                    body.remaining() > 0 && body.bool(),
                     body.remaining() > 0 && body.bool()))
         .orElseGet(() -> new ReadDataRequest(first, last, keyspaceVersion));
   }

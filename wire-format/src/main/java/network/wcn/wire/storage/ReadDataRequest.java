@@ -14,6 +14,8 @@ import network.wcn.domain.keyspace.ShardSet;
  *
  * @param allowsIncomplete whether a database that is being refilled is to send what it has; only
  *     together with {@code among}
+ * @param isVerifiedOnly whether records outside of verified namespaces may be left out; only
+ *     together with {@code among}
  * @see "docs/protocol.md#bulk-transfer"
  */
 public record ReadDataRequest(
@@ -21,7 +23,17 @@ public record ReadDataRequest(
     long last,
     long keyspaceVersion,
     Optional<ShardSet> among,
-    boolean allowsIncomplete) {
+    boolean allowsIncomplete,
+    boolean isVerifiedOnly) {
+  public ReadDataRequest(
+      long first,
+      long last,
+      long keyspaceVersion,
+      Optional<ShardSet> among,
+      boolean allowsIncomplete) {
+    this(first, last, keyspaceVersion, among, allowsIncomplete, false);
+  }
+
   public ReadDataRequest(long first, long last, long keyspaceVersion, Optional<ShardSet> among) {
     this(first, last, keyspaceVersion, among, false);
   }

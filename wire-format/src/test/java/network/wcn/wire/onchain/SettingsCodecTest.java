@@ -1,7 +1,9 @@
 package network.wcn.wire.onchain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -89,5 +91,18 @@ class SettingsCodecTest {
         settings.required("migration_concurrency").asInt(),
         settings.required("migration_tx_bandwidth").asLong(),
         settings.required("migration_rx_bandwidth").asLong());
+  }
+
+  @Test
+  void verifiedNamespacesAreOffUntilTheyAreAllowed() {
+    ContractSettings off = SettingsCodec.encode(NetworkSettings.DEFAULTS);
+    ContractSettings on =
+        SettingsCodec.update(off, NetworkSettings.DEFAULTS.withVerifiedNamespaces(true));
+
+    assertFalse(SettingsCodec.decode(off).allowsVerifiedNamespaces());
+    assertTrue(SettingsCodec.decode(on).allowsVerifiedNamespaces());
+    assertEquals(
+        NetworkSettings.DEFAULTS,
+        SettingsCodec.decode(SettingsCodec.update(on, NetworkSettings.DEFAULTS)));
   }
 }

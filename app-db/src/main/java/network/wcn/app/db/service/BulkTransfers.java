@@ -62,6 +62,7 @@ final class BulkTransfers {
   BulkTransfers(
       RecordStore store,
       GroupCommitter committer,
+      SignatureGuard signatures,
       Supplier<MissingShards> missing,
       UnaryOperator<MissingShards> merge,
       FillListener listener) {
@@ -69,7 +70,7 @@ final class BulkTransfers {
     this.missing = missing;
     this.merge = merge;
     this.exports = new DataExport(store, missing);
-    this.imports = new DataImport(committer, listener);
+    this.imports = new DataImport(committer, signatures, listener);
   }
 
   /** Serves a transfer and returns when it is over; called on a virtual thread. */

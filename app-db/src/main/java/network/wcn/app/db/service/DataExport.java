@@ -3,6 +3,7 @@ package network.wcn.app.db.service;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
@@ -34,6 +35,11 @@ final class DataExport {
 
   /** One look at an empty block of so many shards saves a look at each of its ranges. */
   private static final int BLOCK_SHARDS = 256;
+
+  /**
+   * Of the records that may be left out, one in so many is sent, to show that the export goes on.
+   */
+  private static final int KEEP_ALIVE_RECORDS = 1_000;
 
   private final RecordStore store;
   private final Supplier<MissingShards> missing;
@@ -74,7 +80,7 @@ final class DataExport {
   private long sendRecords(FrameStream frames, ReadDataRequest request) {
     PositionRange all = new PositionRange(request.first(), request.last());
     if (request.among().isEmpty()) {
-      return sendRecords(frames, all);
+      return sendRecords(frames, all, false);
     }
     long count = 0;
     Map<Integer, Boolean> isBlockEmpty = new HashMap<>();
@@ -85,7 +91,7 @@ final class DataExport {
           block == shards.last().index() / BLOCK_SHARDS
               && isBlockEmpty.computeIfAbsent(block, this::isEmpty);
       if (!isSkipped && all.contains(some.first()) && all.contains(some.last())) {
-        count += sendRecords(frames, some);
+        count += sendRecords(frames, some, request.isVerifiedOnly());
       }
     }
     return count;
@@ -100,13 +106,17 @@ final class DataExport {
     }
   }
 
-  private long sendRecords(FrameStream frames, PositionRange range) {
+  private long sendRecords(FrameStream frames, PositionRange range, boolean isVerifiedOnly) {
     LongAdder count = new LongAdder();
+    AtomicLong unwanted = new AtomicLong();
     store
         .export(range)
         .forEach(row -> {
-          send(frames, new ReadDataMessage.Item(DataItem.Frame.of(row.key(), row.record())));
-          count.increment();
+          boolean isWanted = !isVerifiedOnly || row.key().namespace().isVerified();
+          if (isWanted || unwanted.incrementAndGet() % KEEP_ALIVE_RECORDS == 0) {
+            send(frames, new ReadDataMessage.Item(DataItem.Frame.of(row.key(), row.record())));
+            count.increment();
+          }
         });
     return count.sum();
   }

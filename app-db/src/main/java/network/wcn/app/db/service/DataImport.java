@@ -19,7 +19,7 @@ import network.wcn.wire.storage.DataTransferCodec;
  *
  * <p>Records are merged 512 at a time, while the next of them are received; a transfer that fails
  * has lost only the rest. A record that the engine cannot hold is left out, since any sender would
- * send it again.
+ * send it again. So is a forged one: else a liar could stop every copy.
  *
  * @see "docs/protocol.md#bulk-transfer"
  */
@@ -29,9 +29,11 @@ final class DataImport {
   private static final int MAX_BATCHES_IN_FLIGHT = 2;
 
   private final GroupCommitter committer;
+  private final SignatureGuard signatures;
   private final FillListener listener;
 
-  DataImport(GroupCommitter committer, FillListener listener) {
+  DataImport(GroupCommitter committer, SignatureGuard signatures, FillListener listener) {
+    this.signatures = signatures;
     this.committer = committer;
     this.listener = listener;
   }
@@ -101,7 +103,8 @@ final class DataImport {
     private void add(DataItem.Frame frame) {
       Optional<Merge> merge = frame.record().map(record -> new Merge(frame.recordKey(), record));
       frameCount++;
-      merge.ifPresent(batch::add); // A record of version 0 is older than nothing.
+      // A record of version 0 is older than nothing.
+      merge.filter(signatures::mayStore).ifPresent(batch::add);
       batchBytes += frame.key().size() + frame.value().size();
     }
 

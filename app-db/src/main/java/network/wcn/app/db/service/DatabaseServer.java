@@ -126,6 +126,7 @@ public final class DatabaseServer {
         "switch",
         new SwitchService(live, settings.storage().directory(), readiness, metrics, clock));
     AllowedPeers allowed = new AllowedPeers(Set.copyOf(settings.allowedPeers()));
+    SignatureGuard signatures = new SignatureGuard(metrics);
     DatabaseService storage =
         new DatabaseService(
             allowed,
@@ -138,7 +139,9 @@ public final class DatabaseServer {
                 live::knowsDeletions),
             readers,
             committer,
-            new BulkTransfers(store, committer, store.missing()::forRead, fill::report, fill),
+            signatures,
+            new BulkTransfers(
+                store, committer, signatures, store.missing()::forRead, fill::report, fill),
             new SwitchRouter(live::route, store, readers, committer, metrics),
             fill,
             clock,

@@ -19,6 +19,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
@@ -52,6 +53,7 @@ final class DatabaseService implements RpcService {
   private final StorageReads reads;
   private final ReaderThreads readers;
   private final GroupCommitter committer;
+  private final SignatureGuard signatures;
   private final BulkTransfers transfers;
   private final SwitchRouter router;
   private final FillListener listener;
@@ -65,6 +67,7 @@ final class DatabaseService implements RpcService {
       StorageReads reads,
       ReaderThreads readers,
       GroupCommitter committer,
+      SignatureGuard signatures,
       BulkTransfers transfers,
       SwitchRouter router,
       FillListener listener,
@@ -76,6 +79,7 @@ final class DatabaseService implements RpcService {
     this.reads = reads;
     this.readers = readers;
     this.committer = committer;
+    this.signatures = signatures;
     this.transfers = transfers;
     this.router = router;
     this.listener = listener;
@@ -119,6 +123,10 @@ final class DatabaseService implements RpcService {
       Optional<Refusal> refusal = RequestLimits.OF_DATABASE.check(write, clock.unixSeconds());
       if (refusal.isPresent()) {
         tracked.refuse(refusal.get());
+        return;
+      }
+      if (write.namespace().isVerified()) {
+        serveVerified(write, request, tracked);
         return;
       }
     }
@@ -189,6 +197,34 @@ final class DatabaseService implements RpcService {
         failure ->
             failure.ifPresentOrElse(
                 call::refuse, () -> call.answer(StorageResponse.of(Answer.Done.INSTANCE))));
+  }
+
+  /** Checks the signature on a reader's thread, behind the reads of single records. */
+  private void serveVerified(Operation.Write write, StorageRequest request, StorageCall call) {
+    Optional<Merge> merge = request.incoming().map(record -> new Merge(write.recordKey(), record));
+    ReaderThreads.Read check =
+        () -> {
+          if (call.isOverdue()) {
+            return call::drop;
+          }
+          return merge.filter(signatures::mayStore).isPresent()
+              ? () -> storeVerified(merge.orElseThrow(), request, call)
+              : () -> call.refuse(SignatureCheck.NOT_SIGNED);
+        };
+    if (!readers.submit(check, OperationCost.COSTLY)) {
+      call.refuse(Refusal.network("too many signatures wait"));
+    }
+  }
+
+  private void storeVerified(Merge merge, StorageRequest request, StorageCall call) {
+    if (!router.serve(request, call)) {
+      listener.requested(request.keyspaceVersion());
+      committer.submit(
+          merge,
+          call.deadline(),
+          failure ->
+              failure.ifPresentOrElse(call::refuse, () -> call.answer(SignatureCheck.STORED)));
+    }
   }
 
   @Override

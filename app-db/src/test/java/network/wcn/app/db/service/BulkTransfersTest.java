@@ -14,13 +14,17 @@ import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.comparison.ShardPage;
+import network.wcn.domain.verified.NamespaceOwner;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
@@ -29,6 +33,8 @@ import network.wcn.port.storage.StoreException;
 import network.wcn.tck.rpc.QueuedFrames;
 import network.wcn.tck.storage.FakeDisk;
 import network.wcn.tck.storage.FakeRecordStore;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.identity.VerifiedKeys;
 import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
@@ -114,7 +120,7 @@ class BulkTransfersTest extends TransferFixture {
             ended.incrementAndGet();
           }
         };
-    DataImport imports = new DataImport(committer, listener);
+    DataImport imports = new DataImport(committer, new SignatureGuard(Metrics.none()), listener);
 
     imports.serve(
         new QueuedFrames(List.of(DataTransferCodec.encodeReportedEnd(new DataItem.Done(0)))));
@@ -192,7 +198,12 @@ class BulkTransfersTest extends TransferFixture {
         };
     BulkTransfers compared =
         new BulkTransfers(
-            store, committer, () -> MissingShards.NONE, told -> told, FillListener.NONE);
+            store,
+            committer,
+            new SignatureGuard(Metrics.none()),
+            () -> MissingShards.NONE,
+            told -> told,
+            FillListener.NONE);
     List<Bytes> requests = new ArrayList<>();
     for (ShardId shard : List.of(ShardId.of(FIELD.key()), new ShardId(0))) {
       requests.add(
@@ -274,5 +285,47 @@ class BulkTransfersTest extends TransferFixture {
     assertEquals(Optional.empty(), importing(items));
 
     assertEquals(3001, target.size());
+  }
+
+  private static Merge signed(String key) {
+    NamespaceOwner owner =
+        VerifiedKeys.ownerOf(SecretKey.random(), new ClusterKey(SecretKey.random().secretBytes()));
+    Operation.Del del = new Operation.Del(owner.namespace(), Bytes.utf8(key), Samples.VERSION);
+    return new Merge(del.recordKey(), owner.sign(del).toWrite().incoming().orElseThrow());
+  }
+
+  @Test
+  void aForgedRecordIsLeftOutAndTheCopyGoesOn() {
+    Merge genuine = signed("genuine");
+    RecordKey forged = new RecordKey.Single(genuine.key().namespace(), Bytes.utf8("forged"));
+
+    Optional<Refusal> refusal =
+        importing(
+            List.of(
+                DataItem.Frame.of(forged, genuine.incoming()),
+                DataItem.Frame.of(genuine.key(), genuine.incoming()),
+                new DataItem.Done(2)));
+
+    assertEquals(Optional.empty(), refusal);
+    assertEquals(Optional.empty(), target.read(forged));
+    assertEquals(Optional.of(genuine.incoming()), target.read(genuine.key()));
+  }
+
+  @Test
+  void aWitnessSendsItsVerifiedRecordsAndOneInAThousandOfTheOthers() {
+    fillSource(2_500);
+    Merge verified = signed("key");
+    source.apply(List.of(verified));
+
+    List<RecordKey> sent = new ArrayList<>();
+    for (ReadDataMessage message :
+        export(new ReadDataRequest(0, -1L, 1, Optional.of(ShardSet.ALL), false, true))) {
+      if (message instanceof ReadDataMessage.Item(DataItem.Frame frame)) {
+        sent.add(frame.recordKey());
+      }
+    }
+
+    assertTrue(sent.contains(verified.key()));
+    assertEquals(3, sent.size());
   }
 }

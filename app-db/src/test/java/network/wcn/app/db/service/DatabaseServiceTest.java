@@ -38,6 +38,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.storage.Merge;
@@ -78,8 +79,14 @@ class DatabaseServiceTest {
         new StorageReads(store, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false),
         readers,
         committer,
+        new SignatureGuard(metrics),
         new BulkTransfers(
-            store, committer, () -> MissingShards.NONE, told -> told, FillListener.NONE),
+            store,
+            committer,
+            new SignatureGuard(Metrics.none()),
+            () -> MissingShards.NONE,
+            told -> told,
+            FillListener.NONE),
         new SwitchRouter(Optional::empty, store, readers, committer, metrics),
         FillListener.NONE,
         Samples.CLOCK,

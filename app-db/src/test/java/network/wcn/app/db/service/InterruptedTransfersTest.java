@@ -17,6 +17,7 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkException;
@@ -220,7 +221,12 @@ class InterruptedTransfersTest extends TransferFixture {
     GatedStore store = new GatedStore(source);
     BulkTransfers slow =
         new BulkTransfers(
-            store, committer, () -> MissingShards.NONE, told -> told, FillListener.NONE);
+            store,
+            committer,
+            new SignatureGuard(Metrics.none()),
+            () -> MissingShards.NONE,
+            told -> told,
+            FillListener.NONE);
     BlockingQueue<Thread> removals = new LinkedBlockingQueue<>();
     List<Thread> callers = new ArrayList<>();
     for (int i = 0; i < 2; i++) {

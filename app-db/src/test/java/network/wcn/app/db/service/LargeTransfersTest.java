@@ -51,7 +51,12 @@ class LargeTransfersTest {
           Metrics.none());
   private final BulkTransfers transfers =
       new BulkTransfers(
-          store, committer, () -> MissingShards.NONE, told -> told, FillListener.NONE);
+          store,
+          committer,
+          new SignatureGuard(Metrics.none()),
+          () -> MissingShards.NONE,
+          told -> told,
+          FillListener.NONE);
 
   @AfterEach
   void close() {

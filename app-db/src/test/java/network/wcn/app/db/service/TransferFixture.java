@@ -23,7 +23,12 @@ abstract class TransferFixture {
           Metrics.none());
   final BulkTransfers transfers =
       new BulkTransfers(
-          source, committer, () -> MissingShards.NONE, told -> told, FillListener.NONE);
+          source,
+          committer,
+          new SignatureGuard(Metrics.none()),
+          () -> MissingShards.NONE,
+          told -> told,
+          FillListener.NONE);
 
   @AfterEach
   final void close() {

@@ -43,6 +43,13 @@ public record RequestLimits(
           CLIENT_LEEWAY_SECONDS);
 
   /**
+   * The same with versions of any age: in a verified namespace clients write back what they read.
+   */
+  public static final RequestLimits OF_VERIFIED_NAMESPACE =
+      new RequestLimits(
+          DEFAULT.maxTtlSeconds, CLIENT_LEEWAY_SECONDS, Long.MAX_VALUE, CLIENT_LEEWAY_SECONDS);
+
+  /**
    * What a database takes from nodes: all that a node with a right clock accepts, and versions of
    * any age, which read repair writes.
    */

@@ -76,7 +76,8 @@ final class ShardCopier implements AutoCloseable {
 
   /** Like {@link ShardReader#holdsAny}, from any node of an operator that can be reached. */
   boolean holdsAny(int operator, ShardSet shards, long keyspaceVersion) throws MissedException {
-    return new ShardReader(anyNodeOf(operator), keyspaceVersion, false, watch, ticker)
+    return new ShardReader(
+            anyNodeOf(operator), keyspaceVersion, ShardReader.Scope.ALL, watch, ticker)
         .holdsAny(shards);
   }
 
@@ -112,8 +113,7 @@ final class ShardCopier implements AutoCloseable {
   /** Reads {@code shards} from {@code link}, and returns once our database has stored its part. */
   void carryOut(ShardCopy copy, Pass pass, RpcLink link, ShardSet shards, long keyspaceVersion)
       throws MissedException {
-    ShardReader reader =
-        new ShardReader(link, keyspaceVersion, pass instanceof Pass.Sweep, watch, ticker);
+    ShardReader reader = new ShardReader(link, keyspaceVersion, scopeOf(copy, pass), watch, ticker);
     // Most shards of a small network are empty, and need no call to our database.
     try (DatabaseWriter writer = new DatabaseWriter(database, watch, ticker)) {
       reader.read(
@@ -128,6 +128,13 @@ final class ShardCopier implements AutoCloseable {
           });
       writer.end();
     }
+  }
+
+  private static ShardReader.Scope scopeOf(ShardCopy copy, Pass pass) {
+    if (pass instanceof Pass.Sweep) {
+      return ShardReader.Scope.INCOMPLETE;
+    }
+    return copy.isWitness(pass) ? ShardReader.Scope.VERIFIED : ShardReader.Scope.ALL;
   }
 
   private void received(int sizeBytes) throws MissedException {

@@ -43,9 +43,19 @@ final class ShardReader {
 
   private final RpcLink source;
   private final long keyspaceVersion;
-  private final boolean allowsIncomplete;
+  private final Scope scope;
   private final TransferTimeouts watch;
   private final Ticker ticker;
+
+  /** What a source is asked to send of the shards. */
+  enum Scope {
+    /** All records, if it has them all. */
+    ALL,
+    /** What it has, even while it is refilled. */
+    INCOMPLETE,
+    /** As {@link #ALL}, but it may leave out what is not in a verified namespace. */
+    VERIFIED
+  }
 
   /** Why a source did not send a range. */
   record Miss(String why, TransferSchedule.Miss kind) {
@@ -80,20 +90,11 @@ final class ShardReader {
     void take(DataItem.Frame frame, RecordKey key, StoredRecord record) throws MissedException;
   }
 
-  /**
-   * Prepares to read from {@code source}.
-   *
-   * @param allowsIncomplete whether a database that is being refilled is to send what it has
-   */
   ShardReader(
-      RpcLink source,
-      long keyspaceVersion,
-      boolean allowsIncomplete,
-      TransferTimeouts watch,
-      Ticker ticker) {
+      RpcLink source, long keyspaceVersion, Scope scope, TransferTimeouts watch, Ticker ticker) {
     this.source = source;
     this.keyspaceVersion = keyspaceVersion;
-    this.allowsIncomplete = allowsIncomplete;
+    this.scope = scope;
     this.watch = watch;
     this.ticker = ticker;
   }
@@ -153,7 +154,7 @@ final class ShardReader {
   /** Returns whether the shards came; false if too many bytes had to be skipped. */
   private boolean readInOneCall(ShardSet shards, Receiver receiver) throws MissedException {
     try (FrameStream in = open()) {
-      request(in, shards, allowsIncomplete || shards.ranges().size() > 1);
+      request(in, shards, scope != Scope.ALL || shards.ranges().size() > 1);
       return receive(in, shards, receiver);
     }
   }
@@ -173,7 +174,8 @@ final class ShardReader {
                 span.last().lastPosition(),
                 keyspaceVersion,
                 isSelective ? Optional.of(shards) : Optional.empty(),
-                allowsIncomplete)));
+                scope == Scope.INCOMPLETE,
+                scope == Scope.VERIFIED)));
     in.finish();
     switch (next(in)) {
       case ReadDataMessage.Accepted _ -> {}

@@ -1,0 +1,38 @@
+package network.wcn.domain.verified;
+
+import java.util.OptionalLong;
+import network.wcn.domain.client.CorrectedClock;
+import network.wcn.domain.identity.OperatorId;
+
+/**
+ * Tells a client the time for verified namespaces: a {@link CorrectedClock}, but only once three
+ * operators have told theirs. The median of three lies between honest clocks. A liar that set the
+ * time could make writes lose to older ones, and expired values live.
+ *
+ * <p>Not safe for use by several threads at once.
+ */
+public final class AgreedClock {
+  private static final int MIN_OPERATORS = 3;
+
+  private final CorrectedClock<OperatorId> clock = new CorrectedClock<>();
+
+  /**
+   * Notes the time that a node told between two readings of the monotonic clock.
+   *
+   * @param wallMicros the machine's clock at {@code receivedNanos}
+   */
+  public void add(
+      OperatorId operator, long unixMicros, long sentNanos, long receivedNanos, long wallMicros) {
+    clock.onTime(operator, unixMicros, sentNanos, receivedNanos, wallMicros);
+  }
+
+  /**
+   * Returns microseconds since the Unix epoch; nothing until enough operators have answered, at the
+   * start and after the machine's clock has jumped.
+   */
+  public OptionalLong unixMicros(long wallMicros, long nowNanos) {
+    return clock.operatorCount() < MIN_OPERATORS || clock.hasStepped(wallMicros, nowNanos)
+        ? OptionalLong.empty()
+        : OptionalLong.of(wallMicros + clock.correctionMicros(wallMicros, nowNanos));
+  }
+}

@@ -1,0 +1,198 @@
+package network.wcn.domain.verified;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageResponse;
+
+/**
+ * Finds the newest signed record of each field of a map, in order. A single record is read like a
+ * map with one field.
+ *
+ * <p>Each replica is asked for its own next page. A field is <i>settled</i> once a quorum has
+ * listed the map that far, so no replica can hide it, and none can hold the others up.
+ *
+ * <p>Example: A, B and C have listed the map to its end, the liar up to field 1, and D has not
+ * answered. Field 1 is settled, and the liar is asked again. When D lists the map to its end,
+ * everything is settled.
+ */
+final class QuorumRead {
+  /** Limits how many signatures one answer makes the client check. */
+  private static final int MAX_PAGE_ENTRIES = 1_000;
+
+  private final Operation.Read read;
+  private final NamespaceOwner owner;
+  private final ReplicaTally replicas;
+  private final QuorumWrites writes;
+  private final Optional<RequestTrailer> trailer;
+
+  private final NavigableMap<MapPosition, HeldRecord> newest = new TreeMap<>();
+  private final Map<Integer, MapPosition> listedUntil = new HashMap<>();
+  private final Set<Integer> awaited = new HashSet<>();
+  private MapPosition settledUntil;
+  private int pageEntries;
+
+  /**
+   * Prepares a read.
+   *
+   * @param read a {@link Operation.Get}, or the {@link Operation.HScan} of the first page
+   * @param writes learns of records that replicas show after they were settled
+   */
+  QuorumRead(
+      Operation.Read read,
+      NamespaceOwner owner,
+      ReplicaTally replicas,
+      QuorumWrites writes,
+      long nowUnixSeconds) {
+    this.read = read;
+    this.owner = owner;
+    this.replicas = replicas;
+    this.writes = writes;
+    this.trailer =
+        Optional.of(
+            new RequestTrailer.Read(
+                RequestTrailer.Detail.FULL, nowUnixSeconds, RequestTrailer.Scope.LIVE));
+    if (read instanceof Operation.HScan scan) {
+      this.settledUntil = scan.cursor().map(MapPosition::at).orElse(MapPosition.START);
+      this.pageEntries = Math.min(scan.count(), MAX_PAGE_ENTRIES);
+    } else {
+      this.settledUntil = MapPosition.START;
+      this.pageEntries = 1;
+    }
+  }
+
+  /** Asks each replica that has listed nothing beyond what is settled. */
+  void askForMore() {
+    MapPosition from = settledUntil;
+    int count = pageEntries;
+    Operation.Read next =
+        read instanceof Operation.HScan scan
+            ? new Operation.HScan(scan.mapKey(), count, from.cursor())
+            : read;
+    for (int replica : replicas.usable()) {
+      if (!listedUntil.getOrDefault(replica, from).isAfter(from) && awaited.add(replica)) {
+        replicas.ask(replica, next, trailer, reply -> onReply(replica, from, count, reply));
+        // If one page is not enough, many fields are dead.
+        pageEntries = Math.min(2 * count, MAX_PAGE_ENTRIES);
+      }
+    }
+  }
+
+  private void onReply(int replica, MapPosition from, int count, ReplicaReply reply) {
+    awaited.remove(replica);
+    Optional<MapPage> page = pageOf(replica, reply).filter(sent -> fits(sent, from, count));
+    if (page.isEmpty()) {
+      replicas.failed(replica, reply);
+      return;
+    }
+    for (MapEntry entry : page.get().entries()) {
+      if (!merge(replica, entry)) {
+        replicas.forged(replica);
+        return;
+      }
+    }
+    listedUntil.put(replica, endOf(page.get()));
+    settle();
+  }
+
+  private Optional<MapPage> pageOf(int replica, ReplicaReply reply) {
+    if (replicas.isStillEmpty(replica, reply)) {
+      return Optional.of(new MapPage(List.of(), false));
+    }
+    if (!(reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer answer, _)))) {
+      return Optional.empty();
+    }
+    return switch (answer) {
+      case Answer.Page(MapPage page) when read instanceof Operation.HScan -> Optional.of(page);
+      case Answer.Found(Optional<LiveRecord> found) when read instanceof Operation.Get ->
+          Optional.of(
+              new MapPage(
+                  found.map(record -> new MapEntry(Bytes.empty(), record)).stream().toList(),
+                  false));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns whether a page is no longer than was asked for, and leads forward. */
+  private static boolean fits(MapPage page, MapPosition from, int count) {
+    return page.entries().isEmpty()
+        ? !page.hasNext()
+        : page.entries().size() <= count && endOf(page).isAfter(from);
+  }
+
+  private static MapPosition endOf(MapPage page) {
+    return page.hasNext() ? MapPosition.at(page.entries().getLast().field()) : MapPosition.END;
+  }
+
+  /** Returns false for a forged entry. Only one that is the newest so far is checked. */
+  private boolean merge(int replica, MapEntry entry) {
+    RecordKey key =
+        read instanceof Operation.HScan scan
+            ? scan.mapKey().field(entry.field())
+            : ((Operation.Get) read).recordKey();
+    MapPosition position = MapPosition.at(entry.field());
+    if (!position.isAfter(settledUntil)) {
+      writes.shownLate(replica, key, entry.record());
+      return true;
+    }
+    HeldRecord known = newest.get(position);
+    int order = known == null ? -1 : known.record().compareWith(entry.record());
+    if (order < 0) {
+      Optional<SignedRecord> signed = owner.verify(key, entry.record());
+      if (signed.isEmpty()) {
+        return false;
+      }
+      newest.put(position, new HeldRecord(signed.get()));
+    }
+    if (order <= 0) {
+      Objects.requireNonNull(newest.get(position)).holders().add(replica);
+    }
+    return true;
+  }
+
+  private void settle() {
+    for (MapPosition candidate : listedUntil.values()) {
+      if (candidate.isAfter(settledUntil) && replicas.isQuorum(listers(candidate))) {
+        settledUntil = candidate;
+      }
+    }
+  }
+
+  /** Returns the replicas that have listed the map at least up to {@code position}. */
+  private Set<Integer> listers(MapPosition position) {
+    Set<Integer> listers = new HashSet<>(listedUntil.keySet());
+    listers.removeIf(replica -> position.isAfter(listedUntil.getOrDefault(replica, position)));
+    return listers;
+  }
+
+  /** Removes and returns the next record that is settled, if there is one. */
+  Optional<HeldRecord> takeSettled() {
+    return Optional.ofNullable(newest.headMap(settledUntil, true).pollFirstEntry())
+        .map(Map.Entry::getValue);
+  }
+
+  /** Returns whether everything is settled. */
+  boolean isAtEnd() {
+    return settledUntil.equals(MapPosition.END);
+  }
+
+  /** Returns whether a replica that was asked has yet to reply. */
+  boolean awaitsReplies() {
+    return !awaited.isEmpty();
+  }
+}

@@ -1,0 +1,87 @@
+package network.wcn.domain.verified;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.ReplicaReply;
+
+/** Brings signed records to a quorum: a program's write, and what a read has to write back. */
+final class QuorumWrites {
+  /** Records on their way at once; the others of a page wait. */
+  private static final int MAX_IN_FLIGHT = 64;
+
+  private final ReplicaTally replicas;
+
+  /** The records that no quorum holds yet. */
+  private final Map<RecordKey, HeldRecord> unfinished = new HashMap<>();
+
+  private final Queue<HeldRecord> unsent = new ArrayDeque<>();
+  private final Set<RecordKey> inFlight = new HashSet<>();
+
+  QuorumWrites(ReplicaTally replicas) {
+    this.replicas = replicas;
+  }
+
+  /** Takes a record, which {@link #send} sends unless a quorum holds it by then. */
+  void add(HeldRecord held) {
+    if (!replicas.isQuorum(held.holders())) {
+      unfinished.put(held.record().key(), held);
+      unsent.add(held);
+    }
+  }
+
+  /** Notes what a replica has shown after a quorum had answered: it may save a write. */
+  void shownLate(int replica, RecordKey key, LiveRecord shown) {
+    HeldRecord held = unfinished.get(key);
+    if (held != null && held.record().compareWith(shown) == 0) {
+      addHolder(held, replica);
+    }
+  }
+
+  void send() {
+    while (inFlight.size() < MAX_IN_FLIGHT && !unsent.isEmpty()) {
+      HeldRecord held = unsent.remove();
+      if (!replicas.isQuorum(held.holders())) {
+        inFlight.add(held.record().key());
+        sendToOthers(held);
+      }
+    }
+  }
+
+  private void sendToOthers(HeldRecord held) {
+    Operation.Set write = held.record().toWrite();
+    for (int replica : replicas.usable()) {
+      if (!held.holders().contains(replica)) {
+        replicas.ask(replica, write, Optional.empty(), reply -> onReply(held, replica, reply));
+      }
+    }
+  }
+
+  private void onReply(HeldRecord held, int replica, ReplicaReply reply) {
+    if (reply.equals(new ReplicaReply.Answered(SignatureCheck.STORED))) {
+      addHolder(held, replica);
+    } else {
+      replicas.failed(replica, reply);
+    }
+  }
+
+  private void addHolder(HeldRecord held, int replica) {
+    held.holders().add(replica);
+    RecordKey key = held.record().key();
+    if (replicas.isQuorum(held.holders()) && unfinished.remove(key, held)) {
+      inFlight.remove(key);
+    }
+  }
+
+  /** Returns whether a quorum holds every record that was added. */
+  boolean isDone() {
+    return unfinished.isEmpty();
+  }
+}

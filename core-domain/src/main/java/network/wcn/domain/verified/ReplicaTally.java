@@ -1,0 +1,176 @@
+package network.wcn.domain.verified;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import network.wcn.domain.InvariantException;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.CoordinatorEffect;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+import network.wcn.domain.replication.quorum.Quorum;
+
+/**
+ * Makes the calls of one {@link VerifiedCoordination}, and knows which replicas still count. One
+ * that fails or lies is not asked again.
+ */
+final class ReplicaTally {
+  /** Of a set of five. Two such quorums share three replicas, of which one may lie. */
+  private static final int QUORUM = 4;
+
+  private static final int MAX_REASON_LENGTH = 120;
+
+  private final ClusterView view;
+  private final Quorum sets;
+  private final long keyspaceVersion;
+  private final Set<Integer> usable;
+  private final Map<Integer, String> faults = new TreeMap<>();
+  private final List<Refusal> invalid = new ArrayList<>(0);
+  private final Set<OperatorId> forgers = new LinkedHashSet<>(0);
+  private final Map<Integer, Consumer<ReplicaReply>> pending = new HashMap<>();
+  private List<CoordinatorEffect> effects = new ArrayList<>();
+  private int calls;
+
+  ReplicaTally(ClusterView view, Operation operation, long nowUnixNanos) {
+    this.view = view;
+    this.sets = Quorum.of(view, operation, nowUnixNanos);
+    this.keyspaceVersion = view.schedule().effectiveVersion(nowUnixNanos);
+    this.usable = new LinkedHashSet<>(sets.replicas());
+  }
+
+  /** Returns whether {@code some} are enough: four of each replica set. */
+  boolean isQuorum(Set<Integer> some) {
+    for (MajorityQuorum set : sets.majorities()) {
+      int votes = 0;
+      for (int replica : set.replicas()) {
+        votes += some.contains(replica) ? 1 : 0;
+      }
+      if (votes < QUORUM) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the replicas that have neither failed nor lied. */
+  Set<Integer> usable() {
+    return usable;
+  }
+
+  /**
+   * Returns whether {@code replica} joins the shard and has not copied it yet. It counts as one
+   * that holds nothing: the old replica set has the data.
+   */
+  boolean isStillEmpty(int replica, ReplicaReply reply) {
+    return !sets.primary().replicas().contains(replica)
+        && reply.equals(new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
+  }
+
+  void ask(
+      int replica,
+      Operation operation,
+      Optional<RequestTrailer> trailer,
+      Consumer<ReplicaReply> onReply) {
+    StorageRequest request =
+        new StorageRequest(operation, OptionalLong.of(keyspaceVersion), trailer);
+    pending.put(calls, onReply);
+    emit(new CoordinatorEffect.Ask(calls++, replica, request));
+  }
+
+  void deliver(int call, ReplicaReply reply) {
+    Consumer<ReplicaReply> onReply = pending.remove(call);
+    if (onReply == null) {
+      throw new InvariantException("call " + call + " was reported twice or never made");
+    }
+    onReply.accept(reply);
+  }
+
+  void emit(CoordinatorEffect effect) {
+    effects.add(effect);
+  }
+
+  /** Returns the effects since the last time. */
+  List<CoordinatorEffect> takeEffects() {
+    List<CoordinatorEffect> taken = effects;
+    effects = new ArrayList<>();
+    return taken;
+  }
+
+  /** Notes a reply that is not what was asked for. */
+  void failed(int replica, ReplicaReply reply) {
+    if (usable.contains(replica)
+        && reply instanceof ReplicaReply.Answered(StorageResponse.Refused(Refusal refusal))
+        && refusal.isInvalid()) {
+      invalid.add(refusal);
+    }
+    exclude(replica, describe(reply));
+  }
+
+  /** Notes that {@code replica} has shown a record that the owner did not sign. */
+  void forged(int replica) {
+    forgers.add(operator(replica));
+    exclude(replica, "sent a forged record");
+  }
+
+  private void exclude(int replica, String fault) {
+    usable.remove(replica);
+    faults.putIfAbsent(replica, fault);
+  }
+
+  Set<OperatorId> forgers() {
+    return Collections.unmodifiableSet(forgers);
+  }
+
+  private OperatorId operator(int replica) {
+    return view.operator(replica).orElseThrow().id();
+  }
+
+  private static String describe(ReplicaReply reply) {
+    return switch (reply) {
+      case ReplicaReply.Failed(var reason) when reason == ReplicaReply.Reason.UNREACHABLE ->
+          "is not connected, or runs the reference or an earlier release";
+      case ReplicaReply.Failed _ -> "did not answer";
+      case ReplicaReply.Answered(StorageResponse.Refused(Refusal refusal)) -> describe(refusal);
+      case ReplicaReply.Answered _ when reply.isDone() -> "has a database of an earlier release";
+      case ReplicaReply.Answered _ -> "sent an answer that does not fit the request";
+    };
+  }
+
+  private static String describe(Refusal refusal) {
+    return switch (refusal.code()) {
+      case UNAUTHORIZED -> "runs an earlier release, or does not admit this client";
+      case KEYSPACE_VERSION_MISMATCH -> "sees another keyspace";
+      case INTERNAL -> "refused: " + printable(refusal.message().orElse("no reason given"));
+    };
+  }
+
+  /** The text may be the liar's, and is shown on terminals. */
+  private static String printable(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_REASON_LENGTH)).replaceAll("\\p{C}", " ");
+  }
+
+  /** Returns why no quorum is left. It is final only if two replicas say so, as one may lie. */
+  Refusal refusal() {
+    String reasons =
+        faults.entrySet().stream()
+            .map(fault -> "operator " + operator(fault.getKey()) + " " + fault.getValue())
+            .collect(Collectors.joining("; "));
+    String message = "a verified namespace needs 4 of 5 replicas: " + reasons;
+    return invalid.size() > 1 ? Refusal.invalid(message) : Refusal.network(message);
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * The rules of verified namespaces, which hold against one lying operator of a shard's five.
+ *
+ * <p>Begin with {@link network.wcn.domain.verified.SignedRecord}, which is what replicas store, and
+ * {@link network.wcn.domain.verified.VerifiedCoordination}, which is what a client does. The
+ * signature scheme comes from outside, as {@link network.wcn.domain.verified.Signatures}.
+ *
+ * @see "docs/verified.md"
+ */
+@NullMarked
+package network.wcn.domain.verified;
+
+import org.jspecify.annotations.NullMarked;

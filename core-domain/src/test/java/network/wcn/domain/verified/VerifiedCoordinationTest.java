@@ -1,0 +1,292 @@
+package network.wcn.domain.verified;
+
+import static network.wcn.domain.verified.Owners.OWNER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.domain.replication.coordination.CoordinatorEffect;
+import org.junit.jupiter.api.Test;
+
+/** Plays single operations against five replicas, of which the first may lie. */
+class VerifiedCoordinationTest {
+  private static final long NOW = 1_800_000_000;
+  private static final long DAY = 86_400;
+  private static final ClusterView VIEW =
+      ViewFixture.view(ViewFixture.withVerifiedNamespaces(ViewFixture.sixOperators()));
+  private static final MapKey MAP = new MapKey(OWNER.namespace(), Bytes.utf8("map"));
+  private static final RecordKey KEY = field(0);
+  private static final int LIAR = 0;
+  private static final ReplicaReply DOWN = new ReplicaReply.Failed(ReplicaReply.Reason.UNREACHABLE);
+
+  private final List<NavigableMap<Bytes, StoredRecord>> stores =
+      Stream.<NavigableMap<Bytes, StoredRecord>>generate(TreeMap::new).limit(5).toList();
+  private final Map<Integer, Function<Operation, ReplicaReply>> faulty = new HashMap<>();
+  private final List<Operation> sent = new ArrayList<>();
+
+  private static RecordKey.Field field(int number) {
+    return MAP.field(Bytes.of((byte) number));
+  }
+
+  private static RecordVersion secondsAgo(long seconds) {
+    return new RecordVersion((NOW - seconds) * 1_000_000);
+  }
+
+  private static Operation.Set set(RecordKey key, String value, long ageSeconds, long ttlSeconds) {
+    Expiration expiration = new Expiration(NOW - ageSeconds + ttlSeconds);
+    return new Operation.Set(key, Bytes.utf8(value), expiration, secondsAgo(ageSeconds));
+  }
+
+  private static ReplicaReply reply(Answer answer) {
+    return new ReplicaReply.Answered(StorageResponse.of(answer));
+  }
+
+  private void store(SignedRecord record, int... replicas) {
+    IntStream.of(replicas).forEach(replica -> serve(replica, record.toWrite()));
+  }
+
+  private ReplicaReply serve(int replica, Operation operation) {
+    NavigableMap<Bytes, StoredRecord> store = stores.get(replica);
+    return switch (operation) {
+      case Operation.Set set -> {
+        store.merge(name(set.recordKey()), set.incoming().orElseThrow(), StoredRecord::merge);
+        yield new ReplicaReply.Answered(SignatureCheck.STORED);
+      }
+      case Operation.Get get ->
+          reply(
+              new Answer.Found(
+                  Optional.ofNullable(store.get(name(get.recordKey())))
+                      .flatMap(record -> LiveRecord.of(record, NOW))));
+      case Operation.HScan scan -> {
+        Map<Bytes, StoredRecord> rest = store.tailMap(scan.cursor().orElse(Bytes.empty()), false);
+        List<MapEntry> entries =
+            rest.entrySet().stream()
+                .limit(scan.count())
+                .map(e -> new MapEntry(e.getKey(), LiveRecord.of(e.getValue(), NOW).orElseThrow()))
+                .toList();
+        yield reply(new Answer.Page(new MapPage(entries, rest.size() > entries.size())));
+      }
+      default -> throw new AssertionError("replicas are never sent " + operation);
+    };
+  }
+
+  private static Bytes name(RecordKey key) {
+    return ((RecordKey.Field) key).field();
+  }
+
+  private StorageResponse run(Operation operation) {
+    return run(new VerifiedCoordination(operation, OWNER, VIEW, NOW * 1_000_000_000));
+  }
+
+  /** Replies come in the order of their calls, the liar's first; timers never end. */
+  private StorageResponse run(VerifiedCoordination machine) {
+    List<CoordinatorEffect> effects = new ArrayList<>(machine.begin());
+    while (true) {
+      effects.sort(
+          Comparator.comparing(
+              effect -> effect instanceof CoordinatorEffect.Ask ask && ask.replica() != LIAR));
+      switch (effects.removeFirst()) {
+        case CoordinatorEffect.Answer(StorageResponse response) -> {
+          return response;
+        }
+        case CoordinatorEffect.Ask(int call, int replica, StorageRequest request) -> {
+          sent.add(request.operation());
+          ReplicaReply reply =
+              faulty
+                  .getOrDefault(replica, operation -> serve(replica, operation))
+                  .apply(request.operation());
+          effects.addAll(machine.onReply(call, reply));
+        }
+        case CoordinatorEffect.WakeAfter _ -> {}
+      }
+    }
+  }
+
+  private Optional<String> get() {
+    StorageResponse.Succeeded response = (StorageResponse.Succeeded) run(new Operation.Get(KEY));
+    return ((Answer.Found) response.answer()).record().map(record -> record.value().toUtf8());
+  }
+
+  private static Refusal refusal(StorageResponse response) {
+    return assertInstanceOf(StorageResponse.Refused.class, response).refusal();
+  }
+
+  private static void assertSays(String expected, Refusal refusal) {
+    assertTrue(refusal.message().orElseThrow().contains(expected), refusal::toString);
+  }
+
+  @Test
+  void aWriteNeedsFourReplicasAndNamesThoseThatFailed() {
+    faulty.put(1, _ -> DOWN);
+    assertEquals(StorageResponse.of(Answer.Done.INSTANCE), run(set(KEY, "one", 2, DAY)));
+
+    faulty.put(2, _ -> reply(Answer.Done.INSTANCE));
+    Refusal refusal = refusal(run(set(KEY, "two", 1, DAY)));
+
+    assertTrue(refusal.isRetryable());
+    assertSays(ViewFixture.id(2) + " is not connected", refusal);
+    assertSays(ViewFixture.id(3) + " has a database of an earlier release", refusal);
+  }
+
+  @Test
+  void oneReplicaCannotMakeARefusalFinal() {
+    ReplicaReply invalid = new ReplicaReply.Answered(StorageResponse.of(Refusal.invalid("no")));
+    faulty.put(LIAR, _ -> invalid);
+    faulty.put(1, _ -> DOWN);
+    assertTrue(refusal(run(set(KEY, "one", 1, DAY))).isRetryable());
+
+    faulty.put(1, _ -> invalid);
+    assertFalse(refusal(run(set(KEY, "one", 1, DAY))).isRetryable());
+  }
+
+  @Test
+  void aWriteThatThreeReplicasShowIsWrittenBackBeforeItIsAnswered() {
+    store(OWNER.sign(set(KEY, "half finished", 1, DAY)), LIAR, 1, 2);
+
+    assertEquals(Optional.of("half finished"), get());
+    assertEquals(4, stores.stream().filter(store -> !store.isEmpty()).count());
+  }
+
+  @Test
+  void theFifthAnswerSavesTheWriteBack() {
+    store(OWNER.sign(set(KEY, "hidden by the liar", 1, DAY)), 1, 2, 3, 4);
+
+    assertEquals(Optional.of("hidden by the liar"), get());
+    assertTrue(sent.stream().allMatch(Operation.Get.class::isInstance));
+  }
+
+  @Test
+  void aForgedRecordLosesAndNamesItsSender() {
+    store(OWNER.sign(set(KEY, "true", 9, DAY)), 1, 2, 3, 4);
+    store(Owners.STRANGER.sign(set(KEY, "forged", 1, DAY)), LIAR);
+    VerifiedCoordination machine =
+        new VerifiedCoordination(new Operation.Get(KEY), OWNER, VIEW, NOW * 1_000_000_000);
+
+    var _ = run(machine);
+
+    assertEquals(Set.of(ViewFixture.id(LIAR + 1)), machine.forgers());
+    assertEquals(Optional.of("true"), get());
+  }
+
+  @Test
+  void aValueStaysGoneWeeksAfterAShortLivedOneHasReplacedIt() {
+    store(OWNER.sign(set(KEY, "replayed", 20 * DAY, 30 * DAY)), LIAR, 1);
+    store(OWNER.sign(set(KEY, "short-lived", 19 * DAY, 60)), 2, 3, 4);
+
+    assertEquals(Optional.empty(), get());
+  }
+
+  @Test
+  void aChangeOfTheExpirationNeverUndoesADeletionThatItDidNotSee() {
+    store(OWNER.sign(set(KEY, "value", 9, DAY)), 0, 1, 2, 3, 4);
+    Expiration later = new Expiration(NOW + 2 * DAY);
+
+    var _ = run(new Operation.SetExp(KEY, later, secondsAgo(1)));
+    assertEquals(
+        StorageResponse.of(new Answer.Expires(Optional.of(later))), run(new Operation.GetExp(KEY)));
+
+    store(OWNER.sign(new Operation.Del(KEY, secondsAgo(5))), 1, 2, 3);
+    assertEquals(Optional.empty(), get());
+  }
+
+  @Test
+  void aChangeOfTheExpirationRevivesNothingAndEndsAfterThirtyDays() {
+    store(OWNER.sign(set(KEY, "expired", 9, 1)), 0, 1, 2, 3, 4);
+    store(OWNER.sign(set(field(1), "old", 29 * DAY, 30 * DAY)), 0, 1, 2, 3, 4);
+    Expiration later = new Expiration(NOW + 2 * DAY);
+
+    var _ = run(new Operation.SetExp(KEY, later, secondsAgo(0)));
+    Refusal refusal = refusal(run(new Operation.SetExp(field(1), later, secondsAgo(0))));
+
+    assertEquals(Optional.empty(), get());
+    assertTrue(refusal.isInvalid());
+    assertSays("write it again", refusal);
+  }
+
+  @Test
+  void aLiarHidesNoFieldFromACountAndEndsNoMap() {
+    for (int i = 0; i < 100; i++) {
+      store(OWNER.sign(set(field(i), "value", 9, DAY)), 2, 3, 4);
+    }
+    store(OWNER.sign(new Operation.Del(field(7), secondsAgo(1))), 1, 2, 3);
+    faulty.put(LIAR, _ -> reply(new Answer.Page(new MapPage(List.of(), false))));
+
+    assertEquals(StorageResponse.of(new Answer.Cardinality(99)), run(new Operation.HCard(MAP)));
+  }
+
+  @Test
+  void aPageReachesPastDeletedFieldsAndKnowsWhetherALiveOneFollows() {
+    for (int i = 0; i < 50; i++) {
+      store(OWNER.sign(new Operation.Del(field(i), secondsAgo(9))), 0, 1, 2, 3, 4);
+    }
+    store(OWNER.sign(set(field(30), "only", 1, DAY)), 0, 1, 2, 3, 4);
+
+    StorageResponse response = run(new Operation.HScan(MAP, 1, Optional.empty()));
+
+    LiveRecord only =
+        new LiveRecord(Bytes.utf8("only"), new Expiration(NOW - 1 + DAY), secondsAgo(1));
+    MapPage page = new MapPage(List.of(new MapEntry(field(30).field(), only)), false);
+    assertEquals(StorageResponse.of(new Answer.Page(page)), response);
+  }
+
+  @Test
+  void aValueHasToFitWithItsEnvelope() {
+    Bytes value = Bytes.wrap(new byte[RequestLimits.MAX_RECORD_BYTES - KEY.sizeBytes()]);
+
+    StorageResponse response =
+        run(new Operation.Set(KEY, value, new Expiration(NOW + 1), secondsAgo(0)));
+
+    assertTrue(refusal(response).isInvalid());
+    assertEquals(List.of(), sent);
+  }
+
+  @Test
+  void theOwnerOfTheNetworkHasToAllowVerifiedNamespaces() {
+    ClusterView plain = ViewFixture.view(ViewFixture.sixOperators());
+
+    Refusal refusal =
+        refusal(run(new VerifiedCoordination(new Operation.Get(KEY), OWNER, plain, 0)));
+
+    assertSays("--verified-namespaces true", refusal);
+    assertEquals(List.of(), sent);
+  }
+
+  @Test
+  void threeReplicasAreTooFew() {
+    Refusal refusal =
+        VerifiedCoordination.refusalOf(ViewFixture.verifiedWithThreeReplicas()).orElseThrow();
+
+    assertSays("needs five replicas", refusal);
+  }
+}
