@@ -12,6 +12,7 @@ import network.wcn.simulator.SeededBugs;
 import network.wcn.simulator.Simulation;
 import network.wcn.simulator.SimulationReport;
 import network.wcn.simulator.SimulationSettings;
+import network.wcn.simulator.VerifiedSimulation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,6 +64,11 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       })
   private boolean bugs;
 
+  @Option(
+      names = "--liar",
+      description = "Simulate a verified namespace, in networks in which one operator lies.")
+  private boolean hasLiar;
+
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
@@ -72,6 +78,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       Output output = Output.of(spec.commandLine());
       output.warnUnused("--seeds", "with --bugs");
       output.warnUnused("--from", "with --bugs");
+      output.warnUnused("--liar", "with --bugs");
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
@@ -89,13 +96,17 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     for (long done = 1; done <= seeds; done++) {
       long seed = first + done - 1;
       try {
-        SimulationReport report = Simulation.run(seed, SimulationSettings.DEFAULT);
+        SimulationReport report =
+            hasLiar
+                ? VerifiedSimulation.run(seed, VerifiedSimulation.SETTINGS)
+                : Simulation.run(seed, SimulationSettings.DEFAULT);
         virtualNanos += report.virtualNanos();
         answered += report.answered();
       } catch (RuntimeException broken) {
         failed++;
         out.println("seed " + seed + " failed: " + broken.getMessage());
-        out.println("  replay: ./wcn simulate --seeds 1 --from " + seed);
+        out.println(
+            "  replay: ./wcn simulate --seeds 1 --from " + seed + (hasLiar ? " --liar" : ""));
       }
       if (done % PROGRESS_EVERY == 0 && done < seeds) {
         out.println(done + " of " + seeds + " seeds, " + answered + " operations answered");

@@ -12,6 +12,7 @@ final class Clocks {
 
   private final EventQueue queue;
   private final SplittableRandom random;
+  private long leaptNanos;
 
   Clocks(EventQueue queue, SplittableRandom random) {
     this.queue = queue;
@@ -20,7 +21,12 @@ final class Clocks {
 
   /** Returns the true time. */
   long unixNanos() {
-    return START_UNIX_NANOS + queue.nowNanos();
+    return START_UNIX_NANOS + leaptNanos + queue.nowNanos();
+  }
+
+  /** Moves the true time ahead, without the events that so long a rest would have. */
+  void leap(long nanos) {
+    leaptNanos += nanos;
   }
 
   long unixSeconds() {

@@ -9,7 +9,7 @@ record Recovery(World world, History history, Workload workload, Faults faults) 
   /** Longer than any timeout and any delay of a contract's event. */
   static final long SETTLING_NANOS = 15 * World.SECOND;
 
-  private static final int MAX_REFILL_WAITS = 40;
+  static final int MAX_REFILL_WAITS = 40;
 
   /**
    * How often everything is read at the most. What one replica alone holds of a map goes to one

@@ -82,6 +82,23 @@ record Scenario(
             : Optional.empty());
   }
 
+  /**
+   * Returns this scenario with five replicas, all of them ours, and no wrong clock but the liar's.
+   */
+  Scenario besideLiar() {
+    return new Scenario(
+        Set.of(),
+        way,
+        pauseHours,
+        hasEarlyClient,
+        losesData,
+        /* hasWrongClocks= */ false,
+        propagationSeconds,
+        replacesMost,
+        breaksDisks,
+        Optional.empty());
+  }
+
   /** Returns whether some replicas can tell one version only. */
   boolean isMixed() {
     return !ofReference.isEmpty();

@@ -37,14 +37,26 @@ import javax.tools.ToolProvider;
  * @param line code that occurs in it exactly once
  * @param broken what stands there instead
  * @param settings of networks in which it matters often
+ * @param hasLiar whether it takes a {@link VerifiedSimulation} to notice it
  */
 record SeededBug(
-    String name, int seed, String file, String line, String broken, SimulationSettings settings) {
+    String name,
+    int seed,
+    String file,
+    String line,
+    String broken,
+    SimulationSettings settings,
+    boolean hasLiar) {
   private static final int MAX_SEEDS = 1_000;
 
   /** Returns the same mistake in other networks. */
   SeededBug in(SimulationSettings other) {
-    return new SeededBug(name, seed, file, line, broken, other);
+    return new SeededBug(name, seed, file, line, broken, other, hasLiar);
+  }
+
+  /** Runs a seed in this bug's networks, with the code as it is. */
+  SimulationReport runWithoutIt(long seed) {
+    return hasLiar ? VerifiedSimulation.run(seed, settings) : Simulation.run(seed, settings);
   }
 
   /**
@@ -71,7 +83,7 @@ record SeededBug(
       Object copy = copySettings(changed);
       Method run =
           changed
-              .loadClass(Simulation.class.getName())
+              .loadClass((hasLiar ? VerifiedSimulation.class : Simulation.class).getName())
               .getMethod("run", long.class, copy.getClass());
       for (long seed = first; seed < first + seeds; seed++) {
         try {

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lists the bugs that we put into the code on purpose, to check that the simulator finds them. */
 public final class SeededBugs {
@@ -88,10 +89,10 @@ public final class SeededBugs {
   }
 
   private static SeededBug bug(String name, int seed, String file, String line, String broken) {
-    return new SeededBug(name, seed, file, line, broken, UNIFORM);
+    return new SeededBug(name, seed, file, line, broken, UNIFORM, /* hasLiar= */ false);
   }
 
-  static final List<SeededBug> ALL =
+  private static final List<SeededBug> WITHOUT_LIAR =
       List.of(
           bug(
                   "theLastArrivalWins",
@@ -132,8 +133,8 @@ public final class SeededBugs {
                   "aDatabaseAnswersBeforeItSyncs",
                   2,
                   "SimulatedDatabase",
-                  "waitingForSync.add(() -> answer.accept(StorageResponse.of(Answer.Done.INSTANCE)));",
-                  "answer.accept(StorageResponse.of(Answer.Done.INSTANCE));")
+                  "waitingForSync.add(() -> answer.accept(done));",
+                  "answer.accept(done);")
               .in(FEW_RECORDS),
           bug(
                   "tombstonesAreForgottenAfterAnHour",
@@ -416,8 +417,8 @@ public final class SeededBugs {
                   "copiesTakeOldValuesWithoutAVote",
                   6,
                   "ShardCopy",
-                  "minHolders > 0 && OldValues",
-                  "minHolders > 5 && OldValues")
+                  "minHolders > 0 && !isVerified",
+                  "minHolders > 5 && !isVerified")
               .in(PLACED_FOR_DAYS),
           bug(
                   "copiesRemoveEveryOldValue",
@@ -501,4 +502,7 @@ public final class SeededBugs {
                   "OptionalInt.empty()")
               .in(MISTAKES),
           bug("repairsNeverEnd", 0, "DelayedMapRepair", "context.budget().end();", ""));
+
+  static final List<SeededBug> ALL =
+      Stream.concat(WITHOUT_LIAR.stream(), VerifiedBugs.ALL.stream()).toList();
 }

@@ -113,7 +113,7 @@ final class SimulatedChain {
   }
 
   private PlainData data() {
-    return new PlainData(world.traits.propagationSeconds(), placements);
+    return new PlainData(world.traits.propagationSeconds(), placements, world.liar.isPresent());
   }
 
   /** Returns the keyspace in force, and the one that a migration leads to. */
@@ -196,7 +196,10 @@ final class SimulatedChain {
   }
 
   /** Reads the little that operators have on this chain. */
-  private record PlainData(int propagationSeconds, List<Map<Integer, Placement>> placements)
+  private record PlainData(
+      int propagationSeconds,
+      List<Map<Integer, Placement>> placements,
+      boolean allowsVerifiedNamespaces)
       implements ContractDataReader {
     @Override
     public ClusterOperator operator(OperatorEntry entry) {
@@ -221,7 +224,8 @@ final class SimulatedChain {
           10,
           0,
           0,
-          placements.get(settings.extra().at(0)));
+          placements.get(settings.extra().at(0)),
+          allowsVerifiedNamespaces);
     }
   }
 }

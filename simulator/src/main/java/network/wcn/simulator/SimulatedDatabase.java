@@ -32,6 +32,7 @@ import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.transfer.Completeness;
 import network.wcn.domain.transfer.TransferRecord;
+import network.wcn.domain.verified.SignatureCheck;
 
 /**
  * Simulates one operator's database: merges records, answers writes once they are synced, and
@@ -42,6 +43,8 @@ import network.wcn.domain.transfer.TransferRecord;
  */
 final class SimulatedDatabase {
   private static final PageLimits SMALL_PAGES = new PageLimits(4, 1 << 16);
+
+  private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
 
   private final World world;
   final boolean isOfReference;
@@ -162,8 +165,18 @@ final class SimulatedDatabase {
           return;
         }
         Optional<StoredRecord> incoming = isOfReference ? write.incoming() : request.incoming();
+        if (incoming
+            .filter(record -> !SIGNATURES.mayStore(write.recordKey(), record))
+            .isPresent()) {
+          answer.accept(StorageResponse.of(SignatureCheck.NOT_SIGNED));
+          return;
+        }
         incoming.ifPresent(record -> store.write(write.recordKey(), record));
-        waitingForSync.add(() -> answer.accept(StorageResponse.of(Answer.Done.INSTANCE)));
+        StorageResponse done =
+            write.namespace().isVerified()
+                ? SignatureCheck.STORED
+                : StorageResponse.of(Answer.Done.INSTANCE);
+        waitingForSync.add(() -> answer.accept(done));
         scheduleSync();
       }
     }
@@ -201,7 +214,9 @@ final class SimulatedDatabase {
 
   /** Merges what was copied from other replicas, and answers once it is on disk. */
   void load(List<Copied> records) {
-    records.forEach(copied -> store.write(copied.key(), copied.record()));
+    records.stream()
+        .filter(copied -> SIGNATURES.mayStore(copied.key(), copied.record()))
+        .forEach(copied -> store.write(copied.key(), copied.record()));
     sync();
   }
 

@@ -152,6 +152,7 @@ final class SimulatedMigrations {
   }
 
   private List<SimulatedDatabase.Copied> export(int source, ShardSet shards) {
+    world.liar.filter(liar -> liar.slot == source).ifPresent(LyingOperator::tamperWithDatabase);
     return databaseOf(source).export(key -> shards.contains(ShardId.of(key.key())));
   }
 

@@ -2,6 +2,7 @@ package network.wcn.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** The simulated network of one run: its processes, links, clocks and contract. */
@@ -24,6 +25,9 @@ final class World {
   /** Whether some clients call replicas themselves, routes are cut, and calls are forwarded. */
   final boolean hasDirectCalls;
 
+  /** Present in a network with verified namespaces. */
+  final Optional<LyingOperator> liar;
+
   /** Whether an operator makes one of the {@link Mistakes} at last. */
   final boolean endsWithMistake;
 
@@ -40,11 +44,17 @@ final class World {
   private boolean readsAskAll;
 
   World(long seed, SimulationSettings settings) {
+    this(seed, settings, /* hasLiar= */ false);
+  }
+
+  World(long seed, SimulationSettings settings, boolean hasLiar) {
     this.settings = settings;
     this.random = new SplittableRandom(seed);
     this.routeRandom = new SplittableRandom(~seed);
     this.hasDirectCalls = routeRandom.nextInt(100) < settings.directPercent();
-    this.traits = Scenario.draw(random.split(), settings);
+    Scenario drawn = Scenario.draw(random.split(), settings);
+    this.traits = hasLiar ? drawn.besideLiar() : drawn;
+    this.liar = hasLiar ? Optional.of(new LyingOperator(this, random.split())) : Optional.empty();
     this.endsWithMistake =
         Math.floorMod(seed, 100) < settings.mistakePercent() && !traits.isMixed();
     this.clocks = new Clocks(queue, random.split());

@@ -31,6 +31,6 @@ class SeededBugsIT {
     if (noticed.seed() != bug.seed()) {
       System.out.printf("%s: put this seed into SeededBugs, to save the search%n", bug);
     }
-    assertDoesNotThrow(() -> Simulation.run(noticed.seed(), bug.settings()), "without the mistake");
+    assertDoesNotThrow(() -> bug.runWithoutIt(noticed.seed()), "without the mistake");
   }
 }

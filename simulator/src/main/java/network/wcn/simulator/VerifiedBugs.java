@@ -1,0 +1,68 @@
+package network.wcn.simulator;
+
+import java.util.List;
+
+/** Lists the {@link SeededBugs} in the rules of verified namespaces, which only a liar shows. */
+final class VerifiedBugs {
+  static final List<SeededBug> ALL =
+      List.of(
+          bug("threeAreAQuorumBesideALiar", 1, "ReplicaTally", "QUORUM = 4;", "QUORUM = 3;"),
+          bug(
+              "clientsCheckNoSignature",
+              0,
+              "NamespaceOwner",
+              "shown.value(), signatures)",
+              "shown.value(), (_, _, _) -> true)"),
+          bug(
+              "databasesCheckNoSignature",
+              0,
+              "SignatureCheck",
+              "!key.namespace().isVerified()",
+              "true"),
+          bug(
+              "anyKeyMaySign",
+              0,
+              "SignedRecord",
+              "Namespace.verifiedOfKey(publicKey).equals(key.namespace())",
+              "true"),
+          bug("versionsAreNotSigned", 0, "SignedRecord", ".putLong(version.micros())", ""),
+          bug(
+              "verifiedReadsWriteNothingBack",
+              0,
+              "VerifiedCoordination",
+              "writes.add(next.get());",
+              ""),
+          bug(
+              "signedRecordsGoWhenTheyExpire",
+              0,
+              "SignedRecord",
+              "envelope, keptUntil(version), version)",
+              "envelope, new Expiration(Math.max(content.expiration().unixSeconds(), version.unixSeconds() + 86_400)), version)"),
+          bug(
+              "oneReplicaEndsAMap",
+              0,
+              "QuorumRead",
+              "replicas.isQuorum(listers(candidate))",
+              "replicas.isQuorum(listedUntil.keySet())"),
+          bug(
+              "theNewReplicasHaveNoSay",
+              0,
+              "ReplicaTally",
+              "operation, nowUnixNanos);",
+              "operation, nowUnixNanos).primary();"),
+          bug(
+              "aJoinerBelievesOneSource",
+              0,
+              "ShardTransfer",
+              "purpose, majority() - 1)",
+              "purpose, 0)"),
+          bug("oneNodeTellsTheView", 0, "ViewVote", "Math.max(MIN_VOTES, voters / 2 + 1)", "1"),
+          bug("oneNodeTellsTheTime", 0, "AgreedClock", "MIN_OPERATORS = 3;", "MIN_OPERATORS = 1;"));
+
+  private VerifiedBugs() {}
+
+  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
+    return new SeededBug(
+        name, seed, file, line, broken, VerifiedSimulation.SETTINGS, /* hasLiar= */ true);
+  }
+}

@@ -1,0 +1,151 @@
+package network.wcn.simulator;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
+
+/**
+ * Simulates a verified namespace in a network with a {@link LyingOperator}, beside the usual faults
+ * and migrations of the others. Every answer is checked. Whenever the other faults have ended,
+ * every operation has to succeed, and three honest replicas have to hold what was acknowledged.
+ *
+ * <p>Between the rounds all clocks leap ahead, by up to 40 days, and databases forget what they
+ * may.
+ */
+public final class VerifiedSimulation {
+  /** Few clients and keys: the liar makes each operation count. */
+  public static final SimulationSettings SETTINGS =
+      new SimulationSettings(7, 4, 2, 5, 5, 2, 3, 9, 5, 30, 0, 0, 0);
+
+  private static final int ROUNDS = 3;
+  private static final int MIN_HONEST_HOLDERS = 3;
+  private static final long DAY_SECONDS = 86_400;
+
+  private final World world;
+  private final LyingOperator liar;
+  private final SplittableRandom random;
+  private final VerifiedWorkload workload;
+  private final SimulatedOwner owner;
+  private final Faults faults;
+
+  private VerifiedSimulation(long seed, SimulationSettings settings) {
+    this.world = new World(seed, settings, /* hasLiar= */ true);
+    this.liar = world.liar.orElseThrow();
+    this.random = world.splitRandom();
+    this.workload = new VerifiedWorkload(world, liar);
+    this.owner = new SimulatedOwner(world);
+    this.faults = new Faults(world);
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    return new VerifiedSimulation(seed, settings).run();
+  }
+
+  private SimulationReport run() {
+    new SimulatedAntiEntropy(world).begin();
+    for (int round = 0; round < ROUNDS; round++) {
+      work();
+      heal();
+      requireHolders();
+      rest();
+      liar.workFor(World.SECOND);
+      pass(World.SECOND);
+      workload.requireService();
+      workload.finish();
+    }
+    return workload.report();
+  }
+
+  private void work() {
+    long length = world.settings.faultSeconds() * World.SECOND / ROUNDS;
+    owner.workFor(length);
+    // Joiners copy about ten seconds after a migration began.
+    pass(owner.headStartNanos() + (random.nextBoolean() ? 0 : 5 * World.SECOND));
+    workload.workFor(length);
+    liar.workFor(length);
+    faults.workFor(length);
+    pass(length);
+    workload.finish();
+  }
+
+  private void heal() {
+    pass(Recovery.SETTLING_NANOS / 3);
+    faults.heal();
+    pass(Recovery.SETTLING_NANOS);
+    boolean awaitsMigration = random.nextInt(4) > 0;
+    for (int waits = 0;
+        isRefilling() || (awaitsMigration && world.chain.view().migration().isRunning());
+        waits++) {
+      if (waits == Recovery.MAX_REFILL_WAITS) {
+        throw new SimulationException(
+            Promise.LIARS_STOP_NOTHING, "a refill or migration does not end");
+      }
+      pass(Recovery.SETTLING_NANOS);
+    }
+  }
+
+  private boolean isRefilling() {
+    return world.operators.stream().anyMatch(operator -> operator.database.lacks(ShardSet.ALL));
+  }
+
+  /** A disk that breaks may take a write with it that its refill is too early for. */
+  private void requireHolders() {
+    int required = MIN_HONEST_HOLDERS - (world.traits.breaksDisks() ? 1 : 0);
+    Keyspace keyspace = world.chain.keyspacesInUse().getFirst();
+    for (RecordKey key : workload.keys) {
+      Optional<RecordVersion> floor = workload.history.floorVersion(key);
+      List<Integer> holders =
+          keyspace.replicas(ShardId.of(key.key())).slots().stream()
+              .filter(slot -> slot != liar.slot && holds(slot, key, floor))
+              .toList();
+      if (holders.size() < required) {
+        throw new SimulationException(
+            Promise.WRITES_LAST, "only %s hold %s of %s".formatted(holders, floor, key));
+      }
+    }
+  }
+
+  private boolean holds(int slot, RecordKey key, Optional<RecordVersion> floor) {
+    RecordVersion held =
+        world
+            .operator(slot)
+            .database
+            .store
+            .readHeader(key)
+            .map(RecordHeader::version)
+            .orElse(RecordVersion.NONE);
+    return floor.filter(version -> version.isAfter(held)).isEmpty();
+  }
+
+  /** Some hours really pass, so that replicas are compared. */
+  private void rest() {
+    liar.tamperWithDatabase();
+    if (random.nextInt(4) == 0) {
+      long nanos = random.nextLong(world.settings.maxPauseHours() * 3_600L) * World.SECOND;
+      world.restFor(nanos);
+      pass(nanos);
+    }
+    long seconds =
+        switch (random.nextInt(4)) {
+          case 0 -> 0;
+          case 1 -> random.nextLong(3 * DAY_SECONDS);
+          case 2 -> random.nextLong(40 * DAY_SECONDS);
+          default -> TimeToLive.MAX.toSeconds() - random.nextLong(60);
+        };
+    world.clocks.leap(seconds * World.SECOND);
+    world.nodes().forEach(SimulatedNode::sampleClocks);
+    world.operators.forEach(operator -> operator.database.compact());
+  }
+
+  private void pass(long nanos) {
+    world.queue.runUntil(world.nowNanos() + nanos, () -> {});
+  }
+}
