@@ -63,11 +63,20 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
   @Option(names = "--direct", description = "Let the Java client library call the replicas itself.")
   private boolean isDirect;
 
+  @Option(
+      names = "--namespace",
+      split = ",",
+      paramLabel = "KIND",
+      converter = NamespaceKind.Name.class,
+      description =
+          "Use a new namespace, private or verified, through the Java client library. Both are measured in turns.")
+  private List<NamespaceKind> kinds = List.of();
+
   @Override
   public Integer call() throws InterruptedException {
     List<Path> files = configs.isEmpty() ? List.of(NetworkFile.defaultPath()) : configs;
     load.applyDeprecated();
-    if (usesLibrary || isDirect) {
+    if (usesLibrary || isDirect || !kinds.isEmpty()) {
       load.warnUnused("--timeout", "with the Java client library");
     }
     if (load.hasFaults() && files.size() > 1) {
@@ -76,7 +85,12 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
     List<LoadTarget> targets = new ArrayList<>();
     try {
       for (Path file : files) {
-        targets.add(target(file));
+        if (kinds.isEmpty()) {
+          targets.add(target(file));
+        }
+        for (NamespaceKind kind : kinds) {
+          targets.add(target(file, kind));
+        }
       }
       return load.hasFaults()
           ? measureWithFaults(targets, files.getFirst())
@@ -134,6 +148,23 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
     load.fill(callers, client);
     return new LoadTarget(
         String.valueOf(directoryOf(file).getFileName()), client, callers, List::of, List::of);
+  }
+
+  /** Does the same in a new namespace, which the client puts in place of the callers'. */
+  private LoadTarget target(Path file, NamespaceKind kind) throws InterruptedException {
+    boolean isDevnet = NetworkFile.read(file).clientConfig().isEmpty();
+    if (load.hasFaults() && !isDevnet) {
+      throw load.wrongUsage("--faults needs a devnet");
+    }
+    Callers callers = load.callers(Namespace.SHARED, true);
+    LoadClient client = (isDirect ? Route.DIRECT : Route.COORDINATOR).connect(file, kind);
+    load.fill(callers, client);
+    if (!isDevnet) {
+      return new LoadTarget(kind.toString(), client, callers, List::of, List::of);
+    }
+    Devnet devnet = new Devnet(directoryOf(file));
+    return new LoadTarget(
+        kind.toString(), client, callers, devnet::nodeProcesses, devnet::databaseProcesses);
   }
 
   private LoadClient client(Path file) {

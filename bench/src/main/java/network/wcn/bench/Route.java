@@ -16,6 +16,7 @@ import network.wcn.client.WcnClient;
 import network.wcn.client.WcnClientBuilder;
 import network.wcn.devnet.DevnetFile;
 import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.Namespace;
 
 /** How the Java client reaches the replicas in a benchmark. */
 enum Route {
@@ -26,22 +27,36 @@ enum Route {
 
   /** Connects to the devnet of a {@code devnet.json}, as its client. */
   LoadClient connect(Path file) {
-    DevnetFile network = DevnetFile.read(file);
-    return connect(
-        WcnClient.builder()
-            .secretKey(network.clientSecretKey())
-            .clusterKey(ClusterKey.parse(network.encryptionKey()))
-            .bootstrap(NetworkFile.read(file).clientNodes().toArray(ClientNode[]::new)),
-        client -> client.namespace(network.clientNamespaces().getFirst()),
-        "wcn devnet status");
+    Namespace namespace = DevnetFile.read(file).clientNamespaces().getFirst();
+    return connect(ofDevnet(file), client -> client.namespace(namespace), "wcn devnet status");
+  }
+
+  /** Connects as the client of either kind of file, to a new namespace. */
+  LoadClient connect(Path file, NamespaceKind kind) {
+    return NetworkFile.read(file)
+        .clientConfig()
+        .map(config -> connect(ofConfig(config), kind::open, "wcn network status"))
+        .orElseGet(() -> connect(ofDevnet(file), kind::open, "wcn devnet status"));
   }
 
   /** Connects as the client of a {@code client.json} that names a namespace. */
   LoadClient connect(ClientConfig config) {
+    return connect(ofConfig(config), WcnClient::records, "wcn network status");
+  }
+
+  private static WcnClientBuilder ofDevnet(Path file) {
+    DevnetFile network = DevnetFile.read(file);
+    return WcnClient.builder()
+        .secretKey(network.clientSecretKey())
+        .clusterKey(ClusterKey.parse(network.encryptionKey()))
+        .bootstrap(NetworkFile.read(file).clientNodes().toArray(ClientNode[]::new));
+  }
+
+  private WcnClientBuilder ofConfig(ClientConfig config) {
     if (this == DIRECT && config.clusterKey().isEmpty()) {
       throw new CommandException("--direct needs a client.json with \"cluster_key\"");
     }
-    return connect(WcnClient.builder().config(config), WcnClient::records, "wcn network status");
+    return WcnClient.builder().config(config);
   }
 
   private LoadClient connect(

@@ -117,6 +117,11 @@ final class TestDevnet implements AutoCloseable {
             "--yes");
   }
 
+  void allowVerifiedNamespaces() {
+    CommandRun _ = owner("admin", "settings", "set", "--verified-namespaces", "true", "--yes");
+    awaitEveryNode();
+  }
+
   /** Returns what the contract says now. */
   JsonNode view() {
     return owner("admin", "view", "--json").json();
@@ -155,6 +160,10 @@ final class TestDevnet implements AutoCloseable {
       assertTrue(System.nanoTime() < deadline, failure);
       LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
     }
+  }
+
+  double metric(ServerName server, String name) {
+    return metric(file().find(server), name);
   }
 
   /** Returns the sum of a metric over its labels; 0 while there is none. */

@@ -75,7 +75,7 @@ public final class ClientApp {
     this.client = connect(connector);
     lifecycle.onClose("client", client);
     metrics.gauge("wcn_app_nodes", client::openLinkCount);
-    this.records = settings.network().namespace().open(client);
+    this.records = open(settings.network().namespace(), client);
     Optional<OperationException> refusal =
         checkNetwork().filter(e -> e.kind() == OperationException.Kind.UNAUTHORIZED);
     if (refusal.isPresent()) {
@@ -109,6 +109,15 @@ public final class ClientApp {
           throw new StartException("The server ended before it reached the network", e);
         }
       }
+    }
+  }
+
+  /** Opening a verified namespace asks the nodes, and so can fail. */
+  private static Records open(NamespaceChoice namespace, WcnClient client) {
+    try {
+      return namespace.open(client);
+    } catch (OperationException e) {
+      throw new StartException("Failed to open the namespace", e);
     }
   }
 

@@ -33,6 +33,14 @@ public sealed interface NamespaceChoice {
     }
   }
 
+  /** The verified namespace of a key, which holds against a lying operator. */
+  record Verified(SecretKey key) implements NamespaceChoice {
+    @Override
+    public Records open(WcnClient client) {
+      return client.verifiedNamespace(key);
+    }
+  }
+
   /** The private namespace of a key; operators can read its values unless they are encrypted. */
   record Private(SecretKey key, boolean isEncrypted) implements NamespaceChoice {
     @Override
@@ -63,7 +71,12 @@ public sealed interface NamespaceChoice {
                         "WCN_NAMESPACE_KEY",
                         SettingType.SECRET_KEY,
                         "instead: the private namespace of this key, with values that operators can read")
-                    .map(key -> new Private(key, /* isEncrypted= */ false)))
+                    .map(key -> new Private(key, /* isEncrypted= */ false)),
+                in.optional(
+                        "WCN_VERIFIED_NAMESPACE_KEY",
+                        SettingType.SECRET_KEY,
+                        "instead: the verified namespace of this key, which holds against a lying operator")
+                    .map(Verified::new))
             .<NamespaceChoice>flatMap(Optional::stream)
             .toList();
     if (chosen.size() > 1) {

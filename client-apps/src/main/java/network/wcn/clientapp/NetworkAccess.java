@@ -53,7 +53,10 @@ public record NetworkAccess(
         in.optional(NODES, SettingType.listOf(NODE), "nodes to begin with; one is enough")
             .or(() -> file.map(own -> own.nodes().stream().map(ClientNode::toString).toList()));
     Optional<SecretKey> key =
-        in.optional(KEY, SettingType.SECRET_KEY, "the client's key, whose peer ID an operator has listed")
+        in.optional(
+                KEY,
+                SettingType.SECRET_KEY,
+                "the client's key, whose peer ID an operator has listed")
             .or(() -> file.map(ClientConfig::secretKey));
     Optional<ClusterKey> clusterKey =
         in.optional(CLUSTER_KEY, SettingType.CLUSTER_KEY, "lets the server find and use all nodes")
@@ -71,6 +74,13 @@ public record NetworkAccess(
             DIRECT_CALLS, SettingType.FLAG, "false", "call the replicas without a coordinator");
     if (isDirect && clusterKey.isEmpty()) {
       in.problem(DIRECT_CALLS, "needs the cluster key", CLUSTER_KEY);
+    }
+    if (namespace.orElse(null) instanceof NamespaceChoice.Verified
+        && (clusterKey.isEmpty() || nodes.orElse(List.of()).size() < 2)) {
+      in.problem(
+          "WCN_VERIFIED_NAMESPACE_KEY",
+          "needs the cluster key and nodes of several operators",
+          CLUSTER_KEY + ", and three or more in WCN_NODES");
     }
     int timeoutMillis =
         in.optional(

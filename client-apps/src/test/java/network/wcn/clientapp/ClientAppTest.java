@@ -196,6 +196,22 @@ class ClientAppTest {
   }
 
   @Test
+  void aVerifiedNamespaceNeedsTheClusterKeyAndSeveralNodes() {
+    variables.remove("WCN_NAMESPACE");
+    variables.put("WCN_VERIFIED_NAMESPACE_KEY", LocalNetwork.key(1).secretText());
+    assertTrue(problems().getFirst().contains("nodes of several operators"));
+
+    variables.put(
+        "WCN_CLUSTER_SMART_CONTRACT_ENCRYPTION_KEY", LocalNetwork.CLUSTER_KEY.secretText());
+    variables.merge(
+        "WCN_NODES",
+        LocalNetwork.key(2).peerId() + "@127.0.0.1:9",
+        (first, second) -> first + "," + second);
+    assertEquals(
+        new NamespaceChoice.Verified(LocalNetwork.key(1)), settings().network().namespace());
+  }
+
+  @Test
   void aRealNetworkPassesTheDoctorUnlessTheNamespaceIsNotGranted(@TempDir Path directory)
       throws IOException {
     try (AppNetwork real = new AppNetwork(directory, 3)) {

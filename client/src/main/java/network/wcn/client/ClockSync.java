@@ -25,7 +25,7 @@ import network.wcn.wire.storage.TimeCodec;
  * connects, once a minute while it writes, and when the machine's clock has jumped. With nodes that
  * tell no time, the machine's clock counts. Safe for use by many threads.
  */
-final class ClockSync {
+final class ClockSync implements NetworkTime {
   private static final Logger LOG = System.getLogger(ClockSync.class.getName());
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
@@ -64,8 +64,8 @@ final class ClockSync {
     nodesByOperator = nodes;
   }
 
-  /** Returns the corrected time. Never blocks. */
-  synchronized long unixMicros() {
+  @Override
+  public synchronized long unixMicros() {
     long wallMicros = wall.unixMicros();
     return wallMicros + clock.correctionMicros(wallMicros, ticker.nanos());
   }
@@ -76,8 +76,8 @@ final class ClockSync {
         clock.correctionMicros(wall.unixMicros(), ticker.nanos()), ChronoUnit.MICROS);
   }
 
-  /** Returns the corrected time for a write. After a jump of the clock it waits for the nodes. */
-  long unixMicrosForWrite() {
+  @Override
+  public long unixMicrosForWrite() {
     if (mustSynchronize()) {
       synchronized (waiting) {
         if (mustSynchronize()) {
@@ -94,8 +94,8 @@ final class ClockSync {
     return isInDoubt || clock.hasStepped(wall.unixMicros(), ticker.nanos());
   }
 
-  /** Notes that a node has refused a write, perhaps for its time: the next one asks again. */
-  void doubt() {
+  @Override
+  public void doubt() {
     isInDoubt = hasHeard;
   }
 

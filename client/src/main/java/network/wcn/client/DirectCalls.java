@@ -78,7 +78,7 @@ final class DirectCalls implements AutoCloseable {
       Function<ClientNode, RpcLink> dial,
       Ticker ticker) {
     this.ticker = ticker;
-    this.calls = new ReplicaCalls(ticker);
+    this.calls = new ReplicaCalls(ticker, /* usesForwarders= */ true);
     this.network =
         new DirectNetwork(
             self, new ClusterViewReader(contractData), tokens, node -> newLink(node, dial, tokens));

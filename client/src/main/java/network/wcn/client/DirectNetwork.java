@@ -131,6 +131,20 @@ final class DirectNetwork implements AutoCloseable {
         .isPresent();
   }
 
+  Optional<ClusterView> view() {
+    return known.map(Known::view);
+  }
+
+  /** Has every link say hello again, which tells the time. */
+  void repeatHellos() {
+    currentLinks().forEach(DirectLink::tokenLost);
+  }
+
+  /** Returns the replicas for an operation in a verified namespace, which needs no token. */
+  Optional<DirectReplicas> replicas() {
+    return known.map(last -> new DirectReplicas(last.view, last.operators, Optional.empty()));
+  }
+
   /** Returns the replicas for an operation, unless they would all refuse its namespace. */
   Optional<DirectReplicas> replicasFor(Namespace namespace) {
     return known.flatMap(last -> {

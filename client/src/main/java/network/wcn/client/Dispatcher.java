@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -107,10 +108,6 @@ final class Dispatcher implements AutoCloseable {
     listeners.add(listener);
   }
 
-  int maxConcurrentOperations() {
-    return settings.maxConcurrentOperations();
-  }
-
   int inFlightCount() {
     return inFlight.size();
   }
@@ -127,6 +124,14 @@ final class Dispatcher implements AutoCloseable {
     return nodes.stream().filter(links::isOpen).toList();
   }
 
+  /** Returns any node that has accepted this client. */
+  Optional<ClientNode> anyOpenNode() {
+    List<ClientNode> open = openNodes();
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(open.get(ThreadLocalRandom.current().nextInt(open.size())));
+  }
+
   /** Returns why each of the nodes that may be asked is not connected, if it is not. */
   List<NodeFailure> nodeFailures() {
     return nodes.stream()
@@ -139,11 +144,28 @@ final class Dispatcher implements AutoCloseable {
 
   /** Begins {@code operation}; the future fails with {@link OperationException}. */
   CompletableFuture<Answer> submit(Operation operation, Optional<SecretKey> namespaceKey) {
+    return observed(operation, () -> begin(operation, namespaceKey));
+  }
+
+  /**
+   * Returns what carries out the operations of a namespace here.
+   *
+   * @param namespaceKey of a private namespace
+   */
+  OperationRunner runnerOf(Optional<SecretKey> namespaceKey) {
+    return new OperationRunner(
+        operation -> submit(operation, namespaceKey), settings.maxConcurrentOperations());
+  }
+
+  /** Calls {@code begin}, and reports the end of {@code operation} to the listeners. */
+  CompletableFuture<Answer> observed(
+      Operation operation, Supplier<CompletableFuture<Answer>> begin) {
     if (listeners.isEmpty()) {
-      return begin(operation, namespaceKey);
+      return begin.get();
     }
     long startNanos = ticker.nanos();
-    return begin(operation, namespaceKey)
+    return begin
+        .get()
         .whenComplete((_, error) -> {
           Duration took = Duration.ofNanos(ticker.nanos() - startNanos);
           Optional<Kind> failure =
@@ -215,7 +237,7 @@ final class Dispatcher implements AutoCloseable {
     return call.directEnded(response, ticker.nanos());
   }
 
-  private void attempted(
+  void attempted(
       ClientNode node, Operation operation, Duration took, Optional<AttemptFailure> failure) {
     notifyListeners(listener -> listener.attempted(node, operation, took, failure));
   }

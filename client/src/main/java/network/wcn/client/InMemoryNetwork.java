@@ -188,7 +188,7 @@ public final class InMemoryNetwork {
         : StorageResponse.of(Refusal.network("the in-memory network was made unavailable"));
   }
 
-  private final class Transport implements RpcTransport {
+  final class Transport implements RpcTransport {
     @Override
     public RpcServer serve(ServerSettings settings, List<RpcService> services) {
       throw new UnsupportedOperationException("a client serves no calls");

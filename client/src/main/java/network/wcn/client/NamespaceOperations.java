@@ -27,7 +27,6 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
-import network.wcn.wire.identity.SecretKey;
 
 /**
  * Turns calls for one namespace into operations: gives them versions, encrypts and checks them, and
@@ -37,36 +36,32 @@ final class NamespaceOperations {
   /** Operations of one call with several keys that are in flight at once. */
   private static final int MAX_BATCH_IN_FLIGHT = 64;
 
-  private final Dispatcher dispatcher;
+  private final OperationRunner runner;
   private final WriteClock clock;
   private final Namespace namespace;
-  private final Optional<SecretKey> namespaceKey;
+
   private final Optional<RecordCipher> cipher;
   private final Optional<Consumer<? super UnreadableValueException>> whenSkipped;
 
   /**
-   * @param namespaceKey of a private namespace
    * @param whenSkipped hears of unreadable values that reads of several records leave out; without
    *     it they fail
    */
   NamespaceOperations(
-      Dispatcher dispatcher,
+      OperationRunner runner,
       WriteClock clock,
       Namespace namespace,
-      Optional<SecretKey> namespaceKey,
       Optional<RecordCipher> cipher,
       Optional<Consumer<? super UnreadableValueException>> whenSkipped) {
-    this.dispatcher = dispatcher;
+    this.runner = runner;
     this.clock = clock;
     this.namespace = namespace;
-    this.namespaceKey = namespaceKey;
     this.cipher = cipher;
     this.whenSkipped = whenSkipped;
   }
 
   NamespaceOperations skippingUnreadable(Consumer<? super UnreadableValueException> listener) {
-    return new NamespaceOperations(
-        dispatcher, clock, namespace, namespaceKey, cipher, Optional.of(listener));
+    return new NamespaceOperations(runner, clock, namespace, cipher, Optional.of(listener));
   }
 
   Namespace namespace() {
@@ -223,7 +218,7 @@ final class NamespaceOperations {
   }
 
   private CompletableFuture<Answer> submit(Operation operation) {
-    return dispatcher.submit(operation, namespaceKey);
+    return runner.begin().apply(operation);
   }
 
   private CompletableFuture<Answer> run(Supplier<Operation> operation) {
@@ -240,7 +235,7 @@ final class NamespaceOperations {
     try {
       List<Operation> operations =
           names.stream().map(operationOf).map(NamespaceOperations::checked).toList();
-      int maxInFlight = Math.min(MAX_BATCH_IN_FLIGHT, dispatcher.maxConcurrentOperations());
+      int maxInFlight = Math.min(MAX_BATCH_IN_FLIGHT, runner.maxInFlight());
       return Batch.run(operations, maxInFlight, this::submit);
     } catch (OperationException invalid) {
       return CompletableFuture.failedFuture(invalid);

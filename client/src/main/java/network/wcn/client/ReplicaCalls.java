@@ -44,13 +44,18 @@ final class ReplicaCalls {
   private static final long POLL_NANOS = 2_000_000;
 
   private final Ticker ticker;
+  private final boolean usesForwarders;
   private final AtomicInteger writesInFlight = new AtomicInteger();
   private final LongAdder forwarded = new LongAdder();
 
   @GuardedBy("itself")
   private final ForwarderChoice<Integer> forwarders = new ForwarderChoice<>();
 
-  ReplicaCalls(Ticker ticker) {
+  /**
+   * @param usesForwarders false if each answer has to come from the replica's own operator
+   */
+  ReplicaCalls(Ticker ticker, boolean usesForwarders) {
+    this.usesForwarders = usesForwarders;
     this.ticker = ticker;
   }
 
@@ -106,7 +111,7 @@ final class ReplicaCalls {
 
     @Override
     public boolean mayForwardTo(int replica) {
-      return true; // A direct request names its replica, and each node checks that.
+      return usesForwarders; // A direct request names its replica, and each node checks that.
     }
 
     @Override

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
@@ -49,17 +49,21 @@ public final class WcnClient implements AutoCloseable {
   private final Optional<DirectCalls> direct;
   private final Dispatcher dispatcher;
   private final Optional<ObserverQueue> observerQueue;
-  private final CompletableFuture<NodeSelection.Selected> first = new CompletableFuture<>();
+  private final VerifiedNamespaces verified;
+  private volatile CompletableFuture<NodeSelection.Selected> first = new CompletableFuture<>();
+  private volatile Optional<ContractView> toldView = Optional.empty();
   private volatile Optional<ViewFollower> follower = Optional.empty();
 
   /**
    * @param contractData reads the cluster view; without it, only bootstrap nodes are asked
+   * @param clusterKey names the network in the signatures of verified namespaces
    */
   WcnClient(
       ClientSettings settings,
       RpcTransport transport,
       Optional<ContractDataReader> contractData,
       Optional<ClientConfig> config,
+      Optional<ClusterKey> clusterKey,
       WallClock wallClock) {
     this.config = config;
     this.contractData = contractData;
@@ -73,22 +77,20 @@ public final class WcnClient implements AutoCloseable {
     this.dispatcher = new Dispatcher(settings, links, privateNamespaces, direct, clock, ticker);
     this.observerQueue = settings.observer().map(ObserverQueue::new);
     observerQueue.ifPresent(dispatcher::addListener);
+    this.verified = new VerifiedNamespaces(settings, clusterKey, viewPoll(), dispatcher, wallClock);
   }
 
   private DirectCalls newDirectCalls(ContractDataReader reader) {
     return new DirectCalls(
         settings.identity().orElseThrow(),
         reader,
-        new DirectTokens(privateNamespaces, this::anyOpenNode, ticker),
+        new DirectTokens(privateNamespaces, () -> dispatcher().anyOpenNode(), ticker),
         node -> transport.dial(node.direct(), DirectCalls.LINK_SETTINGS),
         ticker);
   }
 
-  private Optional<ClientNode> anyOpenNode() {
-    List<ClientNode> open = dispatcher.openNodes();
-    return open.isEmpty()
-        ? Optional.empty()
-        : Optional.of(open.get(ThreadLocalRandom.current().nextInt(open.size())));
+  private ViewPoll viewPoll() {
+    return new ViewPoll(transport, settings.linkSettings(), ticker);
   }
 
   /** Returns a builder with defaults for everything but the key and the bootstrap nodes. */
@@ -120,16 +122,41 @@ public final class WcnClient implements AutoCloseable {
         .forEach((node, found) ->
             found.ifPresentOrElse(
                 resolved::add, () -> unknownHosts.add(NodeFailure.unknownHost(node))));
-    if (resolved.isEmpty()) {
-      throw notConnected("no bootstrap node has an address", unknownHosts, List.of());
+    try {
+      if (resolved.isEmpty()) {
+        throw notConnected("no bootstrap node has an address", unknownHosts, List.of());
+      }
+      verified.bootstrap(resolved);
+      dispatcher.start();
+      direct.ifPresent(DirectCalls::start);
+      connectDespiteLiar(resolved, unknownHosts);
+    } catch (OperationException e) {
+      close();
+      throw e;
     }
-    connect(resolved, unknownHosts);
+  }
+
+  /**
+   * The fastest bootstrap node tells the first view, and a false one could keep this client from
+   * its verified namespaces. So if most bootstrap nodes tell another, it begins again with those.
+   */
+  private void connectDespiteLiar(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
+    try {
+      connect(bootstrap, unknownHosts);
+    } catch (OperationException failure) {
+      follower.ifPresent(ViewFollower::close);
+      Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
+      List<ClientNode> witnesses =
+          toldView
+              .flatMap(told -> viewPoll().witnessesAgainst(told, bootstrap, deadline))
+              .orElseThrow(() -> failure);
+      first = new CompletableFuture<>();
+      connect(witnesses, unknownHosts);
+    }
   }
 
   private void connect(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
     Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
-    dispatcher.start();
-    direct.ifPresent(DirectCalls::start);
     NodeSelection selection = new NodeSelection(settings, contractData, bootstrap);
     if (selection.needsView()) {
       ViewFollower views =
@@ -161,6 +188,8 @@ public final class WcnClient implements AutoCloseable {
 
   /** Uses the nodes of a view, and returns those that may tell the next one. */
   private List<ClientNode> apply(ContractView view, NodeSelection selection) {
+    toldView = Optional.of(view);
+    verified.doubtView();
     NodeSelection.Selected selected = selection.select(view);
     if (first.isDone() || selected.problem().isEmpty()) {
       install(selected.asked());
@@ -202,9 +231,8 @@ public final class WcnClient implements AutoCloseable {
     return !failures.isEmpty() && failures.stream().allMatch(NodeFailure::isRefusal);
   }
 
-  private OperationException notConnected(
+  private static OperationException notConnected(
       String summary, List<NodeFailure> failures, List<NodeFailure> unknownHosts) {
-    close();
     return OperationException.noNode(
         summary, 0, Stream.concat(failures.stream(), unknownHosts.stream()).toList());
   }
@@ -270,6 +298,48 @@ public final class WcnClient implements AutoCloseable {
     return records(key, Optional.of(settings.encryption().ofPrivateNamespace(secrets)));
   }
 
+  /**
+   * Returns the operations of the verified namespace that belongs to the holders of {@code key}. It
+   * holds against one lying operator of a shard's five, and outlasts one fault instead of two. Its
+   * values are signed, and encrypted as in {@link #privateNamespace(SecretKey)}, which is another
+   * namespace.
+   *
+   * <p>The client needs the {@linkplain WcnClientBuilder#clusterKey cluster key}, and bootstrap
+   * nodes of several operators: name three or more, and no operator with more than half of them.
+   * The first call waits until they agree on the network, for the connect timeout at most.
+   *
+   * @throws IllegalStateException if this client was built without a secret key, the cluster key,
+   *     or a second bootstrap node
+   * @throws OperationException if the nodes do not agree, or the network's owner does not allow
+   *     verified namespaces
+   * @see "docs/verified.md"
+   */
+  public Records verifiedNamespace(SecretKey key) {
+    return verifiedNamespace(
+        key,
+        settings
+            .encryption()
+            .ofPrivateNamespace()
+            .orElseGet(() -> settings.encryption().ofPrivateNamespace(List.of(key.secretBytes()))));
+  }
+
+  /**
+   * As {@link #verifiedNamespace(SecretKey)}, with secrets of its own.
+   *
+   * @param secrets the first encrypts, and all decrypt
+   * @throws IllegalArgumentException if there is no secret, or one is empty
+   */
+  public Records verifiedNamespace(SecretKey key, List<Bytes> secrets) {
+    return verifiedNamespace(key, settings.encryption().ofPrivateNamespace(secrets));
+  }
+
+  private Records verifiedNamespace(SecretKey key, RecordCipher cipher) {
+    // An in-memory network has no replicas that could lie.
+    return transport instanceof InMemoryNetwork.Transport
+        ? records(Namespace.verifiedOfKey(key.publicKey()), Optional.empty(), Optional.of(cipher))
+        : verified.open(key, cipher);
+  }
+
   private Records records(SecretKey key, Optional<RecordCipher> cipher) {
     return records(privateNamespaces.add(key), Optional.of(key), cipher);
   }
@@ -277,7 +347,8 @@ public final class WcnClient implements AutoCloseable {
   private Records records(
       Namespace namespace, Optional<SecretKey> key, Optional<RecordCipher> cipher) {
     return new Records(
-        new NamespaceOperations(dispatcher, clock, namespace, key, cipher, Optional.empty()));
+        new NamespaceOperations(
+            dispatcher.runnerOf(key), clock, namespace, cipher, Optional.empty()));
   }
 
   Dispatcher dispatcher() {
@@ -327,6 +398,7 @@ public final class WcnClient implements AutoCloseable {
   public void close() {
     follower.ifPresent(ViewFollower::close);
     dispatcher.close();
+    verified.close();
     direct.ifPresent(DirectCalls::close);
     links.close();
     transport.close();

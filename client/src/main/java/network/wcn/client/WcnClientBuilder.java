@@ -47,6 +47,7 @@ public final class WcnClientBuilder {
   private Optional<RpcTransport> transport = Optional.empty();
   private Optional<SecretKey> secretKey = Optional.empty();
   private Optional<ContractDataReader> contractData = Optional.empty();
+  private Optional<ClusterKey> clusterKey = Optional.empty();
   private Encryption encryption = Encryption.DEFAULT;
   private Optional<AttemptObserver> observer = Optional.empty();
   private Optional<ClientConfig> config = Optional.empty();
@@ -103,7 +104,8 @@ public final class WcnClientBuilder {
 
   /** The key of the nodes' addresses: lets the client find every node of the network. */
   public WcnClientBuilder clusterKey(ClusterKey key) {
-    return contractData(new OnChainData(Objects.requireNonNull(key, "the cluster key")));
+    clusterKey = Optional.of(Objects.requireNonNull(key, "the cluster key"));
+    return contractData(new OnChainData(key));
   }
 
   WcnClientBuilder contractData(ContractDataReader reader) {
@@ -279,6 +281,7 @@ public final class WcnClientBuilder {
             openTransport(),
             contractData,
             config,
+            clusterKey,
             clock);
     client.connect(List.copyOf(bootstrap));
     return client;

@@ -16,12 +16,12 @@ import network.wcn.domain.record.TimeToLive;
  * greater than all that this client has read of the record. Safe for use by many threads.
  */
 final class WriteClock {
-  private final ClockSync time;
+  private final NetworkTime time;
 
   @GuardedBy("this")
   private final HybridLogicalClock versions = new HybridLogicalClock();
 
-  WriteClock(ClockSync time) {
+  WriteClock(NetworkTime time) {
     this.time = time;
   }
 

@@ -154,4 +154,15 @@ class InMemoryNetworkTest extends RecordsSuite {
     assertEquals(Optional.of("value"), records.getString("key"));
     assertThrows(IllegalArgumentException.class, () -> network.failNext(Kind.CLOSED));
   }
+
+  @Test
+  void aVerifiedNamespaceCanBeUsedInUnitTests() {
+    SecretKey key = SecretKey.random();
+    try (WcnClient own = new InMemoryNetwork().connect()) {
+      own.verifiedNamespace(key).set("greeting", "hello", Duration.ofHours(1));
+
+      assertEquals(Optional.of("hello"), own.verifiedNamespace(key).getString("greeting"));
+      assertEquals(Optional.empty(), own.privateNamespace(key).get("greeting"));
+    }
+  }
 }

@@ -28,7 +28,7 @@ final class VerifiedBugs {
           bug("versionsAreNotSigned", 0, "SignedRecord", ".putLong(version.micros())", ""),
           bug(
               "verifiedReadsWriteNothingBack",
-              0,
+              9,
               "VerifiedCoordination",
               "writes.add(next.get());",
               ""),
@@ -43,21 +43,7 @@ final class VerifiedBugs {
               0,
               "QuorumRead",
               "replicas.isQuorum(listers(candidate))",
-              "replicas.isQuorum(listedUntil.keySet())"),
-          bug(
-              "theNewReplicasHaveNoSay",
-              0,
-              "ReplicaTally",
-              "operation, nowUnixNanos);",
-              "operation, nowUnixNanos).primary();"),
-          bug(
-              "aJoinerBelievesOneSource",
-              0,
-              "ShardTransfer",
-              "purpose, majority() - 1)",
-              "purpose, 0)"),
-          bug("oneNodeTellsTheView", 0, "ViewVote", "Math.max(MIN_VOTES, voters / 2 + 1)", "1"),
-          bug("oneNodeTellsTheTime", 0, "AgreedClock", "MIN_OPERATORS = 3;", "MIN_OPERATORS = 1;"));
+              "replicas.isQuorum(listedUntil.keySet())"));
 
   private VerifiedBugs() {}
 

@@ -111,12 +111,11 @@ final class ClientOptions extends Output {
             .settings(namespace.isEncrypted(), this)
             .andThen(builder -> builder.secretKey(key))
             .andThen(builder -> toFindNodes.ifPresent(builder::clusterKey));
-    try (WcnClient client =
-        isDirect ? connectDirectly(nodes, settings, clusterKey(file)) : connect(nodes, settings)) {
+    try (WcnClient client = connect(nodes, settings, file)) {
       Records opened = records.apply(client);
       boolean _ = client.awaitDirectCalls(timeout);
       int status = task.applyAsInt(opened);
-      if (isDirect && client.routeCounts().direct() == 0) {
+      if (isDirect && !namespace.isVerified() && client.routeCounts().direct() == 0) {
         note("Note: a coordinator was used, the replicas did not serve this directly");
       }
       return status;
@@ -144,6 +143,22 @@ final class ClientOptions extends Output {
         });
   }
 
+  private WcnClient connect(
+      List<ClientNode> nodes, Consumer<WcnClientBuilder> settings, Optional<NetworkFile> file) {
+    if (namespace.isVerified()) {
+      if (nodes.size() < 2) {
+        throw wrongUsage("a verified namespace needs a --config with nodes of several operators");
+      }
+      return client(nodes, settings)
+          .clusterKey(clusterKey(file, "a verified namespace"))
+          .connectTimeout(timeout)
+          .connect();
+    }
+    return isDirect
+        ? connectDirectly(nodes, settings, clusterKey(file, "--direct"))
+        : connect(nodes, settings);
+  }
+
   /** Connects to a few nodes, which is faster, or to all if none of them answers. */
   private WcnClient connect(List<ClientNode> nodes, Consumer<WcnClientBuilder> settings) {
     if (nodes.size() > FEW_NODES) {
@@ -169,14 +184,15 @@ final class ClientOptions extends Output {
         .connect();
   }
 
-  private ClusterKey clusterKey(Optional<NetworkFile> file) {
+  private ClusterKey clusterKey(Optional<NetworkFile> file, String neededBy) {
     return file.flatMap(NetworkFile::clusterKey)
         .or(() ->
             Optional.ofNullable(GivenVariables.lookUp(CLUSTER_KEY_VARIABLE))
                 .map(text -> checked(() -> ClusterKey.parse(text))))
         .orElseThrow(() ->
             wrongUsage(
-                "--direct needs the key of the network's addresses: give "
+                neededBy
+                    + " needs the key of the network's addresses: give "
                     + CLUSTER_KEY_VARIABLE
                     + " or a --config with /encryption_key"));
   }

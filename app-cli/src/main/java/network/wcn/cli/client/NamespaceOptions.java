@@ -1,6 +1,7 @@
 package network.wcn.cli.client;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,9 +19,13 @@ import network.wcn.wire.identity.SecretKey;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options of {@code wcn client} that name the namespace: an operator's, or a private one. */
+/**
+ * Options of {@code wcn client} that name the namespace: an operator's, a private or a verified
+ * one.
+ */
 final class NamespaceOptions {
   private static final String ENCRYPTED_VARIABLE = "WCN_PRIVATE_NAMESPACE_KEY";
+  private static final String VERIFIED_VARIABLE = "WCN_VERIFIED_NAMESPACE_KEY";
   private static final String PLAIN_VARIABLE = "WCN_NAMESPACE_KEY";
 
   @Option(
@@ -48,11 +53,21 @@ final class NamespaceOptions {
               + ".")
   private @Nullable String plainKey;
 
+  @Option(
+      names = "--verified-namespace",
+      paramLabel = "KEY_FILE",
+      description =
+          "Instead: the verified namespace of this key, which holds against a lying operator; or give the key in "
+              + VERIFIED_VARIABLE
+              + ".")
+  private @Nullable Path verifiedKeyFile;
+
   /** Returns how to open the namespace that an option names, else a variable, else the file. */
   Function<WcnClient, Records> opener(Optional<NetworkFile> file, Output output) {
-    if (Stream.of(namespace, keyFile, plainKey).filter(Objects::nonNull).count() > 1) {
+    if (Stream.of(namespace, keyFile, plainKey, verifiedKeyFile).filter(Objects::nonNull).count()
+        > 1) {
       throw output.wrongUsage(
-          "--namespace, --private-namespace and --namespace-key exclude each other");
+          "--namespace, --verified-namespace, --private-namespace and --namespace-key exclude each other");
     }
     if (namespace != null) {
       String text = namespace;
@@ -60,6 +75,9 @@ final class NamespaceOptions {
     }
     if (keyFile != null) {
       return encrypted(KeyText.inFile(keyFile));
+    }
+    if (verifiedKeyFile != null) {
+      return verified(KeyText.inFile(verifiedKeyFile));
     }
     if (plainKey != null) {
       return plain(KeyText.parse("--namespace-key", plainKey, output));
@@ -78,19 +96,31 @@ final class NamespaceOptions {
 
   /** Returns whether the namespace of {@link #opener} has encrypted values without a secret. */
   boolean isEncrypted() {
-    return keyFile != null
-        || (namespace == null
-            && plainKey == null
-            && GivenVariables.lookUp(ENCRYPTED_VARIABLE) != null);
+    return keyFile != null || isChosenBy(ENCRYPTED_VARIABLE) || isVerified();
+  }
+
+  /** Returns whether the namespace of {@link #opener} is a verified one. */
+  boolean isVerified() {
+    return verifiedKeyFile != null || isChosenBy(VERIFIED_VARIABLE);
+  }
+
+  private boolean isChosenBy(String variable) {
+    return Stream.of(namespace, keyFile, plainKey, verifiedKeyFile).allMatch(Objects::isNull)
+        && GivenVariables.lookUp(variable) != null;
   }
 
   private static Optional<Function<WcnClient, Records>> ofVariables(Output output) {
-    Optional<SecretKey> encrypted = variable(ENCRYPTED_VARIABLE, output);
-    Optional<SecretKey> plain = variable(PLAIN_VARIABLE, output);
-    if (encrypted.isPresent() && plain.isPresent()) {
-      throw output.wrongUsage(ENCRYPTED_VARIABLE + " and " + PLAIN_VARIABLE + " are both set");
+    List<String> given =
+        Stream.of(ENCRYPTED_VARIABLE, PLAIN_VARIABLE, VERIFIED_VARIABLE)
+            .filter(name -> GivenVariables.lookUp(name) != null)
+            .toList();
+    if (given.size() > 1) {
+      throw output.wrongUsage(given.get(0) + " and " + given.get(1) + " are both set");
     }
-    return encrypted.map(NamespaceOptions::encrypted).or(() -> plain.map(NamespaceOptions::plain));
+    return variable(ENCRYPTED_VARIABLE, output)
+        .map(NamespaceOptions::encrypted)
+        .or(() -> variable(PLAIN_VARIABLE, output).map(NamespaceOptions::plain))
+        .or(() -> variable(VERIFIED_VARIABLE, output).map(NamespaceOptions::verified));
   }
 
   private static Optional<SecretKey> variable(String name, Output output) {
@@ -104,6 +134,10 @@ final class NamespaceOptions {
 
   private static Function<WcnClient, Records> encrypted(SecretKey key) {
     return client -> client.privateNamespace(key);
+  }
+
+  private static Function<WcnClient, Records> verified(SecretKey key) {
+    return client -> client.verifiedNamespace(key);
   }
 
   private static Function<WcnClient, Records> plain(SecretKey key) {

@@ -112,6 +112,11 @@ public final class LocalNetwork implements AutoCloseable {
 
   /** Starts {@code running} operators. A node lists the clients in its {@link #clientsFile}. */
   public LocalNetwork(Path directory, int running, WallClock clock) throws IOException {
+    this(directory, running, clock, NetworkSettings.DEFAULTS);
+  }
+
+  LocalNetwork(Path directory, int running, WallClock clock, NetworkSettings settings)
+      throws IOException {
     this.directory = directory;
     this.clock = clock;
     for (int slot = 0; slot < running; slot++) {
@@ -123,7 +128,7 @@ public final class LocalNetwork implements AutoCloseable {
         new FakeCluster(
             new Genesis(
                 TestNetwork.OWNER,
-                SettingsCodec.encode(NetworkSettings.DEFAULTS),
+                SettingsCodec.encode(settings),
                 IntStream.range(0, OPERATORS).mapToObj(this::entry).toList()),
             clock);
     for (int slot = 0; slot < running; slot++) {

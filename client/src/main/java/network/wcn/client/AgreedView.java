@@ -1,0 +1,149 @@
+package network.wcn.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import network.wcn.domain.Backoff;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterOperator;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.time.Deadline;
+
+/**
+ * Keeps the view for verified namespaces, which is never taken on one node's word. It is asked for
+ * anew when something suggests that it has changed. Safe for use by many threads.
+ *
+ * @see "docs/verified.md#why-it-holds"
+ */
+final class AgreedView implements AutoCloseable {
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
+
+  /** Grows while polls find no change: a liar can suggest one all the time. */
+  private static final Backoff PAUSE = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
+
+  private final ViewPoll poll;
+  private final List<ClientNode> bootstrap;
+  private final NodeSelection selection;
+  private final DirectNetwork network;
+  private final Semaphore doubts = new Semaphore(0);
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("wcn-client-agreed-view").unstarted(this::run);
+
+  /** The nodes of the current view that may be asked. */
+  private volatile List<ClientNode> nodes = List.of();
+
+  /**
+   * @param network follows each agreed view
+   */
+  AgreedView(
+      ViewPoll poll, List<ClientNode> bootstrap, NodeSelection selection, DirectNetwork network) {
+    this.poll = poll;
+    this.bootstrap = bootstrap;
+    this.selection = selection;
+    this.network = network;
+  }
+
+  /**
+   * Returns the view that most bootstrap nodes tell, and follows it from now on; blocks.
+   *
+   * @throws OperationException if they agree on none that can be used
+   */
+  ClusterView start(Deadline deadline) throws InterruptedException {
+    Optional<ViewPoll.Agreed> agreed = poll.askBootstrap(bootstrap, deadline);
+    if (agreed.isEmpty()) {
+      throw OperationException.of(
+          OperationException.Kind.NO_NODE,
+          "a verified namespace needs the same view from more than half of the %d bootstrap nodes"
+              .formatted(bootstrap.size()));
+    }
+    follow(agreed.get().view());
+    ClusterView view =
+        network
+            .view()
+            .orElseThrow(() ->
+                OperationException.of(
+                    OperationException.Kind.NO_NODE,
+                    "the view of the bootstrap nodes is invalid, or does not fit the cluster key"));
+    requireSeveralOperators(view);
+    thread.start();
+    return view;
+  }
+
+  private void requireSeveralOperators(ClusterView view) {
+    Set<List<Integer>> owners =
+        bootstrap.stream().map(node -> view.slotsOfNode(node.peer())).collect(Collectors.toSet());
+    if (owners.size() == 1 && owners.iterator().next().size() == 1) {
+      throw OperationException.of(
+          OperationException.Kind.INVALID,
+          "a verified namespace needs bootstrap nodes of several operators, and all are of one");
+    }
+  }
+
+  /** Has the view asked for soon. Never blocks. */
+  void doubt() {
+    if (doubts.availablePermits() == 0) {
+      doubts.release();
+    }
+  }
+
+  private void run() {
+    try {
+      int unchanged = 0;
+      while (true) {
+        doubts.acquire();
+        unchanged = refresh() ? 0 : unchanged + 1;
+        Thread.sleep(PAUSE.after(unchanged + 1));
+      }
+    } catch (InterruptedException _) {
+      // Closed.
+    }
+  }
+
+  /** Returns whether there is another view. */
+  private boolean refresh() throws InterruptedException {
+    Optional<ClusterView> current = network.view();
+    Optional<ContractView> next =
+        current.isPresent() ? askMembers(current.get()) : Optional.empty();
+    if (next.isEmpty()) {
+      // Most of the operators that we know may have left since.
+      next =
+          poll.askBootstrap(bootstrap, Deadline.after(poll.ticker(), POLL_TIMEOUT))
+              .map(ViewPoll.Agreed::view)
+              .filter(told ->
+                  current.stream().allMatch(view -> told.version().compareTo(view.version()) > 0));
+    }
+    boolean isNew = next.isPresent() && !next.equals(current.map(ClusterView::contract));
+    if (isNew) {
+      follow(next.orElseThrow());
+    }
+    return isNew;
+  }
+
+  private Optional<ContractView> askMembers(ClusterView view) throws InterruptedException {
+    Set<Optional<OperatorId>> members =
+        view.primary().members().stream()
+            .map(slot -> view.operator(slot).map(ClusterOperator::id))
+            .collect(Collectors.toSet());
+    List<ClientNode> asked =
+        nodes.stream().filter(node -> members.contains(node.operator())).toList();
+    return poll.ask(asked, members.size(), Deadline.after(poll.ticker(), POLL_TIMEOUT))
+        .map(ViewPoll.Agreed::view);
+  }
+
+  private void follow(ContractView view) {
+    NodeSelection.Selected selected = selection.select(view);
+    if (selected.isWholeNetwork()) {
+      nodes = selected.asked();
+      network.follow(view, selected.asked());
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,13 @@
+package network.wcn.client;
+
+/** The machine's clock, corrected by the time that nodes tell. */
+interface NetworkTime {
+  /** Returns microseconds since the Unix epoch. Never blocks. */
+  long unixMicros();
+
+  /** Returns the same for a write. After a jump of the machine's clock it waits for the nodes. */
+  long unixMicrosForWrite();
+
+  /** Notes that a node has refused a write, perhaps for its time: nodes are asked again. */
+  void doubt();
+}

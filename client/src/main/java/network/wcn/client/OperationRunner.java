@@ -1,0 +1,14 @@
+package network.wcn.client;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+
+/**
+ * Carries out the operations of a namespace.
+ *
+ * @param begin starts one; its future fails with {@link OperationException}
+ * @param maxInFlight how many may run at once
+ */
+record OperationRunner(Function<Operation, CompletableFuture<Answer>> begin, int maxInFlight) {}

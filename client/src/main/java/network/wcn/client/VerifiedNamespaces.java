@@ -1,0 +1,111 @@
+package network.wcn.client;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.verified.NamespaceOwner;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.WallClock;
+import network.wcn.wire.encryption.RecordCipher;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.identity.VerifiedKeys;
+import network.wcn.wire.onchain.OnChainData;
+
+/**
+ * Opens a client's verified namespaces. Until the first is opened it has no thread and no link.
+ * Safe for use by many threads.
+ */
+final class VerifiedNamespaces implements AutoCloseable {
+  private final ClientSettings settings;
+  private final Optional<ClusterKey> clusterKey;
+  private final ViewPoll poll;
+  private final Dispatcher dispatcher;
+  private final WallClock wall;
+  private volatile List<ClientNode> bootstrap = List.of();
+  private volatile Optional<VerifiedCalls> calls = Optional.empty();
+  private volatile boolean isClosed;
+
+  VerifiedNamespaces(
+      ClientSettings settings,
+      Optional<ClusterKey> clusterKey,
+      ViewPoll poll,
+      Dispatcher dispatcher,
+      WallClock wall) {
+    this.settings = settings;
+    this.clusterKey = clusterKey;
+    this.poll = poll;
+    this.dispatcher = dispatcher;
+    this.wall = wall;
+  }
+
+  /** Sets the nodes that vote on the first view, with their host names looked up. */
+  void bootstrap(List<ClientNode> nodes) {
+    bootstrap = List.copyOf(nodes);
+  }
+
+  /** See {@link WcnClient#verifiedNamespace(SecretKey)}; the first call blocks. */
+  Records open(SecretKey key, RecordCipher cipher) {
+    if (clusterKey.isEmpty() || settings.identity().isEmpty()) {
+      throw new IllegalStateException(
+          "a verified namespace needs the cluster key, to find the replicas, and a secret key");
+    }
+    if (bootstrap.size() < 2) {
+      throw new IllegalStateException(
+          "a verified namespace needs bootstrap nodes of several operators: one alone could lie about the network");
+    }
+    NamespaceOwner owner = VerifiedKeys.ownerOf(key, clusterKey.get());
+    VerifiedCalls running = calls.orElseGet(this::connect);
+    return new Records(
+        new NamespaceOperations(
+            running.runnerOf(owner),
+            running.clock(),
+            owner.namespace(),
+            Optional.of(cipher),
+            Optional.empty()));
+  }
+
+  private synchronized VerifiedCalls connect() {
+    if (calls.isEmpty() && !isClosed) {
+      calls = Optional.of(new VerifiedCalls(settings, openNetwork(), dispatcher, poll.ticker()));
+    }
+    if (isClosed) {
+      close(); // Perhaps meanwhile, and without these calls.
+      throw OperationException.of(OperationException.Kind.CLOSED, "this client is closed");
+    }
+    return calls.orElseThrow();
+  }
+
+  private VerifiedNetwork openNetwork() {
+    VerifiedNetwork network =
+        new VerifiedNetwork(
+            settings,
+            poll,
+            new OnChainData(clusterKey.orElseThrow()),
+            bootstrap,
+            dispatcher::anyOpenNode,
+            wall);
+    try {
+      network.open(Deadline.after(poll.ticker(), settings.connectTimeout()));
+      return network;
+    } catch (InterruptedException _) {
+      network.close();
+      Thread.currentThread().interrupt();
+      throw new CancellationException("interrupted while waiting");
+    } catch (RuntimeException e) {
+      network.close();
+      throw e;
+    }
+  }
+
+  /** Notes that some node has told of a change of the view. */
+  void doubtView() {
+    calls.ifPresent(VerifiedCalls::doubtView);
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    calls.ifPresent(VerifiedCalls::close);
+  }
+}

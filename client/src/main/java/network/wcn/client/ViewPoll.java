@@ -1,0 +1,108 @@
+package network.wcn.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.verified.ViewVote;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkSettings;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.MalformedMessageException;
+
+/** Asks many nodes at once for the cluster view, until a {@link ViewVote} has a result; blocks. */
+record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
+  private record Told(ClientNode node, Optional<ContractView> view) {}
+
+  /** A view that has won, and the nodes that told it. */
+  record Agreed(ContractView view, List<ClientNode> witnesses) {}
+
+  /** Returns what most bootstrap nodes tell. One that is named twice has one vote. */
+  Optional<Agreed> askBootstrap(List<ClientNode> nodes, Deadline deadline)
+      throws InterruptedException {
+    int voters = (int) nodes.stream().map(ViewPoll::voter).distinct().count();
+    return ask(nodes, voters, deadline);
+  }
+
+  /** Returns the bootstrap nodes that tell another view than {@code told}, if they are most. */
+  Optional<List<ClientNode>> witnessesAgainst(
+      ContractView told, List<ClientNode> bootstrap, Deadline deadline) {
+    try {
+      return askBootstrap(bootstrap, deadline)
+          .filter(agreed -> !agreed.view().equals(told))
+          .map(Agreed::witnesses);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns what most voters tell. The nodes of an operator have one vote together.
+   *
+   * @param voters how many there are, also those without a node in {@code nodes}
+   */
+  Optional<Agreed> ask(List<ClientNode> nodes, int voters, Deadline deadline)
+      throws InterruptedException {
+    if (voters < 2) {
+      return Optional.empty();
+    }
+    BlockingQueue<Told> answers = new LinkedBlockingQueue<>();
+    List<Thread> threads =
+        nodes.stream()
+            .map(node ->
+                Thread.ofVirtual()
+                    .name("wcn-client-view")
+                    .start(() -> answers.add(new Told(node, viewOf(node, deadline)))))
+            .toList();
+    try {
+      return count(answers, nodes.size(), new ViewVote<>(voters), deadline);
+    } finally {
+      threads.forEach(Thread::interrupt);
+    }
+  }
+
+  private Optional<Agreed> count(
+      BlockingQueue<Told> answers, int expected, ViewVote<Object> vote, Deadline deadline)
+      throws InterruptedException {
+    List<Told> all = new ArrayList<>();
+    while (all.size() < expected) {
+      Told told = answers.poll(deadline.remainingNanos(ticker), TimeUnit.NANOSECONDS);
+      if (told == null) {
+        break;
+      }
+      all.add(told);
+      Optional<ContractView> winner = told.view.flatMap(view -> vote.add(voter(told.node), view));
+      if (winner.isPresent()) {
+        return Optional.of(
+            new Agreed(
+                winner.get(),
+                all.stream().filter(each -> each.view.equals(winner)).map(Told::node).toList()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Object voter(ClientNode node) {
+    return node.operator().isPresent() ? node.operator().get() : node.peer();
+  }
+
+  private Optional<ContractView> viewOf(ClientNode node, Deadline deadline) {
+    LinkTarget target = new LinkTarget(node.peer(), node.address(), Api.CLUSTER);
+    try (RpcLink link = transport.dial(target, settings)) {
+      return link.awaitOpen(deadline)
+          ? Optional.of(new ClusterReader(link).view(deadline))
+          : Optional.empty();
+    } catch (LinkException | MalformedMessageException | InterruptedException _) {
+      return Optional.empty(); // The node has no vote, or the poll is over.
+    }
+  }
+}
