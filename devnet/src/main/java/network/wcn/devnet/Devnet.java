@@ -178,7 +178,8 @@ public final class Devnet {
         .forEach(port -> taken.addAll(MachineChecks.takenPorts(port)));
     file.findIncentives()
         .ifPresent(own -> taken.addAll(MachineChecks.takenPorts(own.oraclePort())));
-    for (NamedServer named : Stream.concat(file.servers().stream(), new DevnetApps(file).servers().stream()).toList()) {
+    for (NamedServer named :
+        Stream.concat(file.servers().stream(), new DevnetApps(file).servers().stream()).toList()) {
       DevnetFile.Server server = named.server();
       taken.addAll(
           MachineChecks.takenPorts(

@@ -57,7 +57,8 @@ final class DevnetTable {
     DevnetFile file = devnet.network().read();
     Map<ServerName, ProcessHandle> running = devnet.running();
     ReadinessProbe probe = new ReadinessProbe(devnet.network());
-    return Stream.of(file.infrastructure(), new DevnetApps(file).servers(), file.servers()).flatMap(List::stream)
+    return Stream.of(file.infrastructure(), new DevnetApps(file).servers(), file.servers())
+        .flatMap(List::stream)
         .sorted(Comparator.comparingInt(server -> server.name().operator()))
         .map(server -> row(file, probe, server, Optional.ofNullable(running.get(server.name()))))
         .toList();

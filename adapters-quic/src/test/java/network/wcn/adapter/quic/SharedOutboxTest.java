@@ -16,7 +16,8 @@ class SharedOutboxTest {
 
   private final FakeStack stack = new FakeStack();
   private final SlowStream stream = new SlowStream();
-  private final SharedOutbox outbox = new SharedOutbox(stack, stream, null, SharedOutbox.LargePayloads.IN_TURNS, () -> {});
+  private final SharedOutbox outbox =
+      new SharedOutbox(stack, stream, null, SharedOutbox.LargePayloads.IN_TURNS, () -> {});
   private final AtomicBoolean isAwaited = new AtomicBoolean(true);
 
   private void request(int count) {
