@@ -25,6 +25,9 @@ enum Route {
 
   private static final Duration DIRECT_TIMEOUT = Duration.ofSeconds(10);
 
+  /** The machine may be busy with the servers, and this program has just started. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+
   /** Connects to the devnet of a {@code devnet.json}, as its client. */
   LoadClient connect(Path file) {
     Namespace namespace = DevnetFile.read(file).clientNamespaces().getFirst();
@@ -63,7 +66,8 @@ enum Route {
       WcnClientBuilder builder, Function<WcnClient, Records> records, String statusCommand) {
     String advice = "; \"" + statusCommand + "\" says what runs";
     try {
-      WcnClient client = builder.directCalls(this == DIRECT).connect();
+      WcnClient client =
+          builder.directCalls(this == DIRECT).connectTimeout(CONNECT_TIMEOUT).connect();
       JavaClient opened = new JavaClient(client, records.apply(client));
       if (this == DIRECT && !client.awaitDirectCalls(DIRECT_TIMEOUT)) {
         opened.close();

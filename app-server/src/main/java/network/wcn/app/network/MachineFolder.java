@@ -27,6 +27,7 @@ record MachineFolder(Path path, NetworkPlan plan, Machine machine) {
   private static final String VOTER = "voter.env";
   private static final String GENESIS = "genesis";
   private static final String DATA = "data";
+  private static final String BACKUPS = DATA + "/backups";
 
   /**
    * Writes the files that are missing. In the others it changes only the lists of voters, so the
@@ -35,7 +36,7 @@ record MachineFolder(Path path, NetworkPlan plan, Machine machine) {
    * @param genesis only for a new network: a folder that is copied later must never found one
    */
   void write(Optional<ViewBackup> genesis) throws IOException {
-    SecretFolder.create(path.resolve(DATA));
+    SecretFolder.create(path.resolve(BACKUPS));
     write(DATABASE, database(), new SettingsText());
     write(NODE, node(), providers());
     boolean founds = machine.isVoter() && genesis.isPresent();
@@ -72,7 +73,7 @@ record MachineFolder(Path path, NetworkPlan plan, Machine machine) {
         .put("RPC_SERVER_BIND_ADDRESS", "127.0.0.1")
         .put("ADMIN_SERVER_PORT", machine.adminPort())
         .put("ROCKSDB_DIR", DATA + "/db")
-        .put("DUMP_DIR", DATA + "/backups");
+        .put("DUMP_DIR", BACKUPS);
   }
 
   private SettingsText node() {
