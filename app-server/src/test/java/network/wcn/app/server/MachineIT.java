@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.adapter.raft.VoterConfig;
 import network.wcn.adapter.raft.VoterLink;
 import network.wcn.app.base.command.CommandShell;
@@ -175,6 +176,29 @@ class MachineIT {
 
     assertEquals(0, backup.status(), backup.told());
     assertTrue(list.out().contains(".dump"), list.told());
+  }
+
+  @Test
+  void theDoctorAlsoAsksTheVotersThatTheNodeHasLearnedOf(@TempDir Path folder) throws IOException {
+    VoterAddress present = machines.voter(0);
+    VoterAddress gone = new VoterAddress(machines.voter(1).peer(), present.host(), present.port());
+    Files.copy(machines.folder(0).resolve("db.env"), folder.resolve("db.env"));
+    Files.writeString(
+        folder.resolve("node.env"),
+        Files.readString(machines.folder(0).resolve("node.env"))
+            .replace(present.toString(), gone.toString()));
+    Files.writeString(
+        Files.createDirectory(folder.resolve("data")).resolve("voters"), present + "\n");
+
+    CommandRun doctor =
+        CommandRun.of(
+            _ -> CommandShell.of(new ServerCommand(Map.of())),
+            "",
+            "--dir",
+            folder.toString(),
+            "doctor");
+
+    assertTrue(doctor.out().contains("OK    contract"), doctor.told());
   }
 
   @Test

@@ -2,13 +2,16 @@ package network.wcn.app.server.machine;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.domain.Bytes;
+import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.storage.engine.FileTree;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,23 +27,45 @@ final class KnownVoters {
   private final RaftClusterContract group;
   private List<VoterAddress> saved = List.of();
 
-  KnownVoters(Path file, RaftClusterContract group) {
+  private KnownVoters(Path file, RaftClusterContract group) {
     this.file = file;
     this.group = group;
   }
 
-  /** Lets the node ask the voters in the file, too. */
-  void load() {
+  /** Lets {@code contract} ask the voters in the folder's file, too; nothing if it is a chain. */
+  static Optional<KnownVoters> load(MachineFolder folder, ClusterContract contract) {
+    if (!(contract instanceof RaftClusterContract group)) {
+      return Optional.empty();
+    }
+    KnownVoters known = new KnownVoters(folder.data().resolve("voters"), group);
+    group.alsoAsk(known.read());
+    return Optional.of(known);
+  }
+
+  private List<VoterAddress> read() {
     try {
-      if (Files.exists(file)) {
-        saved = Files.readAllLines(file).stream().map(URI::create).map(VoterAddress::of).toList();
-        group.alsoAsk(saved);
-      }
-    } catch (IOException | IllegalArgumentException e) {
+      return Files.exists(file)
+          // In this character set no byte is malformed, so damage costs only its line.
+          ? Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+              .filter(line -> !line.isBlank())
+              .flatMap(line -> parse(line).stream())
+              .toList()
+          : List.of();
+    } catch (IOException e) {
       log.atWarn()
           .addKeyValue("file", file)
           .setCause(e)
           .log("Only the voters in node.env are asked");
+      return List.of();
+    }
+  }
+
+  private Optional<VoterAddress> parse(String line) {
+    try {
+      return Optional.of(VoterAddress.of(URI.create(line.strip())));
+    } catch (IllegalArgumentException _) {
+      log.atWarn().addKeyValue("file", file).log("A line that is no voter's URL is left out");
+      return Optional.empty();
     }
   }
 

@@ -35,6 +35,7 @@ public final class Machine {
   private static final Logger log = LoggerFactory.getLogger(Machine.class);
   private static final Duration VIEW_RETRY_PAUSE = Duration.ofMillis(500);
   private static final Duration VOTERS_SAVE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration VOTER_RESTART_PAUSE = Duration.ofSeconds(30);
 
   private final MachineSettings settings;
   private final DatabaseServer databaseServer;
@@ -72,11 +73,11 @@ public final class Machine {
     lifecycle.onClose("node", node.lifecycle::shutDown);
     voter.ifPresent(VoterSupervisor::start);
     database.start(databaseServer::start);
-    if (contract instanceof RaftClusterContract group) {
-      rememberVoters(group);
-    }
+    Optional<KnownVoters> known = KnownVoters.load(settings.folder(), contract);
     if (awaitView(contract)) {
       node.start(new NodeServer(nodeAdapters)::start);
+      // Not earlier: a node that has reached no voter knows less than the file.
+      known.ifPresent(this::keepSaving);
       log.atInfo().addKeyValue("folder", settings.folder().path()).log("The machine runs");
     }
   }
@@ -106,16 +107,15 @@ public final class Machine {
   private VoterSupervisor supervisor(VoterSettings voter) {
     try {
       return new VoterSupervisor(
-          new VoterServer(new FoundingGuard(settings, nodeAdapters).guard(voter)));
+          new VoterServer(new FoundingGuard(settings, nodeAdapters).guard(voter))::start,
+          VOTER_RESTART_PAUSE);
     } catch (StoreException fault) {
       throw new StartException(
           "Failed to open the database in " + settings.database().storage().directory(), fault);
     }
   }
 
-  private void rememberVoters(RaftClusterContract group) {
-    KnownVoters known = new KnownVoters(settings.folder().data().resolve("voters"), group);
-    known.load();
+  private void keepSaving(KnownVoters known) {
     Thread.ofPlatform()
         .name("known-voters")
         .daemon()

@@ -6,6 +6,7 @@ import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.db.shell.Doctor;
+import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.status.NodeDoctor;
 import network.wcn.app.node.wiring.NodeComponent;
 import network.wcn.app.voter.VoterDoctor;
@@ -57,7 +58,9 @@ public final class MachineDoctor {
           .flatMap(VoterSettings::config)
           .map(VoterDoctor::examineGroup)
           .ifPresent(checkup::addAll);
-      new NodeDoctor(NodeComponent.of(settings.node())).examine(checkup, true);
+      NodeAdapters adapters = NodeComponent.of(settings.node());
+      var _ = KnownVoters.load(settings.folder(), adapters.contracts().get());
+      new NodeDoctor(adapters).examine(checkup, true);
     }
     return checkup;
   }

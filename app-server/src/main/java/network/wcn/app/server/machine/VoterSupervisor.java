@@ -2,13 +2,21 @@ package network.wcn.app.server.machine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.StartException;
-import network.wcn.app.voter.VoterServer;
+import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.port.thread.FatalErrors;
+import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,23 +26,45 @@ import org.slf4j.LoggerFactory;
  */
 final class VoterSupervisor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(VoterSupervisor.class);
-  private static final Duration RESTART_PAUSE = Duration.ofSeconds(30);
 
-  private final VoterServer server;
+  private final Starter server;
+  private final Duration restartPause;
+  private final Part stopped = stoppedVoter();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("voter-supervisor").daemon().factory());
   private volatile Part current = new Part("voter");
+  private volatile boolean isStopped;
 
   @GuardedBy("this")
   private boolean isClosed;
 
-  VoterSupervisor(VoterServer server) {
-    this.server = server;
+  /** Starts a voter, which runs {@code whenStopped} if it can no longer take part. */
+  @FunctionalInterface
+  interface Starter {
+    void start(Lifecycle lifecycle, Readiness readiness, ServedPorts ports, Runnable whenStopped);
   }
 
+  VoterSupervisor(Starter server, Duration restartPause) {
+    this.server = server;
+    this.restartPause = restartPause;
+  }
+
+  /** A voter's own gauges keep their last values when it stops, so no alert would show that. */
+  private static Part stoppedVoter() {
+    PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
+    metrics.gauge("wcn_raft_quorum", () -> 0);
+    Part part = new Part("voter");
+    part.start((_, readiness, ports) -> {
+      readiness.set(Unready.NO_QUORUM, true);
+      ports.openHttp(0, Map.of("/metrics", () -> HttpReply.text(200, metrics.text())), Set.of());
+    });
+    return part;
+  }
+
+  /** Returns what health and metrics show of the voter. */
   Part current() {
-    return current;
+    return isStopped ? stopped : current;
   }
 
   /** Starts the voter for the first time, or throws {@link StartException}. */
@@ -53,13 +83,14 @@ final class VoterSupervisor implements AutoCloseable {
   }
 
   private void stopForNow() {
+    isStopped = true;
     current.lifecycle.shutDown();
     log.atWarn()
         .addKeyValue("advice", "if the owner has removed this voter, delete voter.env and restart")
         .log(
             "The voter is started again in {} s; node and database go on",
-            RESTART_PAUSE.toSeconds());
-    later(this::restart, RESTART_PAUSE);
+            restartPause.toSeconds());
+    later(this::restart, restartPause);
   }
 
   private synchronized void restart() {
@@ -69,6 +100,7 @@ final class VoterSupervisor implements AutoCloseable {
     current = new Part("voter");
     try {
       start();
+      isStopped = false;
     } catch (RuntimeException e) {
       log.error("The voter does not start", e);
       stopForNow();
