@@ -2,6 +2,7 @@ package network.wcn.app.server;
 
 import static network.wcn.app.server.MachineFolders.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -21,6 +22,7 @@ import network.wcn.adapter.raft.VoterLink;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.app.node.service.NodeAdapters;
@@ -131,6 +133,23 @@ class MachineIT {
       assertEquals(200, machines.page(0, path).orElseThrow().status(), path);
     }
     assertEquals(404, machines.page(0, "/health/ready/other").orElseThrow().status());
+  }
+
+  @Test
+  void aSecondStartOfAFolderNamesThePortThatIsTaken() {
+    MachineSettings settings =
+        MachineSettings.from(new MachineFolder(machines.folder(0), Map.of()));
+    Readiness readiness = new Readiness();
+    Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
+
+    StartException refusal =
+        assertThrows(
+            StartException.class,
+            () -> MachineComponent.of(settings).machine().start(lifecycle, readiness));
+
+    assertTrue(
+        String.valueOf(refusal.getMessage())
+            .contains("TCP port " + settings.node().common().metricsPort()));
   }
 
   @Test

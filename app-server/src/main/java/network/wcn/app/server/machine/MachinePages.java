@@ -9,6 +9,7 @@ import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.lifecycle.ServedPorts;
+import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
 import network.wcn.app.node.service.status.HttpPages;
@@ -48,8 +49,16 @@ final class MachinePages {
     routes.put(READY, this::ready);
     routes.put("/metrics", this::metrics);
     routes.put("/status/voter-paths", toVoters::reply);
-    ports.openHttp(
-        settings.common().metricsPort(), routes, HttpPages.localPaths(settings), this::otherPage);
+    int port = settings.common().metricsPort();
+    try {
+      ports.openHttp(port, routes, HttpPages.localPaths(settings), this::otherPage);
+    } catch (StartException e) {
+      // It is the first thing that a second start of a folder cannot have.
+      throw new StartException(
+          "Failed to open TCP port %d, the METRICS_SERVER_PORT of node.env. Does this machine run already?"
+              .formatted(port),
+          e);
+    }
   }
 
   /** Returns the servers by their names in labels and paths. */
