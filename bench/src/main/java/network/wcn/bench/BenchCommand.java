@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true,
     subcommands = {
+      CompareCommand.class,
       RegionsBenchCommand.class,
       CapacityCommand.class,
       StorageBenchCommand.class,
@@ -174,14 +175,14 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
     return usesLibrary ? Route.COORDINATOR.connect(file) : connect(file);
   }
 
-  /** Connects to every node of a devnet, as its client. */
+  /** Connects to every node of a {@code devnet.json} or {@code client.json}, as its client. */
   public static ServerLinks connect(Path file) {
     List<LinkTarget> nodes =
         NetworkFile.read(file).clientNodes().stream()
             .map(node -> new LinkTarget(node.peer(), node.address(), Api.COORDINATOR))
             .toList();
     try {
-      return new ServerLinks(DevnetFile.read(file).clientSecretKey(), nodes, false);
+      return new ServerLinks(NetworkFile.read(file).clientKey().orElseThrow(), nodes, false);
     } catch (LinkException e) {
       throw new CommandException(e.getMessage() + "; \"wcn devnet status\" says what runs");
     }

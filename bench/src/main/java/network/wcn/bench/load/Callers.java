@@ -1,13 +1,8 @@
 package network.wcn.bench.load;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -74,16 +69,7 @@ public final class Callers {
   }
 
   private void each(int count, Consumer<Caller> work) throws InterruptedException {
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<?>> running = new ArrayList<>();
-      for (Caller caller : callers.subList(0, count)) {
-        running.add(threads.submit(() -> work.accept(caller)));
-      }
-      for (Future<?> each : running) {
-        each.get();
-      }
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a caller failed", e.getCause());
-    }
+    VirtualThreads.runAll(
+        callers.stream().limit(count).<Runnable>map(caller -> () -> work.accept(caller)).toList());
   }
 }

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import network.wcn.port.storage.engine.FileTree;
 
 /**
  * Measures the CPU time and network packets that servers use during a benchmark.
@@ -28,6 +30,33 @@ public record ResourceUse(Map<Long, Duration> cpu, long packets) {
       process.info().totalCpuDuration().ifPresent(time -> cpu.put(process.pid(), time));
     }
     return new ResourceUse(cpu, sentPackets());
+  }
+
+  /**
+   * Looks at the threads of Java's compilers in these processes now; one that has ended is left
+   * out.
+   */
+  public static ResourceUse ofCompilers(List<ProcessHandle> processes) throws IOException {
+    Map<Long, Duration> cpu = new HashMap<>();
+    for (ProcessHandle process : processes) {
+      Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
+      for (String id : FileTree.namesIn(threads)) {
+        compilerCpu(threads.resolve(id)).ifPresent(time -> cpu.put(Long.valueOf(id), time));
+      }
+    }
+    return new ResourceUse(cpu, 0);
+  }
+
+  private static Optional<Duration> compilerCpu(Path thread) {
+    try {
+      if (!Files.readString(thread.resolve("comm")).contains("CompilerThre")) {
+        return Optional.empty();
+      }
+      String nanos = Files.readString(thread.resolve("schedstat")).split(" ", -1)[0];
+      return Optional.of(Duration.ofNanos(Long.parseLong(nanos)));
+    } catch (IOException _) {
+      return Optional.empty(); // The thread has ended.
+    }
   }
 
   /** Returns what was used since; a process that has ended meanwhile does not count. */

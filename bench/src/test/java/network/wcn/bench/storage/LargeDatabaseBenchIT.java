@@ -25,6 +25,7 @@ import network.wcn.app.db.backup.DumpDirectory;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.wiring.engine.EngineChoice;
+import network.wcn.bench.load.ProcessMemory;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.replication.comparison.ShardComparison;

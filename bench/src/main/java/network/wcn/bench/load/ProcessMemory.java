@@ -1,4 +1,4 @@
-package network.wcn.bench.storage;
+package network.wcn.bench.load;
 
 import java.io.IOException;
 import java.nio.file.Files;

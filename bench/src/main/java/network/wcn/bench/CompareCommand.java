@@ -1,0 +1,171 @@
+package network.wcn.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.Output;
+import network.wcn.bench.compare.Comparison;
+import network.wcn.bench.compare.Contender;
+import network.wcn.bench.compare.Load;
+import network.wcn.bench.compare.Schedule;
+import network.wcn.bench.load.LoadClient;
+import network.wcn.cli.file.NetworkFile;
+import network.wcn.devnet.ProjectDirectory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code wcn bench compare}: measures the table of {@code docs/performance.md}. */
+@Command(
+    name = "compare",
+    description = {
+      "Starts five of wcn server, separate servers and etcd on this machine, one after another, "
+          + "and measures each under the same loads: new, and then warm.",
+      "Our servers run with the Java options of the packages. The defaults take about 25 minutes."
+    },
+    mixinStandardHelpOptions = true,
+    footer = {"", "Exit status: 0 done, 1 failed, 2 wrong usage."})
+final class CompareCommand implements Callable<Integer> {
+  private static final int MAX_SECONDS = 3_600;
+
+  @Mixin private Output output = new Output();
+
+  @Option(
+      names = "--stores",
+      split = ",",
+      paramLabel = "NAME",
+      description =
+          "What to measure, of: ${COMPLETION-CANDIDATES} (default: all, the reference only with"
+              + " --reference).")
+  private List<Contender> stores = List.of();
+
+  @Option(
+      names = "--loads",
+      split = ",",
+      paramLabel = "NAME",
+      description = "The rows, of: ${COMPLETION-CANDIDATES} (default: all).")
+  private List<Load> loads = List.of();
+
+  @Option(
+      names = "--first-minute",
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description = "How long to measure new servers (default ${DEFAULT-VALUE}).")
+  private int firstMinute;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "SECONDS",
+      defaultValue = "240",
+      description = "How long our servers then get all loads in turns (default ${DEFAULT-VALUE}).")
+  private int warmUp;
+
+  @Option(
+      names = "--lead-in",
+      paramLabel = "SECONDS",
+      defaultValue = "10",
+      description =
+          "How long each further load runs before it is measured (default ${DEFAULT-VALUE}).")
+  private int leadIn;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "SECONDS",
+      defaultValue = "30",
+      description = "How long to measure it (default ${DEFAULT-VALUE}).")
+  private int duration;
+
+  @Option(
+      names = "--etcd",
+      paramLabel = "PROGRAM",
+      defaultValue = "etcd",
+      description = "The server of etcd (default: the one on PATH). Its load needs Go.")
+  private String etcd = "";
+
+  @Option(
+      names = "--reference",
+      paramLabel = "DIR",
+      description = "Also measure the reference: where its wcn_node and wcn_db are.")
+  private Optional<Path> reference = Optional.empty();
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description = "Where to make a temporary folder for the data (default: .build).")
+  private Optional<Path> directory = Optional.empty();
+
+  @Option(
+      names = "--base-port",
+      paramLabel = "PORT",
+      defaultValue = "23000",
+      description = "The first of the 500 ports to use (default ${DEFAULT-VALUE}).")
+  private int basePort;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    output.requireRange("--base-port", basePort, 1_024, 65_000);
+    Schedule schedule =
+        new Schedule(
+            loads.isEmpty() ? List.of(Load.values()) : loads,
+            seconds("--first-minute", firstMinute, 1),
+            seconds("--warm-up", warmUp, 0),
+            seconds("--lead-in", leadIn, 0),
+            seconds("--duration", duration, 1));
+    Comparison.Setup setup =
+        new Comparison.Setup(
+            directory.orElseGet(ProjectDirectory::buildDirectory).toAbsolutePath(),
+            basePort,
+            etcd,
+            reference.map(this::checkedReference));
+    Comparison.Clients clients =
+        new Comparison.Clients(CompareCommand::connectLibrary, BenchCommand::connect);
+    try {
+      new Comparison(setup, schedule, clients, output).run(contenders());
+    } catch (IOException e) {
+      throw new CommandException("cannot measure: " + e, e);
+    }
+    return ExitStatus.DONE;
+  }
+
+  private static LoadClient connectLibrary(Path file) {
+    return NetworkFile.read(file)
+        .clientConfig()
+        .map(Route.COORDINATOR::connect)
+        .orElseGet(() -> Route.COORDINATOR.connect(file));
+  }
+
+  private Duration seconds(String option, int value, int min) {
+    output.requireRange(option, value, min, MAX_SECONDS);
+    return Duration.ofSeconds(value);
+  }
+
+  private Path checkedReference(Path folder) {
+    for (String program : List.of("wcn_node", "wcn_db")) {
+      if (!Files.isExecutable(folder.resolve(program))) {
+        throw output.wrongUsage("--reference: there is no program " + folder.resolve(program));
+      }
+    }
+    return folder.toAbsolutePath();
+  }
+
+  private List<Contender> contenders() {
+    if (stores.isEmpty()) {
+      return Stream.of(Contender.values())
+          .filter(each -> each != Contender.REFERENCE || reference.isPresent())
+          .toList();
+    }
+    if (!stores.contains(Contender.REFERENCE)) {
+      output.warnUnused("--reference", "unless --stores names the reference");
+    } else if (reference.isEmpty()) {
+      throw output.wrongUsage("to measure the reference, name its folder with --reference");
+    }
+    return stores.stream().distinct().toList();
+  }
+}

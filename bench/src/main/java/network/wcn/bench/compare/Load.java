@@ -1,0 +1,47 @@
+package network.wcn.bench.compare;
+
+import java.util.Locale;
+import network.wcn.bench.load.Mix;
+
+/** A row of the comparison: what so many callers do. */
+public enum Load {
+  /** The load of {@link #RECORDS_100} on servers that have just started. */
+  FIRST_MINUTE(100),
+  RECORDS_1(1),
+  RECORDS_100(100),
+  RECORDS_400(400),
+  WRITES_100(100),
+  FIELDS_100(100),
+  MAPS_16(16),
+  MAPS_400(400);
+
+  private final int callers;
+
+  Load(int callers) {
+    this.callers = callers;
+  }
+
+  int callers() {
+    return callers;
+  }
+
+  Mix mix() {
+    return switch (this) {
+      case FIRST_MINUTE, RECORDS_1, RECORDS_100, RECORDS_400 -> Mix.RECORDS;
+      case WRITES_100 -> Mix.WRITES;
+      case FIELDS_100 -> Mix.FIELDS;
+      case MAPS_16, MAPS_400 -> Mix.MAPS;
+    };
+  }
+
+  /** Returns whether it needs maps. Such a load calls as the reference's client does. */
+  boolean hasMaps() {
+    return mix().keys().maps() > 0;
+  }
+
+  /** Returns the name on the command line. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,63 @@
+package network.wcn.bench.compare;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.bench.load.Mix;
+import network.wcn.bench.load.ProcessMemory;
+import network.wcn.bench.load.ResourceUse;
+
+/** Runs loads on one store, and measures its speed, CPU time and memory. */
+final class Meter {
+  private final Contender contender;
+  private final Store store;
+  private final Workplace place;
+  private final Set<Mix.Keys> stored = new HashSet<>();
+
+  Meter(Contender contender, Store store, Workplace place) {
+    this.contender = contender;
+    this.store = store;
+    this.place = place;
+  }
+
+  Row measure(Schedule.Round round) throws IOException, InterruptedException {
+    for (Schedule.Step step : round.preparation()) {
+      fillOnce(step.load());
+      Outcome _ = store.run(step.load(), step.duration());
+    }
+    Load load = round.measured().load();
+    fillOnce(load);
+    List<ProcessHandle> servers = store.processes();
+    place.requireAlive(servers);
+    ResourceUse before = ResourceUse.of(servers);
+    ResourceUse compilersBefore = ResourceUse.ofCompilers(servers);
+    Outcome outcome = store.run(load, round.measured().duration());
+    place.requireAlive(servers);
+    double cpuMicros = ResourceUse.of(servers).cpuMicrosSince(before);
+    double compilerMicros = ResourceUse.ofCompilers(servers).cpuMicrosSince(compilersBefore);
+    long residentBytes = 0;
+    for (ProcessHandle server : servers) {
+      residentBytes += ProcessMemory.resident(server);
+    }
+    return new Row(
+        contender,
+        load,
+        outcome,
+        cpuMicros / Math.max(1, outcome.answered()),
+        100 * compilerMicros / Math.max(1, cpuMicros),
+        residentBytes);
+  }
+
+  private void fillOnce(Load load) throws IOException, InterruptedException {
+    if (stored.add(load.mix().keys())) {
+      Outcome filled = store.fill(load);
+      if (filled.failed() > 0) {
+        place.requireAlive(store.processes());
+        throw new CommandException(
+            "%s cannot store the records of %s: %s".formatted(contender, load, filled.errors()));
+      }
+    }
+  }
+}

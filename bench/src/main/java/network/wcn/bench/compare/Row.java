@@ -1,0 +1,66 @@
+package network.wcn.bench.compare;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import network.wcn.app.base.command.JsonObject;
+
+/**
+ * What was measured of one contender under one load.
+ *
+ * @param cpuMicros CPU time of all servers for each answered operation
+ * @param compilerPercent the share of Java's compilers in that time; near 0 once servers are warm
+ * @param residentBytes memory of all servers after the load
+ */
+record Row(
+    Contender contender,
+    Load load,
+    Outcome outcome,
+    double cpuMicros,
+    double compilerPercent,
+    long residentBytes) {
+  static final String HEADER =
+      "%-10s %-13s %8s %8s %8s %7s %10s %12s %10s"
+          .formatted(
+              "store",
+              "load",
+              "ops/s",
+              "p50 ms",
+              "p99 ms",
+              "failed",
+              "CPU µs/op",
+              "compiling %",
+              "memory MB");
+
+  /** Returns the row, and below it why operations failed. */
+  String text() {
+    return String.format(
+            Locale.ROOT,
+            "%-10s %-13s %8.0f %8.2f %8.1f %7d %10.0f %12.0f %10d",
+            contender,
+            load,
+            outcome.perSecond(),
+            outcome.p50Millis(),
+            outcome.p99Millis(),
+            outcome.failed(),
+            cpuMicros,
+            compilerPercent,
+            residentBytes / 1_000_000)
+        + outcome.errors().entrySet().stream()
+            .map(error -> "\n  " + error.getValue() + " times " + error.getKey())
+            .collect(Collectors.joining());
+  }
+
+  JsonObject json() {
+    return new JsonObject()
+        .put("store", contender)
+        .put("load", load)
+        .put("seconds", outcome.seconds())
+        .put("operations_per_second", outcome.perSecond())
+        .put("p50_ms", outcome.p50Millis())
+        .put("p99_ms", outcome.p99Millis())
+        .put("errors", outcome.errors())
+        .put("cpu_us_per_operation", cpuMicros)
+        .put("compiler_percent", compilerPercent)
+        .put("resident_bytes", residentBytes);
+  }
+}

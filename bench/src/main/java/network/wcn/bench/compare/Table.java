@@ -1,0 +1,46 @@
+package network.wcn.bench.compare;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The contenders side by side, in Markdown: operations a second under each load, and memory. */
+record Table(List<Row> rows) {
+  @Override
+  public String toString() {
+    List<String> lines = new ArrayList<>();
+    lines.add(line("operations a second", Contender::toString));
+    lines.add(line("---", _ -> "---:"));
+    for (Load load : rows.stream().map(Row::load).distinct().sorted().toList()) {
+      lines.add(line(load.toString(), contender -> speed(contender, load)));
+    }
+    lines.add(line("memory at the end, GB", this::memory));
+    return String.join("\n", lines);
+  }
+
+  private String line(String title, Function<Contender, String> cell) {
+    return rows.stream()
+        .map(Row::contender)
+        .distinct()
+        .map(cell.andThen(" %9s |"::formatted))
+        .collect(Collectors.joining("", "| %-21s |".formatted(title), ""));
+  }
+
+  private String speed(Contender contender, Load load) {
+    return rowsOf(contender).stream()
+        .filter(row -> row.load() == load)
+        .map(row -> String.format(Locale.ROOT, "%,.0f", row.outcome().perSecond()))
+        .findFirst()
+        .orElse("");
+  }
+
+  private String memory(Contender contender) {
+    return String.format(Locale.ROOT, "%.2f", rowsOf(contender).getLast().residentBytes() / 1e9);
+  }
+
+  private List<Row> rowsOf(Contender contender) {
+    return rows.stream().filter(row -> row.contender() == contender).toList();
+  }
+}

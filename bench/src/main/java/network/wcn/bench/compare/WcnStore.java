@@ -1,0 +1,111 @@
+package network.wcn.bench.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import network.wcn.bench.load.LoadClient;
+import network.wcn.bench.load.SharedKeyCallers;
+import network.wcn.cli.file.NetworkFile;
+import network.wcn.devnet.Devnet;
+import network.wcn.devnet.DevnetFile;
+import network.wcn.domain.identity.Namespace;
+
+/** A network of our servers or the reference's, started by the commands that a user types. */
+final class WcnStore implements Store {
+  /** After this time the reference's client gives up a call, and asks another node. */
+  private static final Duration REFERENCE_CALL_TIMEOUT = Duration.ofSeconds(2);
+
+  /** As in a devnet. By default each server would take the machine's memory for its own. */
+  private static final long CACHE_BYTES = 200 << 20;
+
+  private final List<ProcessHandle> processes;
+  private final Namespace namespace;
+  private final LoadClient library;
+  private final LoadClient streamPerCall;
+
+  private WcnStore(List<ProcessHandle> processes, Path config, Comparison.Clients clients) {
+    this.processes = List.copyOf(processes);
+    this.namespace = NetworkFile.read(config).firstNamespace().orElse(Namespace.SHARED);
+    this.library = clients.library().apply(config);
+    this.streamPerCall = clients.streamPerCall().apply(config);
+  }
+
+  /** Starts a devnet: of the reference's programs if their folder is given, else of ours. */
+  static Store startDevnet(
+      Workplace place, Optional<Path> reference, int basePort, Comparison.Clients clients)
+      throws IOException, InterruptedException {
+    Path directory = place.resolve("devnet");
+    Path config = directory.resolve(DevnetFile.NAME);
+    Devnet devnet = new Devnet(directory);
+    place.adopt(() -> Files.exists(config) ? devnet.processes() : List.of());
+    ProcessBuilder start =
+        Workplace.wcn(
+            "devnet",
+            "--detach",
+            "--dir=" + directory,
+            "--base-port=" + basePort,
+            reference.map(folder -> "--reference=" + folder).orElse("--chain=raft"));
+    start.environment().put("WCN_JVM", "packaged");
+    String _ = place.run(start);
+    List<ProcessHandle> servers = new ArrayList<>(devnet.databaseProcesses());
+    servers.addAll(devnet.nodeProcesses());
+    return new WcnStore(servers, config, clients);
+  }
+
+  /** Makes a network of machines on loopback addresses, and starts {@code wcn server} for each. */
+  static Store startServers(Workplace place, int basePort, Comparison.Clients clients)
+      throws IOException, InterruptedException {
+    Path directory = place.resolve("network");
+    List<String> hosts =
+        IntStream.rangeClosed(1, Comparison.REPLICAS).mapToObj(i -> "127.0.0." + i).toList();
+    ProcessBuilder init =
+        Workplace.wcn("network", "init", "--out=" + directory, "--base-port=" + basePort);
+    hosts.forEach(host -> init.command().add("--host=" + host));
+    String _ = place.run(init);
+    int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / hosts.size());
+    List<ProcessHandle> servers = new ArrayList<>();
+    for (String host : hosts) {
+      ProcessBuilder server = Workplace.wcn("server", "--dir=" + directory.resolve(host));
+      server.environment().putIfAbsent("EVENT_LOOPS", String.valueOf(loops));
+      server.environment().putIfAbsent("ROCKSDB_BLOCK_CACHE_SIZE", String.valueOf(CACHE_BYTES));
+      // For the calls without the library, which cannot open the client's private namespace.
+      server.environment().put("AUTH_SHARED_NAMESPACE", "allow");
+      servers.add(place.startServer(host, server));
+    }
+    place.await(Workplace.wcn("network", "status", "--wait", "--dir=" + directory), servers);
+    Path config = directory.resolve("client.json");
+    return new WcnStore(servers, config, clients);
+  }
+
+  @Override
+  public List<ProcessHandle> processes() {
+    return processes;
+  }
+
+  @Override
+  public Outcome fill(Load load) throws InterruptedException {
+    SharedKeyCallers callers = new SharedKeyCallers(load.mix(), namespace);
+    long beganNanos = System.nanoTime();
+    return Outcome.of(callers.fill(load.hasMaps() ? streamPerCall : library), beganNanos);
+  }
+
+  @Override
+  public Outcome run(Load load, Duration duration) throws InterruptedException {
+    SharedKeyCallers callers = new SharedKeyCallers(load.mix(), namespace);
+    LoadClient client =
+        load.hasMaps() ? streamPerCall.withCallTimeout(REFERENCE_CALL_TIMEOUT) : library;
+    long beganNanos = System.nanoTime();
+    return Outcome.of(callers.run(client, load.callers(), duration), beganNanos);
+  }
+
+  @Override
+  public void close() {
+    library.close();
+    streamPerCall.close();
+  }
+}

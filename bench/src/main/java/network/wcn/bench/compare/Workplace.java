@@ -1,0 +1,125 @@
+package network.wcn.bench.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.devnet.ProjectDirectory;
+
+/**
+ * The directory and the processes of one contender. Closing it kills the processes, and so does the
+ * end of this program.
+ */
+final class Workplace implements AutoCloseable {
+  /** What a devnet's servers run with: it saves context switches where servers share cores. */
+  private static final List<String> BATCH_SCHEDULING = List.of("chrt", "--batch", "0");
+
+  private final Path directory;
+  private final List<Supplier<List<ProcessHandle>>> started = new CopyOnWriteArrayList<>();
+  private final Thread atExit = Thread.ofPlatform().unstarted(this::killAll);
+
+  Workplace(Path directory) throws IOException {
+    this.directory = Files.createDirectories(directory);
+    Runtime.getRuntime().addShutdownHook(atExit);
+  }
+
+  Path resolve(String name) {
+    return directory.resolve(name);
+  }
+
+  /** Returns a command of this checkout's {@code wcn}. */
+  static ProcessBuilder wcn(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(arguments));
+    command.addFirst(ProjectDirectory.root().resolve("wcn").toString());
+    return new ProcessBuilder(command);
+  }
+
+  /** Also kills the processes that {@code detached} finds in the end. */
+  void adopt(Supplier<List<ProcessHandle>> detached) {
+    started.add(detached);
+  }
+
+  /** Starts a server, whose output goes to the file {@code NAME.log}. */
+  ProcessHandle startServer(String name, ProcessBuilder command) throws IOException {
+    command.command(Stream.concat(BATCH_SCHEDULING.stream(), command.command().stream()).toList());
+    return start(command.redirectErrorStream(true).redirectOutput(resolve(name + ".log").toFile()))
+        .toHandle();
+  }
+
+  /**
+   * Runs a command to its end, and returns its standard output.
+   *
+   * @throws CommandException if it fails
+   */
+  String run(ProcessBuilder command) throws IOException, InterruptedException {
+    Path output = resolve("command.out");
+    Path errors = resolve("command.log");
+    if (start(command.redirectOutput(output.toFile()).redirectError(errors.toFile())).waitFor()
+        != 0) {
+      throw new CommandException(
+          "%s failed:%n%s"
+              .formatted(String.join(" ", command.command()), Files.readString(errors).strip()));
+    }
+    return Files.readString(output);
+  }
+
+  /**
+   * Runs a command that waits for {@code servers}, to its end.
+   *
+   * @throws CommandException if one of them ends meanwhile
+   */
+  void await(ProcessBuilder command, List<ProcessHandle> servers)
+      throws IOException, InterruptedException {
+    Process waiting =
+        start(command.redirectErrorStream(true).redirectOutput(resolve("waiting.log").toFile()));
+    while (!waiting.waitFor(Duration.ofSeconds(1))) {
+      requireAlive(servers);
+    }
+  }
+
+  private Process start(ProcessBuilder command) throws IOException {
+    Process process = command.start();
+    started.add(() -> List.of(process.toHandle()));
+    return process;
+  }
+
+  /**
+   * Checks that no server has ended.
+   *
+   * @throws CommandException if one has
+   */
+  void requireAlive(List<ProcessHandle> servers) {
+    if (!servers.stream().allMatch(ProcessHandle::isAlive)) {
+      throw new CommandException("a server has ended; its log is in " + directory);
+    }
+  }
+
+  /** The newest go first, so that a command cannot start further servers meanwhile. */
+  private void killAll() {
+    for (Supplier<List<ProcessHandle>> group : started.reversed()) {
+      List<ProcessHandle> processes =
+          group.get().stream()
+              .filter(ProcessHandle::isAlive)
+              .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+              .toList();
+      processes.forEach(ProcessHandle::destroyForcibly);
+      processes.forEach(process -> process.onExit().join());
+    }
+  }
+
+  @Override
+  public void close() {
+    killAll();
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException _) {
+      // The program is ending, and the hook runs.
+    }
+  }
+}

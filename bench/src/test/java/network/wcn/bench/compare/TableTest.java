@@ -1,0 +1,35 @@
+package network.wcn.bench.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Checks the table at the end of a comparison. */
+class TableTest {
+  private static Row row(Contender contender, Load load, long answered, long residentBytes) {
+    Outcome outcome = new Outcome(10, answered, Map.of("get: Timeout", 70L), 1, 2);
+    return new Row(contender, load, outcome, 100, 0, residentBytes);
+  }
+
+  @Test
+  void onlyAnsweredOperationsCountAndALoadThatAStoreDoesNotTakeIsEmpty() {
+    Table table =
+        new Table(
+            List.of(
+                row(Contender.SERVER, Load.RECORDS_100, 123_450, 1_000_000_000),
+                row(Contender.SERVER, Load.MAPS_16, 9_000, 1_500_000_000),
+                row(Contender.ETCD, Load.RECORDS_100, 50_000, 540_000_000)));
+
+    assertEquals(
+        """
+        | operations a second   |    server |      etcd |
+        | ---                   |      ---: |      ---: |
+        | records-100           |    12,345 |     5,000 |
+        | maps-16               |       900 |           |
+        | memory at the end, GB |      1.50 |      0.54 |\
+        """,
+        table.toString());
+  }
+}
