@@ -120,23 +120,9 @@ final class HouseRules {
     return slices().matching(pattern).should().notDependOnEachOther();
   }
 
-  /**
-   * No package under {@code root} depends on itself through others.
-   *
-   * @param assemblers classes that put the packages below their own together; what they use does
-   *     not count
-   */
-  static ArchRule hasNoCycles(String root, String... assemblers) {
-    Set<String> names = Set.of(assemblers);
-    return slices()
-        .matching(root + ".(**)")
-        .should()
-        .beFreeOfCycles()
-        .ignoreDependency(
-            describe(
-                "assemblers",
-                (JavaClass type) -> names.contains(type.getName().replaceFirst("\\$.*", ""))),
-            DescribedPredicate.alwaysTrue());
+  /** No package under {@code root} depends on itself through others. */
+  static ArchRule hasNoCycles(String root) {
+    return slices().matching(root + ".(**)").should().beFreeOfCycles();
   }
 
   /** Public methods and constructors of {@code packages} speak the JDK's and our own types only. */

@@ -81,7 +81,6 @@ class HouseRulesTest {
   @Test
   void aCycleBetweenPackagesIsFoundUnlessAnAssemblerClosesIt() {
     assertBroken(HouseRules.hasNoCycles(FIXTURE + "cycle"), "UsesRight");
-    HouseRules.hasNoCycles(FIXTURE + "cycle", FIXTURE + "cycle.left.UsesRight").check(FIXTURES);
   }
 
   @Test

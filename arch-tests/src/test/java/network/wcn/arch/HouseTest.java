@@ -172,7 +172,7 @@ class HouseTest {
 
   @Test
   void packagesFormNoCycle() {
-    HouseRules.hasNoCycles("network.wcn", "network.wcn.app.oracle.Main").check(HOUSE);
+    HouseRules.hasNoCycles("network.wcn").check(HOUSE);
   }
 
   @Test

@@ -1,4 +1,4 @@
-/** The oracle and its settings. Start reading at {@link network.wcn.app.oracle.Main}. */
+/** The oracle. Start reading at {@link network.wcn.app.oracle.Main}. */
 @NullMarked
 package network.wcn.app.oracle;
 

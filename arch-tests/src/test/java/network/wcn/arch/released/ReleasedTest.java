@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.node.settings.NodeSettings;
-import network.wcn.app.oracle.OracleSettings;
+import network.wcn.app.oracle.settings.OracleSettings;
 import network.wcn.app.voter.VoterSettings;
 import network.wcn.cli.Main;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import network.wcn.app.oracle.ProbeSettings;
+import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.domain.audit.Audit;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.audit.ServiceRound;

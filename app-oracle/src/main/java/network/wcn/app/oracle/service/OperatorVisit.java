@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.wcn.app.oracle.AuditSettings;
+import network.wcn.app.oracle.settings.AuditSettings;
 import network.wcn.app.oracle.service.OperatorCalls.Route;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.audit.Audit;

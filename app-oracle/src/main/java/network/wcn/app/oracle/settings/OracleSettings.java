@@ -1,4 +1,4 @@
-package network.wcn.app.oracle;
+package network.wcn.app.oracle.settings;
 
 import java.net.URI;
 import java.nio.file.Path;
