@@ -46,7 +46,7 @@ record Instructions(NetworkDirectory directory) {
             machine.isVoter()
                 ? machine.host() + " becomes a voter: " + startVoter(machine)
                 : machine.host()
-                    + " ceases to vote, so that the number of voters stays odd. Afterwards you may delete its voter.env");
+                    + " ceases to vote, so that the number of voters stays odd. Afterwards you may delete its voter.env and restart it");
       }
     }
     return lines;
