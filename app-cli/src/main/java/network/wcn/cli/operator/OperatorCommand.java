@@ -182,6 +182,7 @@ public final class OperatorCommand extends ContractCommandGroup {
                               labels.applyTo(LabelOptions.ofNode(contract, Labels.NONE), contract))
                           .requireWritable())
               : session.readableSelf();
+      contract.requireEnoughNodes(operator);
       Onboarding onboarding = new Onboarding(operator);
       contract.output().answer(onboarding.text(), onboarding.json());
     });

@@ -233,6 +233,7 @@ class AdminCommandTest extends WithContract {
         migration_concurrency: 10
         migration_tx_bandwidth: 0
         migration_rx_bandwidth: 10000000
+        verified_namespaces: false
         """,
         network.out());
     assertDone("admin", "settings", "show", "--json");
