@@ -80,7 +80,7 @@ class WrongClusterKeyTest {
               () -> new NodeServer(adapters).start(lifecycle, new Readiness()));
 
       assertTrue(failed.toString().contains("cluster key"), failed::toString);
-      assertEquals(Set.of(Api.DATABASE), dialled());
+      assertEquals(Set.of(), dialled());
     } finally {
       lifecycle.shutDown();
     }
