@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import jakarta.inject.Provider;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import javax.inject.Provider;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.input.ProcessText;
