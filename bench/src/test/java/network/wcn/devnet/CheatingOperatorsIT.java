@@ -88,7 +88,8 @@ class CheatingOperatorsIT {
             () -> rewards(network, EMPTY).at("/operator/audits/counted").asInt() >= 100,
             TIMEOUT,
             "enough audits to withhold an epoch");
-        CommandRun _ = network.devnet("next-epoch");
+        // "wcn devnet next-epoch" would ask for the devnet's own oracle.
+        Epoch _ = new DevnetIncentives(network.devnet().network()).nextEpoch(System.out::println);
 
         assertThat(earned(network, HONEST, epoch)).isEqualTo(Tokens.wei(1_000));
         assertThat(CHEATS)
