@@ -2,20 +2,12 @@ package network.wcn.client;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractDataReader;
-import network.wcn.domain.membership.ContractView;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
@@ -35,8 +27,6 @@ import network.wcn.wire.identity.SecretKey;
  * }</pre>
  */
 public final class WcnClient implements AutoCloseable {
-  private static final long POLL_MILLIS = 5;
-
   private final ClientSettings settings;
   private final RpcTransport transport;
   private final Ticker ticker = Ticker.system();
@@ -44,15 +34,12 @@ public final class WcnClient implements AutoCloseable {
   private final PrivateNamespaces privateNamespaces;
   private final ClockSync time;
   private final WriteClock clock;
-  private final Optional<ContractDataReader> contractData;
   private final Optional<ClientConfig> config;
   private final Optional<DirectCalls> direct;
   private final Dispatcher dispatcher;
   private final Optional<ObserverQueue> observerQueue;
   private final VerifiedNamespaces verified;
-  private volatile CompletableFuture<NodeSelection.Selected> first = new CompletableFuture<>();
-  private volatile Optional<ContractView> toldView = Optional.empty();
-  private volatile Optional<ViewFollower> follower = Optional.empty();
+  private final Connector connector;
 
   /**
    * @param contractData reads the cluster view; without it, only bootstrap nodes are asked
@@ -66,7 +53,6 @@ public final class WcnClient implements AutoCloseable {
       Optional<ClusterKey> clusterKey,
       WallClock wallClock) {
     this.config = config;
-    this.contractData = contractData;
     this.settings = settings;
     this.transport = transport;
     this.links = new LinkPool<>(transport, settings.linkSettings(), ClientNode::coordinator);
@@ -77,7 +63,10 @@ public final class WcnClient implements AutoCloseable {
     this.dispatcher = new Dispatcher(settings, links, privateNamespaces, direct, clock, ticker);
     this.observerQueue = settings.observer().map(ObserverQueue::new);
     observerQueue.ifPresent(dispatcher::addListener);
-    this.verified = new VerifiedNamespaces(settings, clusterKey, viewPoll(), dispatcher, wallClock);
+    ViewPoll viewPoll = new ViewPoll(transport, settings.linkSettings(), ticker);
+    this.verified = new VerifiedNamespaces(settings, clusterKey, viewPoll, dispatcher, wallClock);
+    this.connector =
+        new Connector(settings, transport, contractData, links, dispatcher, time, direct, verified);
   }
 
   private DirectCalls newDirectCalls(ContractDataReader reader) {
@@ -87,10 +76,6 @@ public final class WcnClient implements AutoCloseable {
         new DirectTokens(privateNamespaces, () -> dispatcher().anyOpenNode(), ticker),
         node -> transport.dial(node.direct(), DirectCalls.LINK_SETTINGS),
         ticker);
-  }
-
-  private ViewPoll viewPoll() {
-    return new ViewPoll(transport, settings.linkSettings(), ticker);
   }
 
   /** Returns a builder with defaults for everything but the key and the bootstrap nodes. */
@@ -116,125 +101,12 @@ public final class WcnClient implements AutoCloseable {
    * @throws OperationException if no node accepts this client
    */
   void connect(List<ClientNode> bootstrap) {
-    List<ClientNode> resolved = new ArrayList<>();
-    List<NodeFailure> unknownHosts = new ArrayList<>();
-    Addresses.resolveAll(bootstrap, settings.connectTimeout())
-        .forEach((node, found) ->
-            found.ifPresentOrElse(
-                resolved::add, () -> unknownHosts.add(NodeFailure.unknownHost(node))));
     try {
-      if (resolved.isEmpty()) {
-        throw notConnected("no bootstrap node has an address", unknownHosts, List.of());
-      }
-      verified.bootstrap(resolved);
-      dispatcher.start();
-      direct.ifPresent(DirectCalls::start);
-      connectDespiteLiar(resolved, unknownHosts);
+      connector.connect(bootstrap);
     } catch (OperationException e) {
       close();
       throw e;
     }
-  }
-
-  /**
-   * The fastest bootstrap node tells the first view, and a false one could keep this client from
-   * its verified namespaces. So if most bootstrap nodes tell another, it begins again with those.
-   */
-  private void connectDespiteLiar(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
-    try {
-      connect(bootstrap, unknownHosts);
-    } catch (OperationException failure) {
-      follower.ifPresent(ViewFollower::close);
-      Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
-      List<ClientNode> witnesses =
-          toldView
-              .flatMap(told -> viewPoll().witnessesAgainst(told, bootstrap, deadline))
-              .orElseThrow(() -> failure);
-      first = new CompletableFuture<>();
-      connect(witnesses, unknownHosts);
-    }
-  }
-
-  private void connect(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
-    Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
-    NodeSelection selection = new NodeSelection(settings, contractData, bootstrap);
-    if (selection.needsView()) {
-      ViewFollower views =
-          new ViewFollower(
-              transport,
-              settings.linkSettings(),
-              ticker,
-              view -> apply(view, selection),
-              bootstrap);
-      follower = Optional.of(views);
-      views.start();
-      if (!await(deadline, first::isDone, views::failures)) {
-        throw notConnected(
-            "no bootstrap node told the cluster view", views.failures(), unknownHosts);
-      }
-    } else {
-      first.complete(selection.withoutView());
-      install(first.join().asked());
-    }
-    Optional<String> problem = first.join().problem();
-    if (problem.isPresent()) {
-      throw notConnected(problem.get(), List.of(), List.of());
-    }
-    if (!await(deadline, () -> links.openCount() > 0, dispatcher::nodeFailures)) {
-      throw notConnected("no node accepted a connection", dispatcher.nodeFailures(), unknownHosts);
-    }
-    time.synchronize(deadline);
-  }
-
-  /** Uses the nodes of a view, and returns those that may tell the next one. */
-  private List<ClientNode> apply(ContractView view, NodeSelection selection) {
-    toldView = Optional.of(view);
-    verified.doubtView();
-    NodeSelection.Selected selected = selection.select(view);
-    if (first.isDone() || selected.problem().isEmpty()) {
-      install(selected.asked());
-      direct
-          .filter(_ -> selected.isWholeNetwork())
-          .ifPresent(calls -> calls.network().follow(view, selected.asked()));
-    }
-    first.complete(selected);
-    return selected.trusted();
-  }
-
-  private void install(List<ClientNode> nodes) {
-    Map<Object, List<ClientNode>> byOperator = new LinkedHashMap<>();
-    for (ClientNode node : nodes) {
-      byOperator.computeIfAbsent(node.owner(), _ -> new ArrayList<>()).add(node);
-    }
-    links.keep(nodes);
-    dispatcher.install(List.copyOf(byOperator.values()));
-    time.install(List.copyOf(byOperator.values()));
-  }
-
-  /**
-   * Waits until {@code isDone}, and returns whether it is. Stops early once every node has refused:
-   * asking again and again would only get this address banned.
-   */
-  private boolean await(
-      Deadline deadline, BooleanSupplier isDone, Supplier<List<NodeFailure>> failures) {
-    try {
-      while (!isDone.getAsBoolean() && !deadline.hasPassed(ticker) && !allRefused(failures.get())) {
-        Thread.sleep(Duration.ofMillis(POLL_MILLIS));
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    return isDone.getAsBoolean();
-  }
-
-  private static boolean allRefused(List<NodeFailure> failures) {
-    return !failures.isEmpty() && failures.stream().allMatch(NodeFailure::isRefusal);
-  }
-
-  private static OperationException notConnected(
-      String summary, List<NodeFailure> failures, List<NodeFailure> unknownHosts) {
-    return OperationException.noNode(
-        summary, 0, Stream.concat(failures.stream(), unknownHosts.stream()).toList());
   }
 
   /**
@@ -367,9 +239,7 @@ public final class WcnClient implements AutoCloseable {
       return false;
     }
     DirectNetwork network = direct.get().network();
-    boolean _ =
-        await(
-            Deadline.after(ticker, WcnClientBuilder.capped(timeout)), network::isSettled, List::of);
+    connector.await(Deadline.after(ticker, WcnClientBuilder.capped(timeout)), network::isSettled);
     return network.reachesMajority();
   }
 
@@ -396,7 +266,7 @@ public final class WcnClient implements AutoCloseable {
    */
   @Override
   public void close() {
-    follower.ifPresent(ViewFollower::close);
+    connector.close();
     dispatcher.close();
     verified.close();
     direct.ifPresent(DirectCalls::close);

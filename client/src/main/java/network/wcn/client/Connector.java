@@ -1,0 +1,195 @@
+package network.wcn.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.rpc.LinkPool;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+
+/**
+ * Connects a client to its network: learns the nodes from the bootstrap nodes, and passes them on
+ * to the parts of the client, at first and whenever the cluster view changes.
+ */
+final class Connector implements AutoCloseable {
+  private static final long POLL_MILLIS = 5;
+
+  private final ClientSettings settings;
+  private final RpcTransport transport;
+  private final Optional<ContractDataReader> contractData;
+  private final LinkPool<ClientNode> links;
+  private final Dispatcher dispatcher;
+  private final ClockSync time;
+  private final Optional<DirectCalls> direct;
+  private final VerifiedNamespaces verified;
+  private final Ticker ticker = Ticker.system();
+  private volatile CompletableFuture<NodeSelection.Selected> first = new CompletableFuture<>();
+  private volatile Optional<ContractView> toldView = Optional.empty();
+  private volatile Optional<ViewFollower> follower = Optional.empty();
+
+  /**
+   * @param contractData reads the cluster view; without it, only bootstrap nodes are asked
+   */
+  Connector(
+      ClientSettings settings,
+      RpcTransport transport,
+      Optional<ContractDataReader> contractData,
+      LinkPool<ClientNode> links,
+      Dispatcher dispatcher,
+      ClockSync time,
+      Optional<DirectCalls> direct,
+      VerifiedNamespaces verified) {
+    this.settings = settings;
+    this.transport = transport;
+    this.contractData = contractData;
+    this.links = links;
+    this.dispatcher = dispatcher;
+    this.time = time;
+    this.direct = direct;
+    this.verified = verified;
+  }
+
+  /**
+   * Waits until a node has accepted this client.
+   *
+   * @throws OperationException if none does
+   */
+  void connect(List<ClientNode> bootstrap) {
+    List<ClientNode> resolved = new ArrayList<>();
+    List<NodeFailure> unknownHosts = new ArrayList<>();
+    Addresses.resolveAll(bootstrap, settings.connectTimeout())
+        .forEach((node, found) ->
+            found.ifPresentOrElse(
+                resolved::add, () -> unknownHosts.add(NodeFailure.unknownHost(node))));
+    if (resolved.isEmpty()) {
+      throw notConnected("no bootstrap node has an address", unknownHosts, List.of());
+    }
+    verified.bootstrap(resolved);
+    dispatcher.start();
+    direct.ifPresent(DirectCalls::start);
+    connectDespiteLiar(resolved, unknownHosts);
+  }
+
+  /**
+   * The fastest bootstrap node tells the first view, and a false one could keep this client from
+   * its verified namespaces. So if most bootstrap nodes tell another, it begins again with those.
+   */
+  private void connectDespiteLiar(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
+    try {
+      connectThrough(bootstrap, unknownHosts);
+    } catch (OperationException failure) {
+      follower.ifPresent(ViewFollower::close);
+      Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
+      ViewPoll viewPoll = new ViewPoll(transport, settings.linkSettings(), ticker);
+      List<ClientNode> witnesses =
+          toldView
+              .flatMap(told -> viewPoll.witnessesAgainst(told, bootstrap, deadline))
+              .orElseThrow(() -> failure);
+      first = new CompletableFuture<>();
+      connectThrough(witnesses, unknownHosts);
+    }
+  }
+
+  private void connectThrough(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
+    Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
+    NodeSelection selection = new NodeSelection(settings, contractData, bootstrap);
+    if (selection.needsView()) {
+      ViewFollower views =
+          new ViewFollower(
+              transport,
+              settings.linkSettings(),
+              ticker,
+              view -> apply(view, selection),
+              bootstrap);
+      follower = Optional.of(views);
+      views.start();
+      if (!await(deadline, first::isDone, views::failures)) {
+        throw notConnected(
+            "no bootstrap node told the cluster view", views.failures(), unknownHosts);
+      }
+    } else {
+      first.complete(selection.withoutView());
+      install(first.join().asked());
+    }
+    Optional<String> problem = first.join().problem();
+    if (problem.isPresent()) {
+      throw notConnected(problem.get(), List.of(), List.of());
+    }
+    if (!await(deadline, () -> links.openCount() > 0, dispatcher::nodeFailures)) {
+      throw notConnected("no node accepted a connection", dispatcher.nodeFailures(), unknownHosts);
+    }
+    time.synchronize(deadline);
+  }
+
+  /** Uses the nodes of a view, and returns those that may tell the next one. */
+  private List<ClientNode> apply(ContractView view, NodeSelection selection) {
+    toldView = Optional.of(view);
+    verified.doubtView();
+    NodeSelection.Selected selected = selection.select(view);
+    if (first.isDone() || selected.problem().isEmpty()) {
+      install(selected.asked());
+      direct
+          .filter(_ -> selected.isWholeNetwork())
+          .ifPresent(calls -> calls.network().follow(view, selected.asked()));
+    }
+    first.complete(selected);
+    return selected.trusted();
+  }
+
+  private void install(List<ClientNode> nodes) {
+    Map<Object, List<ClientNode>> byOperator = new LinkedHashMap<>();
+    for (ClientNode node : nodes) {
+      byOperator.computeIfAbsent(node.owner(), _ -> new ArrayList<>()).add(node);
+    }
+    links.keep(nodes);
+    dispatcher.install(List.copyOf(byOperator.values()));
+    time.install(List.copyOf(byOperator.values()));
+  }
+
+  /** Waits until {@code isDone}, or until the deadline has passed. */
+  void await(Deadline deadline, BooleanSupplier isDone) {
+    boolean _ = await(deadline, isDone, List::of);
+  }
+
+  /**
+   * Waits until {@code isDone}, and returns whether it is. Stops early once every node has refused:
+   * asking again and again would only get this address banned.
+   */
+  private boolean await(
+      Deadline deadline, BooleanSupplier isDone, Supplier<List<NodeFailure>> failures) {
+    try {
+      while (!isDone.getAsBoolean() && !deadline.hasPassed(ticker) && !allRefused(failures.get())) {
+        Thread.sleep(Duration.ofMillis(POLL_MILLIS));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return isDone.getAsBoolean();
+  }
+
+  private static boolean allRefused(List<NodeFailure> failures) {
+    return !failures.isEmpty() && failures.stream().allMatch(NodeFailure::isRefusal);
+  }
+
+  private static OperationException notConnected(
+      String summary, List<NodeFailure> failures, List<NodeFailure> unknownHosts) {
+    return OperationException.noNode(
+        summary, 0, Stream.concat(failures.stream(), unknownHosts.stream()).toList());
+  }
+
+  /** Stops following the cluster view. */
+  @Override
+  public void close() {
+    follower.ifPresent(ViewFollower::close);
+  }
+}
