@@ -1,11 +1,11 @@
 package network.wcn.adapter.raft;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLServerSocket;
 import network.wcn.domain.group.Outcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +19,7 @@ final class ClientPort implements AutoCloseable {
 
   private static final int IDLE_TIMEOUT_MILLIS = 30_000;
 
-  private final ServerSocket listener;
+  private final SSLServerSocket listener;
   private final VoterService service;
   private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
@@ -28,13 +28,15 @@ final class ClientPort implements AutoCloseable {
     int port = config.self().port();
     try {
       this.listener =
-          new PeerTls(_ -> false)
-              .context(identity)
-              .getServerSocketFactory()
-              .createServerSocket(port, MAX_CONNECTIONS, config.bindAddress().orElse(null));
+          (SSLServerSocket)
+              new PeerTls(_ -> false)
+                  .context(identity)
+                  .getServerSocketFactory()
+                  .createServerSocket(port, MAX_CONNECTIONS, config.bindAddress().orElse(null));
     } catch (IOException e) {
       throw new IOException("TCP port " + port + ": " + e.getMessage(), e);
     }
+    listener.setEnabledProtocols(new String[] {PeerTls.PROTOCOL});
     Thread.ofVirtual().name("raft-accept").start(this::accept);
   }
 

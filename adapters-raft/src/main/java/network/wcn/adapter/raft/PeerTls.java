@@ -25,6 +25,9 @@ import network.wcn.wire.identity.SecretKey;
 
 /** TLS 1.3 with the certificates of nodes, which prove a peer ID. Host names are not looked at. */
 final class PeerTls extends X509ExtendedTrustManager {
+  /** Each socket has to be limited to it: a context of this version offers TLS 1.2 as well. */
+  static final String PROTOCOL = "TLSv1.3";
+
   private final Predicate<PeerId> isTrusted;
 
   PeerTls(Predicate<PeerId> isTrusted) {
@@ -52,7 +55,7 @@ final class PeerTls extends X509ExtendedTrustManager {
 
   SSLContext context(KeyManager... own) {
     try {
-      SSLContext context = SSLContext.getInstance("TLSv1.3");
+      SSLContext context = SSLContext.getInstance(PROTOCOL);
       context.init(own, new TrustManager[] {this}, null);
       return context;
     } catch (GeneralSecurityException e) {

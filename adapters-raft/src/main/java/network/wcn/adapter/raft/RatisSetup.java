@@ -46,7 +46,14 @@ final class RatisSetup {
 
   RatisSetup(VoterConfig config, KeyManager identity, Predicate<PeerId> isVoter) {
     this.config = config;
-    GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(identity, new PeerTls(isVoter), true));
+    GrpcConfigKeys.TLS.setConf(
+        parameters,
+        GrpcTlsConfig.newBuilder()
+            .setKeyManager(identity)
+            .setTrustManager(new PeerTls(isVoter))
+            .setMutualTls(true)
+            .setProtocols(PeerTls.PROTOCOL)
+            .build());
     AddresseeCheck addressee = new AddresseeCheck(peer(config.self()).getId());
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (server, _) -> server.intercept(addressee));

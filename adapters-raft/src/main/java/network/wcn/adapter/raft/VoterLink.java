@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.group.Founding;
 import network.wcn.port.cluster.ChainException;
@@ -132,8 +133,9 @@ public final class VoterLink implements AutoCloseable {
   }
 
   private Socket connect() throws IOException {
-    Socket socket = tls.getSocketFactory().createSocket();
+    SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket();
     try {
+      socket.setEnabledProtocols(new String[] {PeerTls.PROTOCOL});
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocket;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.group.Outcome;
 import network.wcn.domain.membership.ContractCall;
@@ -74,6 +75,31 @@ class VoterIT {
             group.config.voters(),
             Duration.ofSeconds(10))) {
       return client.io().sendReadOnly(Message.EMPTY).isSuccess();
+    }
+  }
+
+  @Test
+  void bothPortsRefuseAnOlderTls() throws IOException {
+    try (SingleVoter group = new SingleVoter(directory).deploy(SingleVoter.GENESIS)) {
+      VoterAddress self = group.config.self();
+      for (int port : List.of(self.port(), self.peerPort())) {
+        assertEquals("TLSv1.3", handshake(group, port, "TLSv1.3"));
+        assertThrows(IOException.class, () -> handshake(group, port, "TLSv1.2"), "port " + port);
+      }
+    }
+  }
+
+  /** Offers one version with the voter's own key, and returns the version that was agreed on. */
+  private static String handshake(SingleVoter group, int port, String protocol) throws IOException {
+    try (SSLSocket socket =
+        (SSLSocket)
+            new PeerTls(_ -> true)
+                .context(PeerTls.keyManager(group.config.key()))
+                .getSocketFactory()
+                .createSocket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setEnabledProtocols(new String[] {protocol});
+      socket.startHandshake();
+      return socket.getSession().getProtocol();
     }
   }
 
