@@ -6,10 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +74,33 @@ class KeyspaceTest {
     assertEquals(SEVEN, List.copyOf(counts.keySet()));
     assertEquals(5 * ShardId.COUNT, counts.values().stream().mapToInt(Integer::intValue).sum());
     assertEquals(ShardId.COUNT, Keyspace.of(List.of(1, 2, 3, 4, 5)).shardCounts().get(5));
+  }
+
+  @Test
+  void theSharesOfUpToSixteenOperatorsDifferByLessThanFourPercent() {
+    for (int operators = 6; operators <= 16; operators++) {
+      Collection<Integer> counts =
+          Keyspace.of(IntStream.range(0, operators).boxed().toList()).shardCounts().values();
+
+      assertTrue(Collections.min(counts) > 0.96 * Collections.max(counts), counts::toString);
+    }
+  }
+
+  @Test
+  void onlyTheShardsOfTheOperatorThatJoinsOrLeavesMove() {
+    Keyspace seven = Keyspace.of(SEVEN);
+    Keyspace eight = Keyspace.of(List.of(3, 7, 9, 10, 50, 128, 200, 255));
+
+    var joining = new MigrationPlan(seven, eight).copyCounts();
+    var leaving = new MigrationPlan(eight, seven).copyCounts();
+
+    assertEquals(Set.of(7), joining.keySet(), "who copies");
+    assertEquals(
+        Set.of(7),
+        leaving.values().stream()
+            .flatMap(from -> from.keySet().stream())
+            .collect(Collectors.toSet()),
+        "who is copied from");
   }
 
   @Test

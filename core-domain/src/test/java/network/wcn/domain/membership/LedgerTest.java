@@ -29,6 +29,18 @@ class LedgerTest {
   }
 
   @Test
+  void onlyTheOwnerAddsAnOperator() {
+    ContractCall add = new ContractCall.AddNodeOperator(operator(6));
+
+    for (OperatorId sender : List.of(account(1), account(6))) {
+      assertEquals(
+          new ContractRefusal.OwnableUnauthorizedAccount(sender),
+          refusal(deployed(5), sender, add));
+    }
+    assertEquals(6, accepted(deployed(5), OWNER, add).view().operatorSlots().size());
+  }
+
+  @Test
   void zeroAddressTakesBackANamedOwner() {
     Ledger named = accepted(deployed(5), OWNER, new ContractCall.TransferOwnership(account(9)));
 
