@@ -27,6 +27,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ class CheatingOperatorsIT {
 
   @TempDir Path directory;
 
+  @Tag("audits")
   @Test
   void eachCheatEarnsLessAndTheHonestOperatorLosesNothing() throws IOException {
     try (TestDevnet network = new TestDevnet(directory, "--incentives")) {

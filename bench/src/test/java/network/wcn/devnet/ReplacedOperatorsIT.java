@@ -49,6 +49,7 @@ class ReplacedOperatorsIT {
     network.close();
   }
 
+  @Tag("rebalancing")
   @Tag("rolling-upgrade")
   @Test
   void allButOneOperatorAreReplacedWhileClientsWork() {

@@ -20,6 +20,7 @@ import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.CommandRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class RewardEpochIT {
 
   @TempDir Path directory;
 
+  @Tag("oracle")
   @Test
   void eachOperatorGetsWhatTheRulesSayAndNobodyTwice() {
     try (TestDevnet network = new TestDevnet(directory, "--incentives")) {

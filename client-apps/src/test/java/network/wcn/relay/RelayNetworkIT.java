@@ -10,6 +10,7 @@ import java.util.function.Function;
 import network.wcn.client.WcnClient;
 import network.wcn.clientapp.AppNetwork;
 import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RelayNetworkIT {
   private static final String TOPIC = "c".repeat(64);
 
+  @Tag("relay")
   @Test
   void messagesOutliveADatabaseAndARelay(@TempDir Path directory)
       throws IOException, InterruptedException {

@@ -32,6 +32,7 @@ import network.wcn.domain.membership.SlotMask;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.json.ClusterStreamItem;
 import network.wcn.wire.onchain.OperatorDataCodec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -56,6 +57,7 @@ class ClusterFollowingTest {
         .transport(network);
   }
 
+  @Tag("preferred-operators")
   @Test
   void onlyNodesOfOperatorsThatAreNotIgnoredAreAsked() {
     network.show(view(ALICE, BOB));
@@ -69,6 +71,7 @@ class ClusterFollowingTest {
     }
   }
 
+  @Tag("cluster-api")
   @Test
   void operatorsThatJoinAreLinkedTo() {
     network.show(view(ALICE, BOB));
@@ -101,6 +104,7 @@ class ClusterFollowingTest {
     }
   }
 
+  @Tag("preferred-operators")
   @Test
   void theViewIsFollowedAtATrustedOperator() {
     network.show(view(ALICE, BOB));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program keeps its sessions in a European cluster, and everything else in a global one. */
@@ -32,6 +33,7 @@ class MultiClusterClientTest {
     client.close();
   }
 
+  @Tag("several-keyspaces")
   @Test
   void eachNamespaceIsStoredInItsClusterOnly() {
     client.namespace(SESSIONS).set("key", "regional", HOUR);

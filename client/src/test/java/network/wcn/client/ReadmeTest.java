@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class ReadmeTest {
       "SecretKey key, WcnClient client, Records records,"
           + " io.micrometer.core.instrument.MeterRegistry registry";
 
+  @Tag("general-purpose")
   @Test
   void allCodeOfThePageCompiles(@TempDir Path directory) throws IOException {
     String page = Files.readString(Path.of(System.getProperty("wcn.root"), "client", "README.md"));

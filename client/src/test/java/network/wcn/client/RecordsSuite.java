@@ -21,6 +21,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.UnreadableValueException;
 import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -70,6 +71,7 @@ public abstract class RecordsSuite {
     assertTrue(refused.toString().contains(cause), refused::toString);
   }
 
+  @Tag("record-operations")
   @Test
   void aValueIsStoredReadAndDeleted() {
     assertEquals(Optional.empty(), records().get(key));
@@ -99,6 +101,7 @@ public abstract class RecordsSuite {
     assertEquals(Optional.empty(), records().get(key + "?"));
   }
 
+  @Tag("map-operations")
   @Test
   void aFieldIsApartFromTheSingleRecordOfItsKey() {
     records().hset(key, "field", "value", HOUR);
@@ -108,6 +111,7 @@ public abstract class RecordsSuite {
     assertEquals(0, records().hcard(key));
   }
 
+  @Tag("expiration-operations")
   @Test
   void anExpirationCanBeMoved() {
     records().set(key, "value", HOUR);
@@ -131,6 +135,7 @@ public abstract class RecordsSuite {
             .isBefore(earliest));
   }
 
+  @Tag("expiry")
   @Test
   void anExpiredRecordIsGoneAndStaysGone() {
     records().hset(key, "field", "value", Duration.ofSeconds(1));
@@ -199,6 +204,7 @@ public abstract class RecordsSuite {
     assertEquals(0, records().hcard(key));
   }
 
+  @Tag("map-operations")
   @Test
   void aMapIsScannedPageByPageInOrder() {
     Map<String, String> values = numbered("field ", 120);
@@ -215,6 +221,7 @@ public abstract class RecordsSuite {
     assertEquals(120, records().hcard(key));
   }
 
+  @Tag("client-encryption")
   @Test
   void aPrivateNamespaceIsEncryptedByDefault() {
     Records encrypted = client().privateNamespace(namespaceKey);

@@ -24,6 +24,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.wire.encryption.UnreadableValueException;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WcnClientTest {
@@ -55,6 +56,7 @@ class WcnClientTest {
     return record.map(LiveRecord::value);
   }
 
+  @Tag("client-failover")
   @Test
   void aNodeThatGivesNoTokenIsReplacedByAnother() {
     SecretKey key = new SecretKey(Bytes.fromHex("01".repeat(32)));
@@ -78,6 +80,7 @@ class WcnClientTest {
     assertTrue(other.get(KEY).orElseThrow().version().isAfter(read.version()));
   }
 
+  @Tag("client-failover")
   @Test
   void deadAndMuteNodesAreReplacedWithoutTheCallerNoticing() {
     Records records = connectToThreeNodes();

@@ -3,12 +3,14 @@ package network.wcn.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs simulated networks with a lying operator. */
 class VerifiedSimulationTest {
   private static final int SEEDS = Integer.getInteger("wcn.simulation.seeds", 200);
 
+  @Tag("lying-operator")
   @Test
   void aLyingOperatorBreaksNoPromiseOfAVerifiedNamespace() {
     long answered = 0;

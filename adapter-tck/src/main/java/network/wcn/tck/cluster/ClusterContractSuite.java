@@ -23,6 +23,7 @@ import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.cluster.ClusterContract.Subscription;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -105,6 +106,7 @@ public abstract class ClusterContractSuite {
         IllegalStateException.class, () -> reader.submit(new ContractCall.SetMaintenance(true)));
   }
 
+  @Tag("cluster-view")
   @Test
   public void subscriberHearsEveryChangeInOrder() {
     Deployment network = deployed(genesis(OPERATOR_COUNT));

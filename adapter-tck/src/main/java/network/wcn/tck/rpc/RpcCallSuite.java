@@ -26,6 +26,7 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.ServerSettings;
 import network.wcn.port.time.Ticker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that every RPC transport must pass: calls with one answer. */
@@ -136,6 +137,7 @@ public abstract class RpcCallSuite extends RpcFixture {
     }
   }
 
+  @Tag("concurrent-calls")
   @Test
   void tenThousandCallsAtOnceAreAllAnswered() {
     RpcLink link = openLink(serve(TestService.database()).port());

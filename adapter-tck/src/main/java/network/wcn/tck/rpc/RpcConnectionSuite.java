@@ -46,6 +46,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
     assertEquals(LinkException.Kind.BIND, fault.kind());
   }
 
+  @Tag("certificates")
   @Tag("mutual-tls")
   @Test
   void whoConnectsIsProven() {
@@ -56,6 +57,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
     assertEquals(Set.of(CLIENT_KEY.peerId()), database.askedBy());
   }
 
+  @Tag("certificates")
   @Tag("own-database")
   @Test
   void anotherPeerThanTheWantedOneIsNeverTalkedTo() {

@@ -19,6 +19,7 @@ import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that every RPC transport must pass: calls with many frames. */
@@ -193,6 +194,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
     }
   }
 
+  @Tag("concurrent-calls")
   @Test
   void callsGoOnBesideAStreamThatNobodyReads() throws InterruptedException {
     CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();

@@ -17,6 +17,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -103,6 +104,7 @@ public abstract class MergeSuite extends StoreSuite {
     assertEquals(Bytes.utf8("field"), store.read(FIELD).orElseThrow().payload());
   }
 
+  @Tag("private-namespace")
   @Test
   void namespacesAreApart() {
     Bytes key = Bytes.utf8("key");
@@ -157,6 +159,7 @@ public abstract class MergeSuite extends StoreSuite {
     assertEquals(Optional.empty(), store.readHeader(fieldTooLong));
   }
 
+  @Tag("general-purpose")
   @Test
   void valuesOfAllSizesAreStored() {
     for (int size :

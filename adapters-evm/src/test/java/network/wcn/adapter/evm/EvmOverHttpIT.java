@@ -6,8 +6,10 @@ import network.wcn.tck.cluster.ClusterContractSuite;
 import network.wcn.tck.cluster.Deployment;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of {@link ClusterContractSuite} on a local blockchain, reached over HTTP. */
+@Tag("view-on-chain")
 class EvmOverHttpIT extends ClusterContractSuite {
   private static DevelopmentChain chain;
 

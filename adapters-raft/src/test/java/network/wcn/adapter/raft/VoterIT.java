@@ -36,6 +36,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class VoterIT {
     }
   }
 
+  @Tag("tls-version")
   @Test
   void bothPortsRefuseAnOlderTls() throws IOException {
     try (SingleVoter group = new SingleVoter(directory).deploy(SingleVoter.GENESIS)) {

@@ -15,6 +15,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -30,6 +31,8 @@ final class ColumnFamiliesTest {
 
   @TempDir Path directory;
 
+  @Tag("plain-storage")
+  @Tag("rocksdb")
   @Test
   void recordsAndFieldsLieUnencryptedInAFamilyEach() throws RocksDBException {
     try (RocksRecordStore store =

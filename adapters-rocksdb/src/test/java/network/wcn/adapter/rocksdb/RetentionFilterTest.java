@@ -19,6 +19,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.time.WallClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ final class RetentionFilterTest {
         Bytes.utf8("value"), new Expiration(unixSeconds), new RecordVersion(NOW * 1_000_000));
   }
 
+  @Tag("expiry")
   @Test
   void anExpiredValueLosesItsPayloadAndLaterEverything() {
     try (RocksRecordStore store = open(TestSettings.SMALL)) {

@@ -28,6 +28,7 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -228,6 +229,7 @@ class PlacementCommandsTest {
     assertEquals(new Labels("us", "Acme"), network.readable(2).labels());
   }
 
+  @Tag("weights")
   @Test
   void weightsFollowCapacityOrPerformance() throws IOException {
     String database =

@@ -26,6 +26,7 @@ import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.port.incentive.PerformanceReader;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class GovernanceCommandsIT {
     return chain.done(0, "admin incentives roles " + address(account)).out();
   }
 
+  @Tag("admin-handover")
   @Test
   void aWrongAdminLocksNobodyOutAndTheRightOneAccepts() {
     chain.use("--rewards-address " + RewardNetwork.deploy(chain, " --admin " + address(99)));

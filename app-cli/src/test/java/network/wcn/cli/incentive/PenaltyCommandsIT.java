@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import network.wcn.domain.incentive.Tokens;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class PenaltyCommandsIT {
 
   @TempDir Path keys;
 
+  @Tag("penalties")
   @Test
   void aScoreIsLoweredAnEpochPardonedAnotherWithheldAndTheOperatorSuspended() throws IOException {
     try (var network =

@@ -33,6 +33,7 @@ import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,9 @@ class RewardCommandsIT {
     this.network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys);
   }
 
+  @Tag("payments")
+  @Tag("performance-rewards")
+  @Tag("parameters")
   @Test
   void anEpochIsPaidOnceAtThePriceWithWhichItBegan() {
     chain.moveTo(FIRST.start());
@@ -108,6 +112,7 @@ class RewardCommandsIT {
         .contains("owes 995.00");
   }
 
+  @Tag("payments")
   @Test
   void whatIsPaidByHandIsNoLongerOwed() {
     network.report(FIRST);

@@ -27,6 +27,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -208,6 +209,7 @@ class AuditHistoriesTest {
     assertThat(tallies).anyMatch(tally -> tally.failed() > 0);
   }
 
+  @Tag("audits")
   @Test
   void anOperatorThatDropsAThirdIsCaughtOnEveryRoute() {
     seeds()

@@ -7,6 +7,7 @@ import java.util.Optional;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TokenClaimsTest {
@@ -47,12 +48,14 @@ class TokenClaimsTest {
         refusalOf(token("0x" + "cd".repeat(20), NODE, TokenClaims.STORAGE)));
   }
 
+  @Tag("token-claims")
   @Test
   void aTokenForSomethingElseIsRefused() {
     assertEquals(
         Optional.of(AuthRefusal.TOKEN_PURPOSE), refusalOf(token(NETWORK, NODE, "metrics")));
   }
 
+  @Tag("token-claims")
   @Test
   void onlyNodesOfTheNetworkGiveTokens() {
     assertEquals(

@@ -15,6 +15,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client in Europe chooses among nodes in Europe (eu), America (us) and Asia (ap). */
@@ -73,6 +74,7 @@ class FastestNodeTest {
     return asked;
   }
 
+  @Tag("nearest-node")
   @Test
   void theNearestNodesShareAllCallsFromTheFirstOn() {
     assertEquals(Map.of("eu1", 500, "eu2", 500), run(1_000, GET));

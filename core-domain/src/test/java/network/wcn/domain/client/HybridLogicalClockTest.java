@@ -8,6 +8,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the versions that a client gives to its writes. */
@@ -22,6 +23,7 @@ class HybridLogicalClockTest {
     return new RecordKey.Single(new Namespace(OperatorId.ZERO, 0), Bytes.utf8(name));
   }
 
+  @Tag("last-write-wins")
   @Test
   void followsTheTimeOfDay() {
     assertEquals(new RecordVersion(NOON), clock.next(KEY, NOON));

@@ -26,6 +26,7 @@ import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.ReadPlan;
 import network.wcn.domain.routing.FakeRoutes;
 import network.wcn.domain.routing.OperatorRoute;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks when a client coordinates by itself, and how. Slots 0 to 4 hold every key. */
@@ -75,6 +76,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
     return Set.copyOf(plan.order().subList(0, plan.first()));
   }
 
+  @Tag("nearest-node")
   @Test
   void aReadAsksTheNearestMajorityThatIsReached() {
     sample(1, UNIX_SECONDS, MILLI);

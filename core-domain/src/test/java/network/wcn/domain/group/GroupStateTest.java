@@ -20,6 +20,7 @@ import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.membership.ViewFixture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which commands a group takes, and that it takes none twice. */
@@ -156,6 +157,7 @@ class GroupStateTest {
     assertFalse(state.orElseThrow().ledger().view().migration().isAborted());
   }
 
+  @Tag("raft")
   @Test
   void onlyTheOwnerNamesVoters() {
     assertInstanceOf(Outcome.Refused.class, apply(naming(1, 0, VOTERS)));

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Vectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NamespaceTest {
   private static final Bytes PUBLIC_KEY =
       Bytes.fromHex("fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025");
 
+  @Tag("private-namespace")
   @Test
   void aPrivateNamespaceIsMadeOfItsPublicKey() {
     JsonNode recorded = Vectors.read("incentives-auth.json").at("/auth/keyNamespace21");

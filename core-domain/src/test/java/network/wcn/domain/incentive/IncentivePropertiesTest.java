@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /** The invariants that need no chain. Each repetition's number is its seed. */
 class IncentivePropertiesTest {
@@ -64,6 +65,7 @@ class IncentivePropertiesTest {
     }
   }
 
+  @Tag("oracle")
   @RepeatedTest(5)
   void hoursAddUpToTheSamplesInAnyOrderAndWithRepeats() {
     Map<Integer, OptionalLong> samples = new TreeMap<>();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Vectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class IncentiveVectorsTest {
@@ -26,6 +27,7 @@ class IncentiveVectorsTest {
     return vector.get(name).intValue();
   }
 
+  @Tag("epochs")
   @Test
   void epochsBeginOnThursdays() {
     assertThat(each("/epochs"))
@@ -39,6 +41,7 @@ class IncentiveVectorsTest {
         });
   }
 
+  @Tag("scores")
   @Test
   void scoresAreRoundedDown() {
     assertThat(each("/uptime"))
@@ -61,6 +64,7 @@ class IncentiveVectorsTest {
                 .isEqualTo(big(v, "reward")));
   }
 
+  @Tag("stake-weight")
   @Test
   void stakeWeighsByAmountAndTimeLeft() {
     assertThat(each("/stakeWeight"))
@@ -72,6 +76,7 @@ class IncentiveVectorsTest {
     assertThat(StakeLock.amountFor(MINIMUM, 1)).isEqualTo("20899999834656084666785456");
   }
 
+  @Tag("minimum-stake")
   @Test
   void aLockDecaysBelowTheMinimum() {
     JsonNode decay = VECTORS.get("decay");

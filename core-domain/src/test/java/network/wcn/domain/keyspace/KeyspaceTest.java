@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class KeyspaceTest {
   private static final List<Integer> SEVEN = List.of(3, 9, 10, 50, 128, 200, 255);
 
+  @Tag("partial-replication")
   @Test
   void everyShardHasFiveDifferentMembers() {
     Keyspace keyspace = Keyspace.of(SEVEN);
@@ -76,6 +77,7 @@ class KeyspaceTest {
     assertEquals(ShardId.COUNT, Keyspace.of(List.of(1, 2, 3, 4, 5)).shardCounts().get(5));
   }
 
+  @Tag("even-shares")
   @Test
   void theSharesOfUpToSixteenOperatorsDifferByLessThanFourPercent() {
     for (int operators = 6; operators <= 16; operators++) {
@@ -86,6 +88,7 @@ class KeyspaceTest {
     }
   }
 
+  @Tag("minimal-movement")
   @Test
   void onlyTheShardsOfTheOperatorThatJoinsOrLeavesMove() {
     Keyspace seven = Keyspace.of(SEVEN);

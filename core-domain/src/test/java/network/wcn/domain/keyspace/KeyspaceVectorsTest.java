@@ -14,10 +14,12 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.Vectors;
 import network.wcn.domain.keyspace.MigrationPlan.Copy;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks that every record is stored by the same operators as in the reference implementation. */
+@Tag("shards")
 class KeyspaceVectorsTest {
   private final JsonNode vectors = Vectors.read("keyspace.json");
 

@@ -14,12 +14,14 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Placement.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PlacementTest {
   private static final String[] SIX = {"eu", "us", "ap", "eu", "us", "ap"};
   private static final ShardSet SOME = ShardSet.ALL.filter(shard -> shard.index() % 4_099 == 0);
 
+  @Tag("placement")
   @Test
   void threeReplicasInThreeRegionsOutlastAnyRegion() {
     Keyspace keyspace = Keyspace.of(Placements.of(3, SIX));
@@ -51,6 +53,7 @@ class PlacementTest {
     assertEquals(0, outage.shardsWithoutReplica());
   }
 
+  @Tag("placement")
   @Test
   void anOperatorIsPassedOverIfItsOrganizationIsNeededInAnotherRegion() {
     Keyspace keyspace = Keyspace.of(Placements.of(3, "eu/x", "eu/y", "us/x", "ap/z"));
@@ -58,6 +61,7 @@ class PlacementTest {
     assertEquals(Map.of(0, 0, 1, 65_536, 2, 65_536, 3, 65_536), keyspace.shardCounts());
   }
 
+  @Tag("weights")
   @Test
   void withinARegionShardsFollowTheWeights() {
     Keyspace keyspace = Keyspace.of(Placements.of(3, "eu//100", "eu//300", "eu//600", "us", "ap"));

@@ -24,11 +24,13 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterViewTest {
   private final ContractView six = ViewFixture.sixOperators();
 
+  @Tag("bootstrapping")
   @Test
   void withoutTheChainANewerViewCountsOnceMostOperatorsTellIt() {
     ClusterView view = ViewFixture.view(six);

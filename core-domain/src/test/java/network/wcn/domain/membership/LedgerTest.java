@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractRefusal.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
@@ -28,6 +29,7 @@ class LedgerTest {
     assertEquals(BigInteger.TWO, after.view().version());
   }
 
+  @Tag("permissioned")
   @Test
   void onlyTheOwnerAddsAnOperator() {
     ContractCall add = new ContractCall.AddNodeOperator(operator(6));

@@ -21,6 +21,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.quorum.Quorum;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which operators take part in an operation while a shard moves, and after that. */
@@ -44,6 +45,7 @@ class MovingShardTest {
     return new TreeSet<>(Quorum.of(view, DELETE, NOW_NANOS).replicas());
   }
 
+  @Tag("partial-replication")
   @Test
   void afterItOnlyTheNewReplicasTakePart() {
     ContractView completed = migration(1, 0, SlotMask.EMPTY);

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import network.wcn.domain.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StoredRecordTest {
@@ -20,6 +21,7 @@ class StoredRecordTest {
         Bytes.utf8(value), new Expiration(expiration), new RecordVersion(version));
   }
 
+  @Tag("last-write-wins")
   @Test
   void theGreaterVersionWins() {
     StoredRecord older = value("older", NOW + 10, 1);

@@ -166,6 +166,7 @@ class MigrationDriverTest {
     return ShardSet.ALL.filter(shard -> six.replicas(shard).contains(JOINER)).count();
   }
 
+  @Tag("rebalancing")
   @Test
   void aJoinerForgetsWhatItHadThenCopiesWhenEveryWriteReachesIt() {
     startMigration(SIX);

@@ -16,6 +16,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.wire.Vectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class RecordCipherTest {
     assertEquals(Vectors.hex(recorded, "key"), Bytes.of(derived.key.getEncoded()));
   }
 
+  @Tag("client-encryption")
   @ParameterizedTest
   @MethodSource("encrypted")
   void sealsAndOpensLikeTheReference(JsonNode recorded) {

@@ -27,6 +27,7 @@ import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.crypto.params.ECPublicKeyParameters;
 import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,7 @@ class Libp2pCertificateTest {
     return Vectors.cases("handshake.json", "certificates");
   }
 
+  @Tag("certificates")
   @ParameterizedTest
   @MethodSource("certificates")
   void judgesCertificatesLikeTheReference(JsonNode recorded) {

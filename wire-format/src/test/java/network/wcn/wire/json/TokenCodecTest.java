@@ -14,6 +14,7 @@ import network.wcn.wire.DecoderFuzz;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.Vectors;
 import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TokenCodecTest {
@@ -35,6 +36,7 @@ class TokenCodecTest {
     return AuthJson.toBase64Url(Bytes.utf8(json)) + TOKEN.substring(TOKEN.indexOf('.'));
   }
 
+  @Tag("token-claims")
   @Test
   void theRecordedTokenIsRead() {
     JsonNode recorded = Vectors.read("incentives-auth.json").get("auth");

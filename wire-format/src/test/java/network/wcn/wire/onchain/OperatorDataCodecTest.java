@@ -80,6 +80,7 @@ class OperatorDataCodecTest {
     }
   }
 
+  @Tag("cluster-view")
   @ParameterizedTest
   @MethodSource("operators")
   void recordedOperatorsAreReadAndWritten(JsonNode recorded) {
@@ -159,6 +160,7 @@ class OperatorDataCodecTest {
     assertThrows(MalformedMessageException.class, () -> codec.decode(ID, data));
   }
 
+  @Tag("labels")
   @Test
   void labelsFollowBehindTheDataThatTheReferenceReads() {
     OperatorDataCodec codec = new OperatorDataCodec(new ClusterKey(Bytes.wrap(new byte[32])));

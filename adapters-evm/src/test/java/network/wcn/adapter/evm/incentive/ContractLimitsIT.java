@@ -34,6 +34,7 @@ import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What random histories do not reach: gas at the limits, roles, pauses and emergencies. */
@@ -147,6 +148,7 @@ class ContractLimitsIT {
     measure(ADMIN, new IncentiveCall.RecordPayments(FIRST.plus(1), List.of(OWNER)));
   }
 
+  @Tag("pause")
   @Test
   void aPauserStopsCallsAndOnlyTheAdminLetsThemGoOn() {
     CHAIN.moveTo(FIRST.finalAt());
@@ -177,6 +179,7 @@ class ContractLimitsIT {
     measure(sender, call);
   }
 
+  @Tag("roles")
   @Test
   void onlyTheAdminUpgradesAndMovesFunds() {
     assertThat(

@@ -35,6 +35,7 @@ import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The vectors that the domain's tests check in Java, checked in Solidity. */
@@ -76,6 +77,7 @@ class ContractVectorsIT {
     CHAIN.reset();
   }
 
+  @Tag("epochs")
   @Test
   void epochs() {
     assertThat(VECTORS.get("epochs"))
@@ -100,6 +102,7 @@ class ContractVectorsIT {
                 FIRST, VECTORS.at("/epochs/3/claimableAt").asLong()));
   }
 
+  @Tag("scores")
   @Test
   void scores() {
     assertThat(VECTORS.get("uptime"))
@@ -150,6 +153,7 @@ class ContractVectorsIT {
     CHAIN.send(staker, new IncentiveCall.CreateLock(amount, FIRST.start() + seconds));
   }
 
+  @Tag("stake-weight")
   @Test
   void stakeWeightAndItsDecay() {
     Bytes allowAll = Abi.call("setMaxLock(uint256)", Abi.big(StakeLock.FULL_WEIGHT_SECONDS));
@@ -173,6 +177,7 @@ class ContractVectorsIT {
                 .isEqualTo(big(v, "weight")));
   }
 
+  @Tag("staking-rewards")
   @Test
   void stakingShares() {
     lock(account(0), Tokens.wei(500_000), 104 * Epoch.WEEK_SECONDS);

@@ -30,6 +30,7 @@ import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One example for each basic rule of the contracts. {@link RandomHistoriesIT} combines them. */
@@ -76,6 +77,7 @@ class RewardRulesIT {
     return CHAIN.performance.registry().withId(1).orElseThrow();
   }
 
+  @Tag("incentive-contracts")
   @Test
   void eachJobHasAContractAndTheDeployerAdministersAll() {
     assertThat(Stream.of(IncentiveContract.values()).map(CHAIN::address)).doesNotHaveDuplicates();
@@ -84,6 +86,7 @@ class RewardRulesIT {
         .allMatch(contract -> CHAIN.performance.hasRole(contract, Role.ADMIN, ADMIN));
   }
 
+  @Tag("roles")
   @Test
   void onlyTheOracleReports() {
     CHAIN.moveTo(FIRST.end());
@@ -94,6 +97,7 @@ class RewardRulesIT {
     assertThat(error(ORACLE, report)).isEmpty();
   }
 
+  @Tag("roles")
   @Test
   void onlyTheRegistryManagerRegistersAndRemoves() {
     OperatorId manager = account(3);
@@ -110,6 +114,7 @@ class RewardRulesIT {
     }
   }
 
+  @Tag("key-rotation")
   @Test
   void aRotationNeedsBothKeysAndKeepsTheOperator() {
     NetworkKey newKey = new NetworkKey(key(3).publicKey());
@@ -129,6 +134,7 @@ class RewardRulesIT {
     assertThat(firstOperator().owner()).isEqualTo(ALICE);
   }
 
+  @Tag("operator-transfer")
   @Test
   void aTransferNeedsTheKeyAndTheNewOwnerAndKeepsTheOperator() {
     ChainSigner heir = ChainSigner.of("03".repeat(32));
@@ -152,6 +158,7 @@ class RewardRulesIT {
     assertThat(firstOperator().key().bytes()).isEqualTo(key(1).publicKey());
   }
 
+  @Tag("report-checks")
   @Test
   void aReportIsOfTheNextEpochAfterItsEnd() {
     CHAIN.moveTo(FIRST.end() - 1);
@@ -166,6 +173,7 @@ class RewardRulesIT {
     assertThat(error(ORACLE, report(FIRST, alwaysUp(1)))).isEmpty();
   }
 
+  @Tag("report-checks")
   @Test
   void aReportWithImpossibleValuesIsRefused() {
     CHAIN.moveTo(FIRST.end());
@@ -179,6 +187,7 @@ class RewardRulesIT {
         .contains(IncentiveError.OPERATORS_NOT_SORTED);
   }
 
+  @Tag("finalization")
   @Test
   void forADayAReportCanBeReplacedAndThenItPays() {
     CHAIN.moveTo(FIRST.end());
@@ -195,6 +204,7 @@ class RewardRulesIT {
     assertThat(error(ALICE, CLAIM)).isEmpty();
   }
 
+  @Tag("minimum-stake")
   @Test
   void stakeThatComesAfterAnEpochBeganCountsForTheNext() {
     CHAIN.moveTo(FIRST.start() + 1);
@@ -206,6 +216,7 @@ class RewardRulesIT {
     assertThat(error(BOB, new IncentiveCall.ClaimMany(List.of(FIRST.plus(1))))).isEmpty();
   }
 
+  @Tag("performance-rewards")
   @Test
   void whatOthersScoreChangesNoReward() {
     reportAndWait(FIRST, alwaysUp(1), alwaysUp(2));
@@ -217,6 +228,7 @@ class RewardRulesIT {
     assertThat(CHAIN.staking.balance(ALICE)).isEqualTo(Tokens.wei(2_000));
   }
 
+  @Tag("staking-rewards")
   @Test
   void anOperatorEarnsForItsStakeAndForItsUptime() {
     CHAIN.inject(FIRST, Tokens.wei(70));
@@ -228,6 +240,7 @@ class RewardRulesIT {
     assertThat(CHAIN.staking.balance(ALICE)).isEqualTo(Tokens.wei(1_070));
   }
 
+  @Tag("lock-limit")
   @Test
   void theAdminCanOnlyRaiseTheLongestLockUpTo209Weeks() {
     IncentiveCall tooLong = new IncentiveCall.CreateLock(STAKE, FIRST.plus(105).start());
@@ -247,6 +260,7 @@ class RewardRulesIT {
         .map(IncentiveRefusal::error);
   }
 
+  @Tag("no-slashing")
   @Test
   void anOperatorThatWasSuspendedAndRemovedGetsAllOfItsStakeBack() {
     CHAIN.send(ADMIN, new IncentiveCall.SchedulePenaltyRules(new PenaltyRules(10, 500, 1)));

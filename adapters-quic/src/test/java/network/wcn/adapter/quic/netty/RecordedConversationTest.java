@@ -28,6 +28,7 @@ import network.wcn.tck.rpc.RpcFixture;
 import network.wcn.tck.rpc.TestService;
 import network.wcn.wire.handshake.Preamble;
 import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -60,6 +61,7 @@ class RecordedConversationTest extends RpcFixture {
         .filter(each -> STREAMED.stream().noneMatch(each.path("name").asText()::startsWith));
   }
 
+  @Tag("quic")
   @Test
   void callsAreAnsweredAsRecorded() throws Exception {
     AtomicReference<Bytes> answer = new AtomicReference<>(Bytes.empty());
@@ -82,6 +84,7 @@ class RecordedConversationTest extends RpcFixture {
     }
   }
 
+  @Tag("quic")
   @Test
   void preamblesAreTakenOrRefusedAsRecorded() throws Exception {
     ServerSettings roomy = roomyServer(0);

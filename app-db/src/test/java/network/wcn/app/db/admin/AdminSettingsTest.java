@@ -92,6 +92,7 @@ class AdminSettingsTest {
     }
   }
 
+  @Tag("clean-up")
   @Test
   void intervalsAreSeconds() {
     OperationSettings settings =

@@ -56,6 +56,7 @@ import network.wcn.wire.storage.TimeCodec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +167,7 @@ class RoutesIT {
     return new StorageRequest(operation, OptionalLong.of(0), Stream.of(trailer).findFirst());
   }
 
+  @Tag("direct-calls")
   @Test
   void recordsAndMapsAreWrittenAndReadWithoutACoordinator() {
     try (WcnClient client = connectDirectly(CLIENT)) {
@@ -280,6 +282,7 @@ class RoutesIT {
     }
   }
 
+  @Tag("forwarding")
   @Test
   void aClientWritesThroughAnotherNodeToAReplicaThatItCannotReach() {
     cutFromClient.add(LocalNetwork.nodeKey(4).peerId());
@@ -296,6 +299,7 @@ class RoutesIT {
     }
   }
 
+  @Tag("forwarding")
   @Test
   void aNodeThatIsCutOffFromThreeOperatorsServesThroughTheFifth() {
     List.of(1, 2, 3).forEach(other -> network.cut(0, other));

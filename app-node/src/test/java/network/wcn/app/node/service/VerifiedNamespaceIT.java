@@ -61,6 +61,7 @@ import network.wcn.wire.storage.ForwardRequest;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -259,6 +260,7 @@ class VerifiedNamespaceIT {
     }
   }
 
+  @Tag("bootstrapping")
   @Test
   void theFastestBootstrapNodeCannotKeepAClientOutWithAFalseView() {
     cutFromClient.addAll(List.of(node(0).peer(), node(1).peer()));

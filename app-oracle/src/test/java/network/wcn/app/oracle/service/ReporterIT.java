@@ -45,6 +45,7 @@ import network.wcn.tck.process.TestPorts;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.incentive.SamplesCodec;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class ReporterIT {
     assertThatThrownBy(reporter::replaceNewest).hasMessageContaining("is final");
   }
 
+  @Tag("several-oracles")
   @Test
   void theMajorityCorrectsAReportThatAnybodyCanComputeAgain() throws IOException {
     SampleStore own = oracle("own", 12);
@@ -208,6 +210,7 @@ class ReporterIT {
     CallReceipt _ = contracts.submit(call);
   }
 
+  @Tag("several-oracles")
   @Test
   void twoOraclesAgreeOnAPenaltyAndTheSecondSendsIt() throws IOException {
     ChainSigner otherAccount = ChainSigner.of("02".repeat(32));

@@ -21,6 +21,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecordReadCoordinationTest {
@@ -268,6 +269,8 @@ class RecordReadCoordinationTest {
     assertEquals(Optional.of(fresh), group.replica(1).single);
   }
 
+  @Tag("read-repair")
+  @Tag("majority")
   @Test
   void aReplicaThatLagsIsRepairedBehindTheAnswer() {
     StoredRecord record = value("v", 1);

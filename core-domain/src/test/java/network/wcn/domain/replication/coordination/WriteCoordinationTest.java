@@ -12,6 +12,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.StorageResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WriteCoordinationTest {
@@ -22,6 +23,7 @@ class WriteCoordinationTest {
           new Expiration(ReplicaGroup.NOW + 60),
           ReplicaGroup.version(1));
 
+  @Tag("majority")
   @Test
   void twoLaggingReplicasDoNotBlockAWrite() {
     ReplicaGroup group = new ReplicaGroup(5);
@@ -81,6 +83,7 @@ class WriteCoordinationTest {
     assertTrue(group.refusal().isNetwork());
   }
 
+  @Tag("majority")
   @Test
   void everyOperatorIsAskedOnce() {
     ReplicaGroup group = new ReplicaGroup(8);

@@ -19,6 +19,7 @@ import network.wcn.port.backup.EngineSettings;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.backup.StoreEngineProvider;
 import network.wcn.port.metrics.Metrics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EngineChoiceTest {
@@ -67,6 +68,7 @@ class EngineChoiceTest {
     }
   }
 
+  @Tag("rocksdb")
   @Test
   void builtInEnginesAreChosenByName() {
     assertInstanceOf(RocksStoreEngine.class, engine(false));

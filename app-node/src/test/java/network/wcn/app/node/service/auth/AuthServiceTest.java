@@ -55,6 +55,7 @@ import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.AuthJson;
 import network.wcn.wire.json.IssuedToken;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks how clients get tokens for private namespaces, and when tokens are refused. */
@@ -222,6 +223,7 @@ class AuthServiceTest {
     assertRefused(AuthRefusal.TOKEN_MALFORMED, present(coordinator, token + "="));
   }
 
+  @Tag("private-namespace")
   @Test
   void aNonceProvesOnce() throws InterruptedException {
     RpcLink auth = link(CLIENT, NODE, Api.AUTH);
@@ -351,12 +353,14 @@ class AuthServiceTest {
     assertTrue(mayUse(coordinator, Namespace.ofKey(key(4).publicKey())));
   }
 
+  @Tag("shared-namespace")
   @Test
   void theSharedNamespaceIsOpenToAllClientsOfANodeThatAllowsIt() throws InterruptedException {
     assertTrue(mayUse(link(CLIENT, OTHER_NODE, Api.COORDINATOR), Namespace.SHARED));
     assertFalse(mayUse(link(CLIENT, NODE, Api.COORDINATOR), Namespace.SHARED));
   }
 
+  @Tag("client-list")
   @Test
   void eachNodeHasAListOfItsOwn() throws InterruptedException {
     assertTrue(link(LISTED, NODE, Api.COORDINATOR).isOpen());

@@ -42,6 +42,7 @@ import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.json.ApiResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,7 @@ class AuthenticationIT {
         .connect();
   }
 
+  @Tag("access-token")
   @Test
   void aTokenOfOneNodeCountsAtAnotherUntilItIsOver() throws InterruptedException {
     try (RpcTransport client = transport(CLIENT)) {
@@ -129,6 +131,7 @@ class AuthenticationIT {
     }
   }
 
+  @Tag("private-namespace")
   @Test
   void aWrongKeyProvesNothing() throws InterruptedException {
     try (RpcTransport client = transport(CLIENT)) {

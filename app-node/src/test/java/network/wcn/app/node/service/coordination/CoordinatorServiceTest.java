@@ -41,6 +41,7 @@ import network.wcn.tck.rpc.RecordedCall;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CoordinatorServiceTest {
@@ -230,6 +231,7 @@ class CoordinatorServiceTest {
     assertInstanceOf(StorageResponse.Refused.class, call.response());
   }
 
+  @Tag("read-repair")
   @Test
   void aLaggingReplicaIsRepairedByOneOfSixteenReads() {
     replicas.cutOff(4);

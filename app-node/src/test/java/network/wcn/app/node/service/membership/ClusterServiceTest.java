@@ -35,6 +35,7 @@ import network.wcn.wire.json.ClusterJson;
 import network.wcn.wire.json.ClusterStreamItem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterServiceTest {
@@ -121,6 +122,7 @@ class ClusterServiceTest {
     assertEquals("[\"placement\"]", heard.answer().toUtf8());
   }
 
+  @Tag("cluster-api")
   @Test
   void anyoneMayAskForTheView() {
     RecordedOutcome heard = new RecordedOutcome();
@@ -152,6 +154,7 @@ class ClusterServiceTest {
     heard.fault();
   }
 
+  @Tag("cluster-api")
   @Test
   void changesAreToldAsTheyHappen() {
     try (FrameStream frames = subscribe()) {

@@ -73,6 +73,7 @@ class ClusterTrackerTest {
     assertEquals(tracker.view().version(), first.view().version());
   }
 
+  @Tag("cluster-view")
   @Test
   void anEventMakesANewView() throws InterruptedException {
     start(NEVER);
