@@ -6,7 +6,9 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.LongSupplier;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.stored.RowTable;
@@ -45,6 +47,9 @@ final class RocksOptions implements AutoCloseable {
   private static final int SECONDS_PER_DAY = 86_400;
   private static final long MIN_SHARD_BYTES = 64 << 20;
   private static final double METADATA_SHARE = 0.5;
+
+  /** RocksDB looks for a deleted file's blocks while about one in twenty is in the cache. */
+  private static final int UNCACHE_AGGRESSIVENESS = 300;
 
   private final Deque<RocksObject> natives = new ArrayDeque<>();
   private final Map<RowTable, RetentionFilterFactory> filters = new EnumMap<>(RowTable.class);
@@ -161,7 +166,7 @@ final class RocksOptions implements AutoCloseable {
 
   private ColumnFamilyOptions familyOptions(RowTable table, RetentionFilterFactory filter) {
     ColumnFamilyOptions family =
-        owned(new ColumnFamilyOptions())
+        owned(uncachingFamily())
             .setTableFormatConfig(tableOptions())
             .setWriteBufferSize(settings.writeBufferBytes())
             .setMaxWriteBufferNumber(settings.writeBuffers())
@@ -182,6 +187,18 @@ final class RocksOptions implements AutoCloseable {
       // A map is walked within its position.
       case FIELDS -> family.useFixedLengthPrefixExtractor(Long.BYTES);
     };
+  }
+
+  /**
+   * Returns options by which the blocks of a deleted file leave the cache at once. Otherwise they
+   * stay until it is full, however little the database holds. RocksDB's Java API has no setter for
+   * this.
+   */
+  private static ColumnFamilyOptions uncachingFamily() {
+    Properties named = new Properties();
+    named.setProperty("uncache_aggressiveness", Integer.toString(UNCACHE_AGGRESSIVENESS));
+    return Objects.requireNonNull(
+        ColumnFamilyOptions.getColumnFamilyOptionsFromProps(named), "RocksDB refuses " + named);
   }
 
   private BlockBasedTableConfig tableOptions() {

@@ -3,6 +3,7 @@ package network.wcn.adapter.rocksdb;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -16,7 +17,7 @@ import network.wcn.port.storage.Merge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the database's index stays in memory even if the cache is small. */
+/** Checks what stays in the block cache, and what leaves it. */
 class BlockCacheIT {
   private static final long NOW = 1_770_000_000L;
   private static final int BATCHES = 1_600;
@@ -54,6 +55,25 @@ class BlockCacheIT {
 
       double misses = TestMetrics.sum(store, "wcn_rocksdb_block_cache_index_miss");
       assertTrue(misses < BATCHES, () -> "an index was read " + misses + " times");
+    }
+  }
+
+  @Test
+  void theBlocksOfRewrittenFilesLeaveTheCache() {
+    try (RocksRecordStore store =
+        RocksRecordStore.open(
+            directory.resolve("db"), TestSettings.SMALL, () -> NOW * 1_000_000, Metrics.none())) {
+      List<Merge> merges = IntStream.range(0, 10_000).mapToObj(_ -> merge()).toList();
+      store.apply(merges);
+      store.purge();
+      double unread = TestMetrics.sum(store, "wcn_rocksdb_cache_total");
+      merges.forEach(merge -> assertTrue(store.read(merge.key()).isPresent()));
+      double blocks = TestMetrics.sum(store, "wcn_rocksdb_cache_total") - unread;
+
+      store.purge();
+
+      double left = TestMetrics.sum(store, "wcn_rocksdb_cache_total") - unread;
+      assertTrue(left < blocks / 2, () -> left + " of " + blocks + " bytes are left");
     }
   }
 }
