@@ -38,8 +38,10 @@ final class Meter {
     double cpuMicros = ResourceUse.of(servers).cpuMicrosSince(before);
     double compilerMicros = ResourceUse.ofCompilers(servers).cpuMicrosSince(compilersBefore);
     long residentBytes = 0;
+    long proportionalBytes = 0;
     for (ProcessHandle server : servers) {
       residentBytes += ProcessMemory.resident(server);
+      proportionalBytes += ProcessMemory.proportional(server);
     }
     return new Row(
         contender,
@@ -47,7 +49,8 @@ final class Meter {
         outcome,
         cpuMicros / Math.max(1, outcome.answered()),
         100 * compilerMicros / Math.max(1, cpuMicros),
-        residentBytes);
+        residentBytes,
+        proportionalBytes);
   }
 
   private void fillOnce(Load load) throws IOException, InterruptedException {

@@ -9,7 +9,8 @@ import network.wcn.app.base.command.JsonObject;
  *
  * @param cpuMicros CPU time of all servers for each answered operation
  * @param compilerPercent the share of Java's compilers in that time; near 0 once servers are warm
- * @param residentBytes memory of all servers after the load
+ * @param residentBytes memory of all servers after the load: the sum of their resident sets
+ * @param proportionalBytes the same, with the pages that they share counted once
  */
 record Row(
     Contender contender,
@@ -17,7 +18,8 @@ record Row(
     Outcome outcome,
     double cpuMicros,
     double compilerPercent,
-    long residentBytes) {
+    long residentBytes,
+    long proportionalBytes) {
   static final String HEADER =
       "%-10s %-13s %8s %8s %8s %7s %10s %12s %10s"
           .formatted(
@@ -61,6 +63,7 @@ record Row(
         .put("errors", outcome.errors())
         .put("cpu_us_per_operation", cpuMicros)
         .put("compiler_percent", compilerPercent)
-        .put("resident_bytes", residentBytes);
+        .put("resident_bytes", residentBytes)
+        .put("proportional_bytes", proportionalBytes);
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The contenders side by side, in Markdown: operations a second under each load, and memory. */
@@ -16,7 +17,9 @@ record Table(List<Row> rows) {
     for (Load load : rows.stream().map(Row::load).distinct().sorted().toList()) {
       lines.add(line(load.toString(), contender -> speed(contender, load)));
     }
-    lines.add(line("memory at the end, GB", this::memory));
+    lines.add(line("memory at the end, GB", contender -> memory(contender, Row::residentBytes)));
+    lines.add(
+        line("shared pages once, GB", contender -> memory(contender, Row::proportionalBytes)));
     return String.join("\n", lines);
   }
 
@@ -36,8 +39,8 @@ record Table(List<Row> rows) {
         .orElse("");
   }
 
-  private String memory(Contender contender) {
-    return String.format(Locale.ROOT, "%.2f", rowsOf(contender).getLast().residentBytes() / 1e9);
+  private String memory(Contender contender, ToLongFunction<Row> bytes) {
+    return String.format(Locale.ROOT, "%.2f", bytes.applyAsLong(rowsOf(contender).getLast()) / 1e9);
   }
 
   private List<Row> rowsOf(Contender contender) {

@@ -18,6 +18,11 @@ public final class ProcessMemory {
     return read(process, "status", "VmRSS");
   }
 
+  /** Returns the resident set, with each page divided among the processes that share it (PSS). */
+  public static long proportional(ProcessHandle process) throws IOException {
+    return read(process, "smaps_rollup", "Pss");
+  }
+
   /** Returns the greatest resident set since the start, or since {@link #resetPeak}. */
   public static long peak(ProcessHandle process) throws IOException {
     return read(process, "status", "VmHWM");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TableTest {
   private static Row row(Contender contender, Load load, long answered, long residentBytes) {
     Outcome outcome = new Outcome(10, answered, Map.of("get: Timeout", 70L), 1, 2);
-    return new Row(contender, load, outcome, 100, 0, residentBytes);
+    return new Row(contender, load, outcome, 100, 0, residentBytes, residentBytes - 100_000_000);
   }
 
   @Test
@@ -28,7 +28,8 @@ class TableTest {
         | ---                   |      ---: |      ---: |
         | records-100           |    12,345 |     5,000 |
         | maps-16               |       900 |           |
-        | memory at the end, GB |      1.50 |      0.54 |\
+        | memory at the end, GB |      1.50 |      0.54 |
+        | shared pages once, GB |      1.40 |      0.44 |\
         """,
         table.toString());
   }
