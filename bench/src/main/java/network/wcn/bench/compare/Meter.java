@@ -11,6 +11,9 @@ import network.wcn.bench.load.ResourceUse;
 
 /** Runs loads on one store, and measures its speed, CPU time and memory. */
 final class Meter {
+  /** A server of the reference counts as ready before it has connected to the others. */
+  private static final int FILL_TRIES = 3;
+
   private final Contender contender;
   private final Store store;
   private final Workplace place;
@@ -56,6 +59,9 @@ final class Meter {
   private void fillOnce(Load load) throws IOException, InterruptedException {
     if (stored.add(load.mix().keys())) {
       Outcome filled = store.fill(load);
+      for (int tries = 1; tries < FILL_TRIES && filled.failed() > 0; tries++) {
+        filled = store.fill(load);
+      }
       if (filled.failed() > 0) {
         place.requireAlive(store.processes());
         throw new CommandException(

@@ -1,0 +1,66 @@
+package network.wcn.bench.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import network.wcn.app.base.command.CommandException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that a store is measured only once it holds its records. */
+class MeterTest {
+  @TempDir Path directory; // set by JUnit
+
+  private static final class StartingStore implements Store {
+    private int failingFills;
+
+    StartingStore(int failingFills) {
+      this.failingFills = failingFills;
+    }
+
+    @Override
+    public List<ProcessHandle> processes() {
+      return List.of();
+    }
+
+    @Override
+    public Outcome fill(Load load) {
+      return new Outcome(1, 10, failingFills-- > 0 ? Map.of("set: Timeout", 1L) : Map.of(), 1, 2);
+    }
+
+    @Override
+    public Outcome run(Load load, Duration duration) {
+      return new Outcome(1, 500, Map.of(), 1, 2);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private Row measure(Store store) throws IOException, InterruptedException {
+    try (Workplace place = new Workplace(directory)) {
+      Schedule.Step step = new Schedule.Step(Load.RECORDS_1, Duration.ofSeconds(1));
+      return new Meter(Contender.REFERENCE, store, place)
+          .measure(new Schedule.Round(List.of(), step));
+    }
+  }
+
+  @Test
+  void aStoreWhoseFirstWritesFailIsMeasured() throws IOException, InterruptedException {
+    assertEquals(500, measure(new StartingStore(2)).outcome().answered());
+  }
+
+  @Test
+  void aStoreWhoseWritesKeepFailingEndsTheComparisonWithTheirErrors() {
+    CommandException failure =
+        assertThrows(CommandException.class, () -> measure(new StartingStore(3)));
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("set: Timeout"));
+  }
+}
