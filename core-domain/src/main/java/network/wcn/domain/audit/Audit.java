@@ -96,19 +96,19 @@ public record Audit(
   /**
    * Returns how the operator's answer to a read of the record fails the audit, if it does.
    *
-   * @param readForwarder the slot of the operator through which it was read, if any
+   * @param readForwarders the slots of the operators that were asked to forward the read, also in
+   *     vain
    */
   public Optional<Failure> check(
-      StorageResponse.Succeeded response, OptionalInt readForwarder, long nowUnixSeconds) {
+      StorageResponse.Succeeded response, Set<Integer> readForwarders, long nowUnixSeconds) {
     Optional<LiveRecord> found =
         response.answer() instanceof Answer.Found(var record) ? record : Optional.empty();
     if (found.filter(record -> record.value().equals(write.value())).isPresent()
         || showsLaterWrite(response, found)) {
       return Optional.empty();
     }
-    Set<Integer> suspects = new HashSet<>();
+    Set<Integer> suspects = new HashSet<>(readForwarders);
     forwarder.ifPresent(suspects::add);
-    readForwarder.ifPresent(suspects::add);
     if (response.metadata().isEmpty()
         || ageSeconds(nowUnixSeconds) >= Retention.OLD_VALUE_AGE_SECONDS) {
       suspects.addAll(otherReplicas);

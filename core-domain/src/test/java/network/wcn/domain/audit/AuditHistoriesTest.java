@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
@@ -136,7 +137,7 @@ class AuditHistoriesTest {
         return AuditTally.NONE;
       }
       return audit
-          .check(answering.answer(now), reader, now)
+          .check(answering.answer(now), reader.stream().boxed().collect(Collectors.toSet()), now)
           .map(failure -> AuditTally.of(audit, failure, audit.ageSeconds(now), now))
           .orElse(AuditTally.PASSED);
     }
@@ -228,7 +229,7 @@ class AuditHistoriesTest {
 
     assertThat(
             new Audit(write, START, 0, OptionalInt.empty(), OTHER_REPLICAS)
-                .check(database.answer(START), OptionalInt.empty(), START))
+                .check(database.answer(START), Set.of(), START))
         .contains(new Audit.Failure(Audit.Fault.WRONG, Set.of()));
   }
 

@@ -3,9 +3,6 @@ package network.wcn.app.oracle.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,16 +13,21 @@ import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.oracle.settings.AuditSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
-import network.wcn.domain.api.Api;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.port.rpc.LinkTarget;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
-import network.wcn.tck.process.TestPorts;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,73 +49,104 @@ class AuditorIT {
           false,
           new AuditSettings(5, Duration.ofSeconds(1)));
 
-  private final Map<OperatorId, AuditTally> audits = new HashMap<>();
+  @TempDir private static Path directory;
 
-  @TempDir private Path directory;
+  @SuppressWarnings("NullAway.Init") // Started before all tests.
+  private static LocalNetwork network;
+
+  private final ClusterView view = network.view();
+  private final Map<OperatorId, AuditTally> audits = new HashMap<>();
+  private final ForwardedAudits forwarded = new ForwardedAudits(FORWARDED);
+  private final RpcTransport transport = LocalNetwork.transport(LocalNetwork.CLIENT);
+  private final Auditor auditor =
+      new Auditor(
+          forwarded.around(transport),
+          new ListedNodes(transport, Optional.empty(), Ticker.system()),
+          SETTINGS,
+          WallClock.system(),
+          Ticker.system());
+
+  @BeforeAll
+  static void start() throws IOException {
+    network = new LocalNetwork(directory, 5, WallClock.system());
+  }
+
+  @AfterEach
+  void closeOracle() {
+    auditor.close();
+    transport.close();
+  }
+
+  @AfterAll
+  static void stop() {
+    network.close();
+  }
 
   @Test
-  void anOutageAndTheWritesMissedInItCostUptimeAndNoAudit()
-      throws IOException, InterruptedException {
-    Ticker ticker = Ticker.system();
-    try (LocalNetwork network = new LocalNetwork(directory, 5, WallClock.system());
-        RpcTransport real = LocalNetwork.transport(LocalNetwork.CLIENT);
-        Auditor auditor =
-            new Auditor(
-                withoutDirectCallsTo(FORWARDED, real),
-                new ListedNodes(real, Optional.empty(), ticker),
-                SETTINGS,
-                WallClock.system(),
-                ticker)) {
-      ClusterView view = network.view();
-      assertThat(Auditor.namespaceOf(LocalNetwork.CLIENT.peerId(), view)).contains(NAMESPACE);
-      auditUntilAllHaveAnswered(auditor, view);
+  void anOutageAndTheWritesMissedInItCostUptimeAndNoAudit() throws InterruptedException {
+    assertThat(Auditor.namespaceOf(LocalNetwork.CLIENT.peerId(), view)).contains(NAMESPACE);
+    auditUntilAllHaveAnswered();
 
-      network.stop("db" + OUT);
-      Set<OperatorId> up;
-      do {
-        up = round(auditor, view).latencyMicros().keySet();
-        assertThat(up).doesNotContain(TestNetwork.operator(OUT));
-      } while (up.size() < 4);
-      network.startDatabase(OUT, network.directoryOf(OUT));
+    network.stop("db" + OUT);
+    Set<OperatorId> up;
+    do {
+      up = round().latencyMicros().keySet();
+      assertThat(up).doesNotContain(TestNetwork.operator(OUT));
+      assertThat(audits.values()).allMatch(tally -> tally.failed() == 0);
+    } while (up.size() < 4);
+    network.startDatabase(OUT, network.directoryOf(OUT));
 
-      auditUntilAllHaveAnswered(auditor, view);
+    auditUntilAllHaveAnswered();
+  }
+
+  @Test
+  void mostFailuresOfAnOperatorBehindForwardersCount() throws InterruptedException {
+    var noHeader = new ReplicaMetadata.OfRecord(Optional.empty(), Optional.empty());
+    var missing =
+        new StorageResponse.Succeeded(new Answer.Found(Optional.empty()), Optional.of(noHeader));
+    forwarded.answer(_ -> Optional.of(missing));
+
+    while (ofForwarded().counted() == 0) {
+      Sampler.Round _ = round();
+    }
+
+    assertThat(ofForwarded().failuresBySuspect().values().stream().mapToInt(count -> count).sum())
+        .as("each failure has one suspect")
+        .isEqualTo(ofForwarded().failed());
+  }
+
+  @Test
+  void anOperatorIsDownIfNoForwarderBringsItsAuditsAndNotIfOneRefuses()
+      throws InterruptedException {
+    Optional<StorageResponse> refusal = Optional.of(StorageResponse.of(Refusal.internal("no")));
+    PeerId liar = LocalNetwork.nodeKey(2).peerId();
+    forwarded.answer(forwarder -> refusal.filter(_ -> forwarder.equals(liar)));
+    while (ofForwarded().answered() == 0) {
+      Sampler.Round _ = round();
+    }
+    assertThat(round().latencyMicros()).containsKey(TestNetwork.operator(FORWARDED));
+
+    forwarded.answer(_ -> refusal);
+    while (round().latencyMicros().containsKey(TestNetwork.operator(FORWARDED))) {
+      assertThat(ofForwarded().failed()).isZero();
     }
   }
 
-  private void auditUntilAllHaveAnswered(Auditor auditor, ClusterView view)
-      throws InterruptedException {
+  private AuditTally ofForwarded() {
+    return audits.getOrDefault(TestNetwork.operator(FORWARDED), AuditTally.NONE);
+  }
+
+  private void auditUntilAllHaveAnswered() throws InterruptedException {
     audits.clear();
     while (audits.values().stream().filter(tally -> tally.answered() >= 10).count() < 5) {
-      Sampler.Round _ = round(auditor, view);
+      Sampler.Round _ = round();
+      assertThat(audits.values()).allMatch(tally -> tally.failed() == 0);
     }
   }
 
-  private Sampler.Round round(Auditor auditor, ClusterView view) throws InterruptedException {
+  private Sampler.Round round() throws InterruptedException {
     Sampler.Round round = auditor.round(view, NAMESPACE, 0);
-    assertThat(round.audits().values()).allMatch(tally -> tally.failed() == 0);
     round.audits().forEach((operator, tally) -> audits.merge(operator, tally, AuditTally::plus));
     return round;
-  }
-
-  /**
-   * Like a node of the reference, that operator's cannot be called directly: its link goes to a
-   * closed port.
-   */
-  private static RpcTransport withoutDirectCallsTo(int slot, RpcTransport real) {
-    var closed =
-        new LinkTarget(
-            LocalNetwork.nodeKey(slot).peerId(),
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
-            Api.DIRECT);
-    return (RpcTransport)
-        Proxy.newProxyInstance(
-            RpcTransport.class.getClassLoader(),
-            new Class<?>[] {RpcTransport.class},
-            (_, method, arguments) ->
-                arguments[0] instanceof LinkTarget(var peer, _, var api)
-                        && peer.equals(LocalNetwork.nodeKey(slot).peerId())
-                        && api == Api.DIRECT
-                    ? method.invoke(real, closed, arguments[1])
-                    : method.invoke(real, arguments));
   }
 }

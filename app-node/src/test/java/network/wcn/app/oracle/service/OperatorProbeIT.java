@@ -1,16 +1,19 @@
 package network.wcn.app.oracle.service;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -21,6 +24,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class OperatorProbeIT {
   @TempDir private Path directory;
+
+  @Test
+  void aBorrowedNodeIsNoCoordinatorOfItsBorrowerAndStaysOneOfItsLender() throws IOException {
+    try (LocalNetwork network = new LocalNetwork(directory, 0, WallClock.system());
+        RpcTransport transport = LocalNetwork.transport(LocalNetwork.CLIENT)) {
+      ListedNodes sinceBefore = new ListedNodes(transport, Optional.empty(), Ticker.system());
+      ListedNodes restarted = new ListedNodes(transport, Optional.empty(), Ticker.system());
+      List<NodeEndpoint> lent = sinceBefore.of(network.view(), TestNetwork.operator(1));
+
+      network.list(3, lent);
+
+      ClusterView view = network.view();
+      assertEquals(List.of(), sinceBefore.unlessBorrowed(view, view.operator(3).orElseThrow()));
+      assertEquals(lent, sinceBefore.unlessBorrowed(view, view.operator(1).orElseThrow()));
+      assertEquals(lent, restarted.unlessBorrowed(view, view.operator(1).orElseThrow()));
+    }
+  }
 
   @Test
   void anOperatorThatListsTheNodesOfAnotherIsNotUp() throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
@@ -12,6 +13,7 @@ import network.wcn.app.base.input.Host;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOwners;
@@ -63,6 +65,21 @@ final class ListedNodes {
   synchronized List<NodeEndpoint> of(ClusterView view, OperatorId operator) {
     owners.follow(view);
     return owners.nodesOf(view, view.slotOf(operator).orElseThrow());
+  }
+
+  /**
+   * Returns the nodes that an operator lists, without those that are known to be another's. Nodes
+   * do not tell a client whose they are, so after a restart {@link #of} would leave out a lender's.
+   */
+  synchronized List<NodeEndpoint> unlessBorrowed(ClusterView view, ClusterOperator operator) {
+    owners.follow(view);
+    List<NodeEndpoint> own = new ArrayList<>();
+    for (NodeEndpoint node : operator.nodes()) {
+      if (owners.ownerOf(view, node).stream().allMatch(operator.id()::equals)) {
+        own.add(node);
+      }
+    }
+    return own;
   }
 
   LinkTarget target(NodeEndpoint node, Api api) {

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
@@ -90,8 +93,10 @@ final class OperatorCalls implements AutoCloseable {
             .toList());
   }
 
-  List<Route> toCoordinators(ClusterOperator operator) {
-    return routes(operator.nodes(), Api.COORDINATOR, operator, OptionalInt.empty()).toList();
+  List<Route> toCoordinators(ClusterView view, ClusterOperator operator) {
+    return routes(
+            nodes.unlessBorrowed(view, operator), Api.COORDINATOR, operator, OptionalInt.empty())
+        .toList();
   }
 
   /**
@@ -169,6 +174,36 @@ final class OperatorCalls implements AutoCloseable {
               new DirectRequest(route.operator, view.contract().migration().id(), ofReplica));
       default -> StorageCodec.encodeRequest(ofReplica);
     };
+  }
+
+  /**
+   * Tries all routes at once, and returns the first that works. The others end by their deadline.
+   */
+  static <T> Optional<T> first(List<Route> routes, Function<Route, Optional<T>> attempt) {
+    BlockingQueue<Optional<T>> results = new LinkedBlockingQueue<>();
+    for (Route route : routes) {
+      Thread.ofVirtual()
+          .name("probe")
+          .start(() -> {
+            Optional<T> result = Optional.empty();
+            try {
+              result = attempt.apply(route);
+            } finally {
+              results.add(result);
+            }
+          });
+    }
+    try {
+      for (int i = 0; i < routes.size(); i++) {
+        Optional<T> result = results.take();
+        if (result.isPresent()) {
+          return result;
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
   }
 
   @Override

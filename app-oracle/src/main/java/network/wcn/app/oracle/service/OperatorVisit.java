@@ -4,13 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.app.oracle.service.OperatorCalls.Route;
@@ -28,7 +26,6 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -46,7 +43,7 @@ final class OperatorVisit {
   private static final int MAX_KEY_DRAWS = 2_000;
 
   /** One of them may lie. */
-  private static final int MIN_FORWARDERS = 2;
+  static final int MIN_FORWARDERS = 2;
 
   private static final int MAX_FORWARDERS = 3;
 
@@ -56,7 +53,6 @@ final class OperatorVisit {
   private final int slot;
   private final ClusterOperator operator;
   private final Queue<Audit> pending;
-  private AuditTally audits = AuditTally.NONE;
 
   /**
    * What the visits of one round share.
@@ -76,7 +72,11 @@ final class OperatorVisit {
       AuditSettings settings,
       WallClock clock,
       Ticker ticker,
-      Random random) {}
+      Random random) {
+    boolean hasTime() {
+      return !deadline.hasPassed(ticker) && !Thread.currentThread().isInterrupted();
+    }
+  }
 
   /** What a visit has found. */
   record Result(
@@ -110,15 +110,21 @@ final class OperatorVisit {
     List<Integer> forwarders = drawForwarders();
     Optional<Contact> database = ownKey.flatMap(_ -> probeDatabase(probe, forwarders));
     Optional<Contact> coordinator =
-        first(calls.toCoordinators(operator), route -> probeCoordinator(route, probe));
+        OperatorCalls.first(
+            calls.toCoordinators(view, operator), route -> probeCoordinator(route, probe));
 
     Storage storage =
         ownKey.isPresent() && forwarders.size() >= MIN_FORWARDERS
             ? Storage.FAILED
             : Storage.NOT_ASKED;
-    if (database.isPresent()) {
-      storage = askForDueAudits(database.get().route) ? Storage.SERVED : Storage.FAILED;
+    DueAudits due = new DueAudits(round, calls, operator, pending);
+    if (database.isPresent() && database.get().route.forwarder().isEmpty()) {
+      storage = due.ask(database.get().route) ? Storage.SERVED : Storage.FAILED;
       writeAudits(database.get(), coordinator);
+    } else if (database.isPresent()) {
+      storage = due.askThrough(forwarders) ? Storage.SERVED : Storage.FAILED;
+      contactForWrites(database.get(), forwarders.getFirst(), probe)
+          .ifPresent(contact -> writeAudits(contact, coordinator));
     }
     ShardId shard = ShardId.of(probe.key());
     List<ReplicaSet> quorums =
@@ -129,7 +135,7 @@ final class OperatorVisit {
         new ServiceRound.Service(storage, coordinator.isPresent(), quorums),
         database.or(() -> coordinator).map(Contact::latencyMicros).orElse(0L),
         database.filter(contact -> contact.route.isDirect()).isPresent(),
-        audits);
+        due.tally());
   }
 
   private Optional<Contact> probeDatabase(Operation.Set probe, List<Integer> forwarders) {
@@ -137,9 +143,10 @@ final class OperatorVisit {
         forwarders.stream()
             .flatMap(other -> calls.toDatabaseThrough(view, operator, other))
             .toList();
-    return first(
+    return OperatorCalls.first(
             calls.toDatabase(view, operator), route -> writeAndRead(route, probe, round.halfTime))
-        .or(() -> first(forwarded, route -> writeAndRead(route, probe, round.deadline)));
+        .or(() ->
+            OperatorCalls.first(forwarded, route -> writeAndRead(route, probe, round.deadline)));
   }
 
   private Optional<Contact> writeAndRead(Route route, Operation.Set probe, Deadline deadline) {
@@ -160,33 +167,15 @@ final class OperatorVisit {
   }
 
   /**
-   * Returns false if the operator itself has refused an audit. That fails no audit, since a
-   * database that is being refilled does so too; but it is down, or silence would be free. An audit
-   * for which the round had no time left is the first of the next.
+   * Returns the contact through which records are written. A forwarder is drawn, and not the
+   * fastest: that would be a suspect of all failures, and none would count.
    */
-  private boolean askForDueAudits(Route route) {
-    while (!pending.isEmpty()
-        && pending.element().dueAt() <= round.clock.unixSeconds()
-        && hasTime()) {
-      Audit audit = pending.remove();
-      Optional<StorageResponse.Succeeded> answer =
-          calls.read(view, route, audit.write().recordKey(), round.deadline);
-      if (answer.isEmpty()) {
-        boolean isCutShort = !hasTime() && audits.answered() > 0;
-        if (isCutShort) {
-          pending.add(audit);
-        }
-        return isCutShort || route.forwarder().isPresent();
-      }
-      long now = round.clock.unixSeconds();
-      audits =
-          audits.plus(
-              audit
-                  .check(answer.get(), route.forwarder(), now)
-                  .map(failure -> AuditTally.of(audit, failure, audit.ageSeconds(now), round.time))
-                  .orElse(AuditTally.PASSED));
-    }
-    return true;
+  private Optional<Contact> contactForWrites(Contact fastest, int drawn, Operation.Set probe) {
+    return fastest.route.forwarder().equals(OptionalInt.of(drawn))
+        ? Optional.of(fastest)
+        : OperatorCalls.first(
+            calls.toDatabaseThrough(view, operator, drawn).toList(),
+            route -> writeAndRead(route, probe, round.deadline));
   }
 
   /**
@@ -198,7 +187,7 @@ final class OperatorVisit {
     if (view.migration().isPresent() || (isShared && coordinator.isEmpty())) {
       return;
     }
-    for (int i = 0; i < round.settings.perRound() && hasTime(); i++) {
+    for (int i = 0; i < round.settings.perRound() && round.hasTime(); i++) {
       long dueAt =
           round.clock.unixSeconds()
               + Audit.delaySeconds(
@@ -257,42 +246,7 @@ final class OperatorVisit {
     return others.stream().limit(MAX_FORWARDERS).toList();
   }
 
-  private boolean hasTime() {
-    return !round.deadline.hasPassed(round.ticker) && !Thread.currentThread().isInterrupted();
-  }
-
   private long microsSince(long startNanos) {
     return TimeUnit.NANOSECONDS.toMicros(round.ticker.nanos() - startNanos);
-  }
-
-  /**
-   * Tries all routes at once, and returns the first that works. The others end by their deadline.
-   */
-  private static Optional<Contact> first(
-      List<Route> routes, Function<Route, Optional<Contact>> attempt) {
-    BlockingQueue<Optional<Contact>> results = new LinkedBlockingQueue<>();
-    for (Route route : routes) {
-      Thread.ofVirtual()
-          .name("probe")
-          .start(() -> {
-            Optional<Contact> contact = Optional.empty();
-            try {
-              contact = attempt.apply(route);
-            } finally {
-              results.add(contact);
-            }
-          });
-    }
-    try {
-      for (int i = 0; i < routes.size(); i++) {
-        Optional<Contact> contact = results.take();
-        if (contact.isPresent()) {
-          return contact;
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    return Optional.empty();
   }
 }
