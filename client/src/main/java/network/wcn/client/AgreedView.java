@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,13 +74,20 @@ final class AgreedView implements AutoCloseable {
     return view;
   }
 
+  /** Finds the mistake while the operator is honest: later its false view would hide it. */
   private void requireSeveralOperators(ClusterView view) {
-    Set<List<Integer>> owners =
-        bootstrap.stream().map(node -> view.slotsOfNode(node.peer())).collect(Collectors.toSet());
-    if (owners.size() == 1 && owners.iterator().next().size() == 1) {
-      throw OperationException.of(
-          OperationException.Kind.INVALID,
-          "a verified namespace needs bootstrap nodes of several operators, and all are of one");
+    List<ClientNode> voters = ViewPoll.oneOfEachVoter(bootstrap);
+    List<List<Integer>> owners =
+        voters.stream().map(node -> view.slotsOfNode(node.peer())).toList();
+    for (List<Integer> slots : owners) {
+      int votes = Collections.frequency(owners, slots);
+      if (slots.size() == 1 && 2 * votes > voters.size()) {
+        throw OperationException.of(
+            OperationException.Kind.INVALID,
+            "a verified namespace needs bootstrap nodes of several operators, and operator %s has %d of the %d: name one node each of three or more operators"
+                .formatted(
+                    view.operator(slots.getFirst()).orElseThrow().id(), votes, voters.size()));
+      }
     }
   }
 

@@ -1,8 +1,10 @@
 package network.wcn.client;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -28,8 +30,13 @@ record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
   /** Returns what most bootstrap nodes tell. One that is named twice has one vote. */
   Optional<Agreed> askBootstrap(List<ClientNode> nodes, Deadline deadline)
       throws InterruptedException {
-    int voters = (int) nodes.stream().map(ViewPoll::voter).distinct().count();
-    return ask(nodes, voters, deadline);
+    return ask(nodes, oneOfEachVoter(nodes).size(), deadline);
+  }
+
+  /** Returns one node for each vote that {@code nodes} have. */
+  static List<ClientNode> oneOfEachVoter(List<ClientNode> nodes) {
+    Set<Object> seen = new HashSet<>();
+    return nodes.stream().filter(node -> seen.add(voter(node))).toList();
   }
 
   /** Returns the bootstrap nodes that tell another view than {@code told}, if they are most. */

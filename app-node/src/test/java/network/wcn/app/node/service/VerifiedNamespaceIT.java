@@ -30,6 +30,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
@@ -261,6 +262,23 @@ class VerifiedNamespaceIT {
   }
 
   @Tag("bootstrapping")
+  @Test
+  void anOperatorWithMostOfTheBootstrapNodesIsNamed() {
+    NodeEndpoint second = network.view().nodes(0).getLast();
+    try (WcnClient client =
+        builder(CLIENT, 0, 1)
+            .bootstrap(ClientNode.of(second.peerId(), "127.0.0.1", second.primaryPort()))
+            .connect()) {
+      OperationException refused =
+          assertThrows(OperationException.class, () -> client.verifiedNamespace(key));
+
+      assertTrue(
+          String.valueOf(refused.getMessage())
+              .contains(TestNetwork.operator(0) + " has 2 of the 3"),
+          refused::getMessage);
+    }
+  }
+
   @Test
   void theFastestBootstrapNodeCannotKeepAClientOutWithAFalseView() {
     cutFromClient.addAll(List.of(node(0).peer(), node(1).peer()));
