@@ -75,7 +75,7 @@ public final class ClientApp {
     this.client = connect(connector);
     lifecycle.onClose("client", client);
     metrics.gauge("wcn_app_nodes", client::openLinkCount);
-    this.records = open(settings.network().namespace(), client);
+    this.records = open(settings.network().namespace());
     Optional<OperationException> refusal =
         checkNetwork().filter(e -> e.kind() == OperationException.Kind.UNAUTHORIZED);
     if (refusal.isPresent()) {
@@ -104,20 +104,29 @@ public final class ClientApp {
         if (e.nodeFailures().stream().noneMatch(ClientApp::mayPass)) {
           throw new StartException("Failed to connect to the network", e);
         }
-        log.atWarn().addKeyValue("cause", e.getMessage()).log("Waiting for the network");
-        if (endsWithin(CHECK_INTERVAL)) {
-          throw new StartException("The server ended before it reached the network", e);
-        }
+        waitAfter(e);
       }
     }
   }
 
-  /** Opening a verified namespace asks the nodes, and so can fail. */
-  private static Records open(NamespaceChoice namespace, WcnClient client) {
-    try {
-      return namespace.open(client);
-    } catch (OperationException e) {
-      throw new StartException("Failed to open the namespace", e);
+  /** A verified namespace needs several nodes, where connecting needs one. */
+  private Records open(NamespaceChoice namespace) {
+    while (true) {
+      try {
+        return namespace.open(client);
+      } catch (OperationException e) {
+        if (e.kind() != OperationException.Kind.NO_NODE) {
+          throw new StartException("Failed to open the namespace", e);
+        }
+        waitAfter(e);
+      }
+    }
+  }
+
+  private void waitAfter(OperationException failure) {
+    log.atWarn().addKeyValue("cause", failure.getMessage()).log("Waiting for the network");
+    if (endsWithin(CHECK_INTERVAL)) {
+      throw new StartException("The server ended before it reached the network", failure);
     }
   }
 

@@ -115,7 +115,7 @@ public final class LocalNetwork implements AutoCloseable {
     this(directory, running, clock, NetworkSettings.DEFAULTS);
   }
 
-  LocalNetwork(Path directory, int running, WallClock clock, NetworkSettings settings)
+  public LocalNetwork(Path directory, int running, WallClock clock, NetworkSettings settings)
       throws IOException {
     this.directory = directory;
     this.clock = clock;
