@@ -89,10 +89,12 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
         node,
         () -> transport.dial(node.direct(), DirectCalls.LINK_SETTINGS),
         (unixMicros, sentNanos, receivedNanos) -> {
+          Optional<ClusterView> known = links.view();
           synchronized (clock) {
-            clock.add(operator, unixMicros, sentNanos, receivedNanos, wall.unixMicros());
+            known.ifPresent(now ->
+                clock.add(now, operator, unixMicros, sentNanos, receivedNanos, wall.unixMicros()));
           }
-          return true;
+          return known.isPresent();
         },
         tokens::refused,
         ticker);

@@ -29,7 +29,7 @@ import network.wcn.domain.verified.SignatureCheck;
 /**
  * Simulates an operator that lies. It knows every record that a client has ever sent to anybody. It
  * forges, replays, forgets what it acknowledged, answers each call differently, writes to the other
- * replicas, and lies about time and view. Its nodes still report migrations, so that these end.
+ * replicas, and lies about time and view. It holds up migrations, but not for ever.
  */
 final class LyingOperator {
   private static final long DAY_MICROS = 86_400_000_000L;
@@ -44,6 +44,8 @@ final class LyingOperator {
 
   /** What it does most of the time in this run. */
   private final Lie habit;
+
+  private long holdsUpUntilNanos;
 
   private enum Lie {
     /** Shows the latest record that it has seen, which perhaps no other replica has. */
@@ -186,6 +188,19 @@ final class LyingOperator {
     for (int times = random.nextInt(20); times > 0; times--) {
       world.after(random.nextLong(lengthNanos), this::writeToOthers);
     }
+  }
+
+  /**
+   * Reports no migration as complete for {@code lengthNanos}, so that clients write after the
+   * copies.
+   */
+  void holdUpMigrationsFor(long lengthNanos) {
+    holdsUpUntilNanos = world.nowNanos() + lengthNanos;
+  }
+
+  /** Returns whether the operator of {@code reporter} keeps its report to itself for now. */
+  boolean holdsUp(int reporter) {
+    return reporter == slot && world.nowNanos() < holdsUpUntilNanos;
   }
 
   private void writeToOthers() {

@@ -121,7 +121,8 @@ final class SimulatedMigrations {
           later(
               300,
               () -> {
-                if (!node.hasChain()) {
+                if (!node.hasChain()
+                    || world.liar.filter(liar -> liar.holdsUp(node.slot)).isPresent()) {
                   driver.failed("the chain does not answer", node.clock.unixNanos());
                   return;
                 }

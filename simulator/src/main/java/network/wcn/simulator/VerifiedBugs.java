@@ -6,7 +6,7 @@ import java.util.List;
 final class VerifiedBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug("threeAreAQuorumBesideALiar", 1, "ReplicaTally", "QUORUM = 4;", "QUORUM = 3;"),
+          bug("threeAreAQuorumBesideALiar", 4, "ReplicaTally", "QUORUM = 4;", "QUORUM = 3;"),
           bug(
               "clientsCheckNoSignature",
               0,
@@ -28,13 +28,13 @@ final class VerifiedBugs {
           bug("versionsAreNotSigned", 0, "SignedRecord", ".putLong(version.micros())", ""),
           bug(
               "verifiedReadsWriteNothingBack",
-              9,
+              6,
               "VerifiedCoordination",
               "writes.add(next.get());",
               ""),
           bug(
               "signedRecordsGoWhenTheyExpire",
-              0,
+              3,
               "SignedRecord",
               "envelope, keptUntil(version), version)",
               "envelope, new Expiration(Math.max(content.expiration().unixSeconds(), version.unixSeconds() + 86_400)), version)"),
@@ -43,7 +43,27 @@ final class VerifiedBugs {
               0,
               "QuorumRead",
               "replicas.isQuorum(listers(candidate))",
-              "replicas.isQuorum(listedUntil.keySet())"));
+              "replicas.isQuorum(listedUntil.keySet())"),
+          bug(
+              "theNewReplicasHaveNoSay",
+              14,
+              "ReplicaTally",
+              "operation, nowUnixNanos);",
+              "operation, nowUnixNanos).primary();"),
+          bug(
+              "aJoinerBelievesOneSource",
+              12,
+              "ShardTransfer",
+              "purpose, majority() - 1)",
+              "purpose, 0)"),
+          bug("oneNodeTellsTheView", 0, "ViewVote", "Math.max(MIN_VOTES, voters / 2 + 1)", "1"),
+          bug("oneNodeTellsTheTime", 0, "AgreedClock", "MIN_OPERATORS = 3;", "MIN_OPERATORS = 1;"),
+          bug(
+              "outsidersTellTheTime",
+              0,
+              "AgreedClock",
+              "view.primary().members()::contains",
+              "_ -> true"));
 
   private VerifiedBugs() {}
 

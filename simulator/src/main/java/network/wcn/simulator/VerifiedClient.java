@@ -57,7 +57,7 @@ final class VerifiedClient {
             : world.clocks.ofProcess();
   }
 
-  /** Returns the agreed time, for which it asks as few operators as it may. */
+  /** Returns the agreed time. It asks as few operators as it may, and those without shards lie. */
   long unixMicros() {
     for (int slot = liar.slot; ; slot = (slot + 1) % world.operators.size()) {
       long now = world.nowNanos();
@@ -66,10 +66,10 @@ final class VerifiedClient {
         return agreed.getAsLong();
       }
       long told =
-          slot == liar.slot
+          slot == liar.slot || !view.primary().members().contains(slot)
               ? liar.unixMicros()
               : world.operator(slot).nodes.getFirst().clock.unixMicros();
-      clock.add(SimulatedChain.id(slot), told, now, now, wall.unixMicros());
+      clock.add(view, SimulatedChain.id(slot), told, now, now, wall.unixMicros());
     }
   }
 

@@ -14,7 +14,8 @@ import network.wcn.domain.record.TimeToLive;
 /**
  * Simulates a verified namespace in a network with a {@link LyingOperator}, beside the usual faults
  * and migrations of the others. Every answer is checked. Whenever the other faults have ended,
- * every operation has to succeed, and three honest replicas have to hold what was acknowledged.
+ * every operation has to succeed, and all honest replicas but one have to hold what was
+ * acknowledged.
  *
  * <p>Between the rounds all clocks leap ahead, by up to 40 days, and databases forget what they
  * may.
@@ -25,7 +26,6 @@ public final class VerifiedSimulation {
       new SimulationSettings(7, 4, 2, 5, 5, 2, 3, 9, 5, 30, 0, 0, 0);
 
   private static final int ROUNDS = 3;
-  private static final int MIN_HONEST_HOLDERS = 3;
   private static final long DAY_SECONDS = 86_400;
 
   private final World world;
@@ -64,15 +64,34 @@ public final class VerifiedSimulation {
     return workload.report();
   }
 
+  /** Clients work before a migration, while it begins, or while it copies and after that. */
   private void work() {
     long length = world.settings.faultSeconds() * World.SECOND / ROUNDS;
-    owner.workFor(length);
+    int order = random.nextInt(4);
+    if (order == 0) {
+      letClientsWorkFor(length);
+      owner.workFor(length);
+      return;
+    }
     // Joiners copy about ten seconds after a migration began.
-    pass(owner.headStartNanos() + (random.nextBoolean() ? 0 : 5 * World.SECOND));
-    workload.workFor(length);
-    liar.workFor(length);
-    faults.workFor(length);
-    pass(length);
+    long wait = owner.headStartNanos() + (order - 1) * 6L * World.SECOND;
+    if (random.nextBoolean()) {
+      liar.holdUpMigrationsFor(wait + length);
+    }
+    owner.workFor(length);
+    pass(wait);
+    letClientsWorkFor(length);
+  }
+
+  private void letClientsWorkFor(long lengthNanos) {
+    if (random.nextBoolean()) {
+      // Then each write has no replica to spare, and counts on the liar.
+      world.network.cut(Links.CLIENTS, random.nextInt(world.operators.size()));
+    }
+    workload.workFor(lengthNanos);
+    liar.workFor(lengthNanos);
+    faults.workFor(lengthNanos);
+    pass(lengthNanos);
     workload.finish();
   }
 
@@ -96,19 +115,22 @@ public final class VerifiedSimulation {
     return world.operators.stream().anyMatch(operator -> operator.database.lacks(ShardSet.ALL));
   }
 
-  /** A disk that breaks may take a write with it that its refill is too early for. */
+  /**
+   * One honest replica may lack a write, also in a replica set without the liar, which may join it
+   * later. A disk that breaks may take a write with it that its refill is too early for.
+   */
   private void requireHolders() {
-    int required = MIN_HONEST_HOLDERS - (world.traits.breaksDisks() ? 1 : 0);
+    int maxLacking = world.traits.breaksDisks() ? 2 : 1;
     Keyspace keyspace = world.chain.keyspacesInUse().getFirst();
     for (RecordKey key : workload.keys) {
       Optional<RecordVersion> floor = workload.history.floorVersion(key);
-      List<Integer> holders =
+      List<Integer> lacking =
           keyspace.replicas(ShardId.of(key.key())).slots().stream()
-              .filter(slot -> slot != liar.slot && holds(slot, key, floor))
+              .filter(slot -> slot != liar.slot && !holds(slot, key, floor))
               .toList();
-      if (holders.size() < required) {
+      if (lacking.size() > maxLacking) {
         throw new SimulationException(
-            Promise.WRITES_LAST, "only %s hold %s of %s".formatted(holders, floor, key));
+            Promise.WRITES_LAST, "%s lack %s of %s".formatted(lacking, floor, key));
       }
     }
   }

@@ -3,11 +3,14 @@ package network.wcn.domain.verified;
 import java.util.OptionalLong;
 import network.wcn.domain.client.CorrectedClock;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterView;
 
 /**
  * Tells a client the time for verified namespaces: a {@link CorrectedClock}, but only once three
  * operators have told theirs. The median of three lies between honest clocks. A liar that set the
  * time could make writes lose to older ones, and expired values live.
+ *
+ * <p>Only operators of the keyspace count: nothing limits how many of the others lie.
  *
  * <p>Not safe for use by several threads at once.
  */
@@ -22,8 +25,15 @@ public final class AgreedClock {
    * @param wallMicros the machine's clock at {@code receivedNanos}
    */
   public void add(
-      OperatorId operator, long unixMicros, long sentNanos, long receivedNanos, long wallMicros) {
-    clock.onTime(operator, unixMicros, sentNanos, receivedNanos, wallMicros);
+      ClusterView view,
+      OperatorId operator,
+      long unixMicros,
+      long sentNanos,
+      long receivedNanos,
+      long wallMicros) {
+    if (view.slotOf(operator).stream().anyMatch(view.primary().members()::contains)) {
+      clock.onTime(operator, unixMicros, sentNanos, receivedNanos, wallMicros);
+    }
   }
 
   /**

@@ -41,6 +41,7 @@ public final class VerifiedCoordination {
   private final Operation operation;
   private final NamespaceOwner owner;
   private final ClusterView view;
+  private final long nowUnixSeconds;
   private final ReplicaTally replicas;
   private final QuorumWrites writes;
   private final ReadResult result;
@@ -60,7 +61,7 @@ public final class VerifiedCoordination {
    */
   public VerifiedCoordination(
       Operation operation, NamespaceOwner owner, ClusterView view, long nowUnixNanos) {
-    long nowUnixSeconds = nowUnixNanos / NANOS_PER_SECOND;
+    this.nowUnixSeconds = nowUnixNanos / NANOS_PER_SECOND;
     this.operation = operation;
     this.owner = owner;
     this.view = view;
@@ -150,7 +151,11 @@ public final class VerifiedCoordination {
       if (next.isEmpty()) {
         break;
       }
-      writes.add(next.get());
+      // Honest replicas show no older records, so a liar could have them written back at every
+      // read.
+      if (!SignedRecord.keptUntil(next.get().record().version()).isPast(nowUnixSeconds)) {
+        writes.add(next.get());
+      }
       result.add(next.get().record());
     }
     // A changed record follows the write-back of the same key, never runs beside it.

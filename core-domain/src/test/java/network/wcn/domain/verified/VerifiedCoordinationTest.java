@@ -208,6 +208,16 @@ class VerifiedCoordinationTest {
   }
 
   @Test
+  void aRecordThatReplicasKeepNoLongerIsNotWrittenBack() {
+    Operation.Set ancient = OWNER.sign(set(KEY, "replayed", 31 * DAY, 30 * DAY)).toWrite();
+    LiveRecord shown = new LiveRecord(ancient.value(), ancient.expiration(), ancient.version());
+    faulty.put(LIAR, _ -> reply(new Answer.Found(Optional.of(shown))));
+
+    assertEquals(Optional.empty(), get());
+    assertTrue(sent.stream().allMatch(Operation.Get.class::isInstance));
+  }
+
+  @Test
   void aChangeOfTheExpirationNeverUndoesADeletionThatItDidNotSee() {
     store(OWNER.sign(set(KEY, "value", 9, DAY)), 0, 1, 2, 3, 4);
     Expiration later = new Expiration(NOW + 2 * DAY);
