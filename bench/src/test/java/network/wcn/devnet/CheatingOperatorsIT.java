@@ -32,7 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One epoch on a devnet in which four of five operators cheat, each in its own way. */
+/**
+ * One epoch on a devnet in which four of five operators cheat, each in its own way.
+ *
+ * <p>The oracle observes a minute or two, and the rest of the week counts as uptime. So operators
+ * that are always down lose little here; in a week that is observed they lose everything.
+ */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class CheatingOperatorsIT {
   private static final int HONEST = 1;
@@ -90,6 +95,13 @@ class CheatingOperatorsIT {
             () -> rewards(network, EMPTY).at("/operator/audits/counted").asInt() >= 100,
             TIMEOUT,
             "enough audits to withhold an epoch");
+        for (int cheat : List.of(BORROWS_NODES, REFUSES_CLIENTS)) {
+          JsonNode week = rewards(network, cheat).path("operator");
+          assertThat(week.path("seconds_missed").asInt())
+              .as("operator %d is down in every unit that the oracle has observed", cheat)
+              .isPositive()
+              .isEqualTo(week.path("seconds_observed").asInt());
+        }
         // "wcn devnet next-epoch" would ask for the devnet's own oracle.
         Epoch _ = new DevnetIncentives(network.devnet().network()).nextEpoch(System.out::println);
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OperatorUptimeTest {
@@ -36,6 +38,21 @@ class OperatorUptimeTest {
   void aWeekWithoutAnOracleCostsNothing() {
     assertThat(new OperatorUptime(EPOCH, 1, List.of()).entry(HALF_LATENCY).scoreBps())
         .isEqualTo(10_000);
+  }
+
+  @Test
+  void anOperatorThatIsDownAllWeekEarnsOnlyTheHourThatWasNotObserved() {
+    var down = new HourSamples("D".repeat(Epoch.UNITS_PER_HOUR), 0);
+    var week =
+        new EpochSamples(
+            EPOCH,
+            IntStream.range(1, Epoch.HOURS)
+                .boxed()
+                .collect(Collectors.toMap(hour -> new EpochSamples.Key(hour, 1), _ -> down)));
+    var uptimeAlone = RewardParameters.paying(BigInteger.ONE);
+
+    assertThat(new OperatorUptime(EPOCH, 1, List.of(week)).entry(uptimeAlone).scoreBps())
+        .isEqualTo(59);
   }
 
   @Test
