@@ -21,6 +21,8 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.api.DirectMethod;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
@@ -36,6 +38,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkSettings;
@@ -53,7 +56,10 @@ import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.ClusterJson;
 import network.wcn.wire.json.ClusterStreamItem;
+import network.wcn.wire.storage.DataItem;
+import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.DirectCodec;
+import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
 import network.wcn.wire.storage.Welcome;
@@ -61,7 +67,7 @@ import network.wcn.wire.storage.Welcome;
 /**
  * Takes the place of a devnet's node, with its key and port, and lies: about records, time and
  * view. It also sends forged writes, deletions and old records to the other operators, as any node
- * may.
+ * may. Whoever copies its shards gets forged records, and no others.
  *
  * <p>Arguments: the {@code devnet.json}, and the number of the operator whose nodes it replaces.
  */
@@ -69,7 +75,7 @@ final class LyingNode {
   static final String SERVING = "lying";
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final LinkSettings LINK =
+  static final LinkSettings LINK =
       new LinkSettings(PATIENCE, Duration.ofMillis(100), 1_000, PATIENCE, Priority.HIGH);
 
   private static final int WRITES_PER_ATTACK = 10;
@@ -109,25 +115,23 @@ final class LyingNode {
           new LyingNode(
               viewOf(dial(transport, others.getFirst(), Api.CLUSTER)),
               others.stream().map(other -> dial(transport, other, Api.REPLICA)).toList());
-      ServerSettings settings =
-          new ServerSettings(
-                  "liar",
-                  node.primaryPort(),
-                  PATIENCE,
-                  100,
-                  100,
-                  100,
-                  10_000,
-                  PATIENCE,
-                  Priority.HIGH)
-              .withAddress(InetAddress.getLoopbackAddress());
-      var _ =
-          transport.serve(
-              settings,
-              Stream.of(Api.DIRECT, Api.CLUSTER, Api.COORDINATOR).map(liar::service).toList());
+      liar.serve(transport, node.primaryPort());
+      liar.serve(transport, node.secondaryPort());
     }
     System.out.println(SERVING);
     Thread.currentThread().join();
+  }
+
+  private void serve(RpcTransport transport, int port) {
+    ServerSettings settings =
+        new ServerSettings("liar", port, PATIENCE, 100, 100, 100, 10_000, PATIENCE, Priority.HIGH)
+            .withAddress(InetAddress.getLoopbackAddress());
+    var _ =
+        transport.serve(
+            settings,
+            Stream.of(Api.DIRECT, Api.CLUSTER, Api.COORDINATOR, Api.REPLICA)
+                .map(this::service)
+                .toList());
   }
 
   private static RpcLink dial(RpcTransport transport, DevnetFile.Operator operator, Api api) {
@@ -136,7 +140,7 @@ final class LyingNode {
     return transport.dial(new LinkTarget(PeerId.parse(node.peerId()), address, api), LINK);
   }
 
-  private static Deadline soon() {
+  static Deadline soon() {
     return Deadline.after(Ticker.system(), PATIENCE);
   }
 
@@ -158,7 +162,7 @@ final class LyingNode {
 
       @Override
       public Admission admit(PeerId peer, InetAddress address) {
-        return new Admission.Accepted(PeerClass.CLIENT);
+        return new Admission.Accepted(api == Api.REPLICA ? PeerClass.NODE : PeerClass.CLIENT);
       }
 
       @Override
@@ -167,6 +171,8 @@ final class LyingNode {
             OptionalLong.of(WallClock.system().unixMicros() - 24 * 60 * MINUTE_MICROS);
         if (api == Api.CLUSTER) {
           call.answer(ClusterJson.VIEW.encode(new ApiResult.Ok<>(falseView())));
+        } else if (api == Api.REPLICA) {
+          call.fail();
         } else if (api == Api.COORDINATOR) {
           call.answer(TimeCodec.encode(yesterday));
         } else if (call.method().equals(DirectMethod.HELLO)) {
@@ -178,10 +184,29 @@ final class LyingNode {
 
       @Override
       public void serveStream(InboundStream stream) {
-        stream.frames().send(ClusterJson.STREAM_ITEM.encode(ClusterStreamItem.Ack.OK));
+        if (api == Api.REPLICA) {
+          sendForgedCopy(stream.frames());
+        } else {
+          stream.frames().send(ClusterJson.STREAM_ITEM.encode(ClusterStreamItem.Ack.OK));
+        }
         stream.frames().finish();
       }
     };
+  }
+
+  private void sendForgedCopy(FrameStream frames) {
+    ShardSet shards = DataTransferCodec.decodeRequest(frames.receive().orElseThrow()).shards();
+    List<DataItem> items = new ArrayList<>();
+    seen.forEach((key, writes) -> {
+      if (shards.contains(ShardId.of(key.key()))) {
+        items.add(
+            DataItem.Frame.of(key, withLaterVersion(writes.getFirst()).incoming().orElseThrow()));
+      }
+    });
+    items.add(new DataItem.Done(items.size()));
+    frames.send(DataTransferCodec.encodeMessage(new ReadDataMessage.Accepted(true)));
+    items.forEach(
+        item -> frames.send(DataTransferCodec.encodeMessage(new ReadDataMessage.Item(item))));
   }
 
   /** Returns a newer view, under which honest replicas would refuse every call. */

@@ -17,6 +17,7 @@ import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientNode;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
+import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.Bytes;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
@@ -174,11 +175,14 @@ final class TestDevnet implements AutoCloseable {
   }
 
   WcnClient connect() {
+    return clientBuilder().connect();
+  }
+
+  WcnClientBuilder clientBuilder() {
     Path file = devnet.network().file();
     return WcnClient.builder()
         .secretKey(DevnetFile.read(file).clientSecretKey())
-        .bootstrap(NetworkFile.read(file).clientNodes().toArray(ClientNode[]::new))
-        .connect();
+        .bootstrap(NetworkFile.read(file).clientNodes().toArray(ClientNode[]::new));
   }
 
   Records records(WcnClient client) {
