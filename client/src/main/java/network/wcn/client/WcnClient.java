@@ -177,8 +177,8 @@ public final class WcnClient implements AutoCloseable {
    * namespace.
    *
    * <p>The client needs the {@linkplain WcnClientBuilder#clusterKey cluster key}, and bootstrap
-   * nodes of several operators: name three or more, and no operator with more than half of them.
-   * The first call waits until they agree on the network, for the connect timeout at most.
+   * nodes of several operators: name one node each of three or more. The first call waits until
+   * they agree on the network, for the connect timeout at most.
    *
    * @throws IllegalStateException if this client was built without a secret key, the cluster key,
    *     or a second bootstrap node
