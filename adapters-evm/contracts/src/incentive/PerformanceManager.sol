@@ -113,6 +113,10 @@ contract PerformanceManager is Governed {
     /// 0 stands for 1.
     uint8 private oracleQuorum;
 
+    /// The hash of what each operator served and stored, as the epoch's report states it; 0 if it states nothing.
+    /// No reward depends on it.
+    mapping(uint64 epoch => bytes32) public accountsHashOf;
+
     event ReportAccepted(uint64 indexed epoch, uint32 revision, bytes32 reportHash, uint256 operators, address oracle);
     event ReportVoided(uint64 indexed epoch, uint32 revision, address guardian);
     event EpochClosedEmpty(uint64 indexed epoch);
@@ -164,15 +168,19 @@ contract PerformanceManager is Governed {
     }
 
     function submitReport(Report calldata report, uint32 revision) external {
-        _submit(report, new uint16[](0), revision, new bytes[](0));
+        _submit(report, new uint16[](0), 0, revision, new bytes[](0));
     }
 
     /// `failed` has each operator's share of failed audits in basis points, or nothing. The sender is one of the
     /// required oracles, and the others have signed `Statements.ofReport`.
-    function submitAuditedReport(Report calldata report, uint16[] calldata failed, uint32 revision, bytes[] calldata signatures)
-        external
-    {
-        _submit(report, failed, revision, signatures);
+    function submitAuditedReport(
+        Report calldata report,
+        uint16[] calldata failed,
+        bytes32 accountsHash,
+        uint32 revision,
+        bytes[] calldata signatures
+    ) external {
+        _submit(report, failed, accountsHash, revision, signatures);
     }
 
     /// Stops a report that cannot be claimed yet. The admin may do that too.
@@ -191,6 +199,7 @@ contract PerformanceManager is Governed {
         if (epoch != nextEpoch && !reviews[epoch].isVoided) revert EpochOutOfOrder(nextEpoch, epoch);
         if (block.timestamp < Epochs.finalAt(epoch)) revert EpochNotFinalized(epoch, Epochs.finalAt(epoch));
         _accept(epoch, 0, block.timestamp);
+        delete accountsHashOf[epoch];
         emit EpochClosedEmpty(epoch);
     }
 
@@ -309,7 +318,9 @@ contract PerformanceManager is Governed {
         return (p.uptimeWeight * uptime + p.latencyWeight * latency) / BPS;
     }
 
-    function _submit(Report calldata report, uint16[] memory failed, uint32 revision, bytes[] memory signatures) private {
+    function _submit(Report calldata report, uint16[] memory failed, bytes32 accountsHash, uint32 revision, bytes[] memory signatures)
+        private
+    {
         if (paused) revert SubmissionsPaused();
         _checkRole(ORACLE_ROLE);
         _checkShape(report);
@@ -319,13 +330,14 @@ contract PerformanceManager is Governed {
         if (revision != record.revision + 1) revert WrongRevision(record.revision + 1, revision);
         _checkAudits(failed, report.scores.length);
         bytes32 reportHash = failed.length == 0 ? hashOf(report) : keccak256(abi.encode(hashOf(report), failed));
-        _checkOracles(Statements.ofReport(reportHash, revision), signatures);
+        _checkOracles(Statements.ofReport(reportHash, accountsHash, revision), signatures);
 
         bool isTimely = revision == 1 && block.timestamp <= report.end + TIMELY_PERIOD;
         _accept(report.epoch, reportHash, (isTimely ? report.end : block.timestamp) + REVIEW_PERIOD);
         record.operatorIds = report.operatorIds;
         record.scores = report.scores;
         failedAudits[report.epoch] = failed;
+        accountsHashOf[report.epoch] = accountsHash;
         emit ReportAccepted(report.epoch, revision, reportHash, report.scores.length, msg.sender);
         _penalize(report.epoch, report.operatorIds, failed);
     }

@@ -7,10 +7,10 @@ import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/Messa
 library Statements {
     bytes32 private constant DOMAIN_TYPE =
         keccak256("EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)");
-    bytes32 private constant REPORT_TYPE = keccak256("Report(bytes32 reportHash,uint32 revision)");
+    bytes32 private constant REPORT_TYPE = keccak256("Report(bytes32 reportHash,bytes32 accountsHash,uint32 revision)");
 
-    function ofReport(bytes32 reportHash, uint32 revision) internal pure returns (bytes32) {
-        return keccak256(abi.encode(REPORT_TYPE, reportHash, revision));
+    function ofReport(bytes32 reportHash, bytes32 accountsHash, uint32 revision) internal pure returns (bytes32) {
+        return keccak256(abi.encode(REPORT_TYPE, reportHash, accountsHash, revision));
     }
 
     /// Binds a statement to this chain and contract.

@@ -45,6 +45,11 @@ class RewardEpochIT {
                   .path("matches")
                   .asBoolean())
           .isTrue();
+      JsonNode accounts =
+          oracle(network, "accounts", "--json", "--oracle-url", incentives(network).oracleUrl())
+              .json();
+      assertThat(accounts.path("matches").asBoolean()).isTrue();
+      assertThat(accounts.at("/operators/0/own_word/writes").asLong()).isPositive();
       assertThat(oracle(network, "submit").out()).contains("No report is due");
       assertThat(network.devnet("next-epoch", "--json").json().path("claimable_epoch").asLong())
           .isEqualTo(epoch.number() + 1);

@@ -182,6 +182,10 @@ class FuzzTest {
         "MetricsJson.RESPONSE.decode",
         again(MetricsJson.RESPONSE::decode, MetricsJson.RESPONSE::encode),
         texts("get_metrics.response"));
+    add(
+        "MetricsJson.USAGE_ANSWER.decode",
+        again(MetricsJson.USAGE_ANSWER::decode, MetricsJson.USAGE_ANSWER::encode),
+        List.of(Bytes.utf8("{\"run\":7,\"reads\":900,\"writes\":80,\"stored_bytes\":4096}")));
   }
 
   private static List<Bytes> texts(String type) {

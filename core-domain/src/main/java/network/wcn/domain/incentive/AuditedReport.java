@@ -11,10 +11,19 @@ import network.wcn.domain.audit.AuditTally;
  *
  * @param failedAuditsBps for each entry the share of its audits that count as failed; empty in an
  *     epoch without penalties
+ * @param accounts what each operator served and stored. They have a hash of their own, and no part
+ *     in any reward
  */
-public record AuditedReport(EpochReport uptime, List<Integer> failedAuditsBps) {
+public record AuditedReport(
+    EpochReport uptime, List<Integer> failedAuditsBps, List<OperatorAccount> accounts) {
   public AuditedReport {
     failedAuditsBps = List.copyOf(failedAuditsBps);
+    accounts = List.copyOf(accounts);
+  }
+
+  /** Makes a report without accounts. */
+  public AuditedReport(EpochReport uptime, List<Integer> failedAuditsBps) {
+    this(uptime, failedAuditsBps, List.of());
   }
 
   /** Returns the report of an epoch about these operators. Anybody can compute it again. */
@@ -25,8 +34,10 @@ public record AuditedReport(EpochReport uptime, List<Integer> failedAuditsBps) {
       RewardParameters parameters,
       PenaltyRules rules) {
     EpochReport uptime = OperatorUptime.report(epoch, ids, oracles, parameters);
+    List<OperatorAccount> accounts =
+        ids.stream().sorted().map(id -> OperatorAccount.of(epoch, id, oracles)).toList();
     if (!rules.isOn()) {
-      return new AuditedReport(uptime, List.of());
+      return new AuditedReport(uptime, List.of(), accounts);
     }
     return new AuditedReport(
         uptime,
@@ -34,7 +45,8 @@ public record AuditedReport(EpochReport uptime, List<Integer> failedAuditsBps) {
             .map(entry ->
                 AuditTally.agreedFailedBps(
                     oracles.stream().map(oracle -> oracle.auditsOf(entry.id())).toList()))
-            .toList());
+            .toList(),
+        accounts);
   }
 
   /** Returns the share of failed audits of an operator; 0 if the report has none. */

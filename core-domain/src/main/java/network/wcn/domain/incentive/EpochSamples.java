@@ -16,11 +16,13 @@ import network.wcn.domain.identity.PeerId;
  *
  * @param hours in no particular order
  * @param audits by the hour in which they were answered
+ * @param usage what the operators said themselves
  */
 public record EpochSamples(
     Epoch epoch,
     Map<Key, HourSamples> hours,
     Map<Key, AuditTally> audits,
+    Map<Key, HourUsage> usage,
     Optional<Signature> signature) {
   /**
    * An oracle's word that these were all its samples at some time.
@@ -45,11 +47,12 @@ public record EpochSamples(
   public EpochSamples {
     hours = Map.copyOf(hours);
     audits = Map.copyOf(audits);
+    usage = Map.copyOf(usage);
   }
 
-  /** Makes unsigned samples without audits. */
+  /** Makes unsigned samples without audits and usage. */
   public EpochSamples(Epoch epoch, Map<Key, HourSamples> hours) {
-    this(epoch, hours, Map.of(), Optional.empty());
+    this(epoch, hours, Map.of(), Map.of(), Optional.empty());
   }
 
   /** Returns an operator's audits in the whole epoch. */
@@ -64,7 +67,24 @@ public record EpochSamples(
     Map<Key, AuditTally> more = new HashMap<>(audits);
     round.forEach((id, tally) ->
         more.merge(new Key(unit / Epoch.UNITS_PER_HOUR, id), tally, AuditTally::plus));
-    return new EpochSamples(epoch, hours, more, Optional.empty());
+    return new EpochSamples(epoch, hours, more, usage, Optional.empty());
+  }
+
+  public HourUsage usage(int hour, long id) {
+    return usage.getOrDefault(new Key(hour, id), HourUsage.NONE);
+  }
+
+  /**
+   * Returns the samples with what operators said in {@code unit}, counted from the epoch's start.
+   */
+  public EpochSamples withUsage(int unit, Map<Long, Usage> answers) {
+    int hour = unit / Epoch.UNITS_PER_HOUR;
+    Map<Key, HourUsage> more = new HashMap<>(usage);
+    answers.forEach((id, answer) ->
+        more.put(
+            new Key(hour, id),
+            usage(hour, id).with(new HourUsage.Reading(unit % Epoch.UNITS_PER_HOUR, answer))));
+    return new EpochSamples(epoch, hours, audits, more, Optional.empty());
   }
 
   /** Returns whether they are signed for this network, after the epoch had ended. */
@@ -89,6 +109,6 @@ public record EpochSamples(
     Map<Key, HourSamples> more = new HashMap<>(hours);
     latencyMicros.forEach((id, latency) ->
         more.put(new Key(hour, id), hour(hour, id).with(unit % Epoch.UNITS_PER_HOUR, latency)));
-    return new EpochSamples(epoch, more, audits, Optional.empty());
+    return new EpochSamples(epoch, more, audits, usage, Optional.empty());
   }
 }

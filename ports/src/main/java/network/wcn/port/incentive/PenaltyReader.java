@@ -1,5 +1,6 @@
 package network.wcn.port.incentive;
 
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
@@ -8,7 +9,7 @@ import network.wcn.domain.incentive.Penalty;
 import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.Suspension;
 
-/** Reads what failed audits cost, and how many oracles a report needs. */
+/** Reads what failed audits cost, how many oracles a report needs, and its accounts' hash. */
 public interface PenaltyReader {
   PenaltyRules rules(Epoch epoch);
 
@@ -21,6 +22,12 @@ public interface PenaltyReader {
 
   /** Returns the hash that the chain keeps of a report. It is computed here, not by a provider. */
   Bytes hash(AuditedReport report);
+
+  /** Returns the hash that the chain keeps of a report's accounts; also computed here. */
+  Bytes accountsHash(AuditedReport report);
+
+  /** Returns that hash as the chain has it; empty if the epoch has no report with accounts. */
+  Optional<Bytes> acceptedAccountsHash(Epoch epoch);
 
   /** Returns the 32 bytes that an oracle signs for a revision of a report; also computed here. */
   Bytes digest(AuditedReport report, long revision);

@@ -15,6 +15,7 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.HourSamples;
+import network.wcn.domain.incentive.HourUsage;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.identity.SecretKey;
 
@@ -25,6 +26,7 @@ import network.wcn.wire.identity.SecretKey;
  * wcn-samples 2 epoch 2870
  * 0 7 200U8D32N 19200000
  * audits 0 7 ...
+ * usage 0 7 ...
  * signed ORACLE REWARDS TIME SIGNATURE
  * end
  * </pre>
@@ -33,8 +35,9 @@ import network.wcn.wire.identity.SecretKey;
  * of the latencies in microseconds. A missing line counts as uptime, so a section without its
  * {@code end} is refused.
  *
- * <p>Format 2 adds {@link AuditLines} and the signature: Ed25519, of the section up to the space
- * before it. A section without both is written in format 1, which earlier releases read.
+ * <p>Format 2 adds {@link AuditLines}, {@link UsageLines} and the signature: Ed25519, of the
+ * section up to the space before it. A section without these is written in format 1, which earlier
+ * releases read.
  *
  * @see "docs/rewards.md#check-a-report"
  */
@@ -61,16 +64,17 @@ public final class SamplesCodec {
               .signature()
               .map(signature ->
                   signedText(samples, signature) + " " + signature.bytes().toHex() + "\n")
-              .orElseGet(() -> body(samples, samples.audits().isEmpty() ? 1 : 2)));
+              .orElseGet(() ->
+                  body(samples, samples.audits().isEmpty() && samples.usage().isEmpty() ? 1 : 2)));
       text.append(END).append('\n');
     }
     return text.toString();
   }
 
-  /** Returns encoded samples in format 1, without their audits and signatures. */
+  /** Returns encoded samples in format 1, without their audits, usage and signatures. */
   public static String toFormatOne(String encoded) {
     return encoded
-        .replaceAll("(?m)^(audits|failed|signed) .*\n", "")
+        .replaceAll("(?m)^(audits|failed|usage|signed) .*\n", "")
         .replace("wcn-samples 2 ", "wcn-samples 1 ");
   }
 
@@ -84,7 +88,11 @@ public final class SamplesCodec {
     var signature =
         new EpochSamples.Signature(key.peerId(), rewards, time, key.sign(Bytes.utf8(text)));
     return new EpochSamples(
-        samples.epoch(), samples.hours(), samples.audits(), Optional.of(signature));
+        samples.epoch(),
+        samples.hours(),
+        samples.audits(),
+        samples.usage(),
+        Optional.of(signature));
   }
 
   private static String signedText(EpochSamples samples, EpochSamples.Signature signature) {
@@ -109,6 +117,9 @@ public final class SamplesCodec {
     samples.audits().entrySet().stream()
         .sorted(Map.Entry.comparingByKey(ORDER))
         .forEach(hour -> text.append(AuditLines.encode(hour.getKey(), hour.getValue())));
+    samples.usage().entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(ORDER))
+        .forEach(hour -> text.append(UsageLines.encode(hour.getKey(), hour.getValue())));
     return text.toString();
   }
 
@@ -159,6 +170,7 @@ public final class SamplesCodec {
     private final boolean isFormatOne;
     private final Map<EpochSamples.Key, HourSamples> hours = new HashMap<>();
     private final Map<EpochSamples.Key, AuditTally> audits = new HashMap<>();
+    private final Map<EpochSamples.Key, HourUsage> usage = new HashMap<>();
     private Optional<EpochSamples.Signature> signature = Optional.empty();
 
     Section(Epoch epoch, String firstLine) {
@@ -181,13 +193,15 @@ public final class SamplesCodec {
                     OperatorId.parse(signed.group(2)),
                     Long.parseLong(signed.group(3)),
                     Bytes.fromHex(signed.group(4))));
+      } else if (line.startsWith(UsageLines.PREFIX)) {
+        UsageLines.add(line, usage);
       } else {
         AuditLines.add(line, audits);
       }
     }
 
     EpochSamples finish() {
-      EpochSamples samples = new EpochSamples(epoch, hours, audits, signature);
+      EpochSamples samples = new EpochSamples(epoch, hours, audits, usage, signature);
       if (signature.filter(claimed -> !isRight(claimed, samples)).isPresent()) {
         throw new IllegalArgumentException("the samples are not what their oracle has signed");
       }

@@ -1,5 +1,9 @@
 package network.wcn.wire.json;
 
+import static network.wcn.wire.json.JsonRecord.field;
+
+import network.wcn.domain.incentive.Usage;
+
 /**
  * Reads and writes the JSON messages by which nodes ask each other and databases for metrics.
  *
@@ -20,6 +24,19 @@ public final class MetricsJson {
 
   /** Asks a node of ours for its operator, and who first listed the nodes that several list. */
   public static final String OWNERS = "owners";
+
+  /** Asks what a database has served and stores; only ours answer, with {@link #USAGE_ANSWER}. */
+  public static final String USAGE = "usage";
+
+  /** The text in the answer to {@link #USAGE}. */
+  public static final JsonMessage<Usage> USAGE_ANSWER =
+      new JsonMessage<>(
+          new JsonRecord<>(
+              Usage.class,
+              field("run", JsonType.U64),
+              field("reads", JsonType.U64),
+              field("writes", JsonType.U64),
+              field("stored_bytes", JsonType.U64)));
 
   /** A request: one of the texts above, or any other that a peer sends. */
   public static final JsonMessage<String> REQUEST = new JsonMessage<>(JsonType.STRING);

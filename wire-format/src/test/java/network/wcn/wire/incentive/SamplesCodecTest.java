@@ -15,6 +15,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.HourSamples;
+import network.wcn.domain.incentive.Usage;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,47 @@ class SamplesCodecTest {
       end
       """;
 
+  /** Signed with OpenSSL, too. */
+  private static final String FORMAT_2_WITH_USAGE =
+      """
+      wcn-samples 2 epoch 2870
+      0 7 240U 19200000
+      usage 0 7 2 41 1000 100 5000000
+      usage 0 7 238 41 9000 700 6000000
+      signed 12D3KooWRawPbxPtP1eZaJpumGnyWX2DcUyd3RQnydr3eAto4Az7 0xabababababababababababababababababababab 1736380800 874dc3431803ace959d22720fc7cdde7064c063e2604c2ea8e99aa5a244804f99548eb964515aa4446b17f23dfe2265da8258c8ae6f9aa792cfe161c2d364803
+      end
+      """;
+
+  @Test
+  void usageIsReadAndWrittenAndLeftOutOfFormat1() {
+    EpochSamples unsigned =
+        new EpochSamples(
+                EPOCH,
+                Map.of(new EpochSamples.Key(0, 7), new HourSamples("U".repeat(240), 19_200_000)))
+            .withUsage(2, Map.of(7L, new Usage(41, 1_000, 100, 5_000_000)))
+            .withUsage(238, Map.of(7L, new Usage(41, 9_000, 700, 6_000_000)));
+    List<EpochSamples> signed = List.of(SamplesCodec.sign(unsigned, KEY, REWARDS, EPOCH.end()));
+
+    assertThat(SamplesCodec.encode(signed)).isEqualTo(FORMAT_2_WITH_USAGE);
+    assertThat(SamplesCodec.decode(EPOCH, FORMAT_2_WITH_USAGE)).isEqualTo(signed);
+    assertThat(SamplesCodec.toFormatOne(FORMAT_2_WITH_USAGE))
+        .isEqualTo("wcn-samples 1 epoch 2870\n0 7 240U 19200000\nend\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "41 9000,41 9001,not what their oracle has signed",
+    "7 238,7 240,line 4:",
+    "7 238,7 2,line 4:",
+    "41 9000,41 -9000,line 4:",
+    "41 9000,41 9223372036854775808,line 4:",
+    "samples 2,samples 1,line 3:"
+  })
+  void changedUsageIsRefused(String right, String wrong, String message) {
+    assertThatThrownBy(() -> SamplesCodec.decode(EPOCH, FORMAT_2_WITH_USAGE.replace(right, wrong)))
+        .hasMessageContaining(message);
+  }
+
   @Test
   void format2IsReadAndWritten() {
     var hour = new EpochSamples.Key(0, 7);
@@ -64,6 +106,7 @@ class SamplesCodecTest {
             EPOCH,
             Map.of(hour, new HourSamples("U".repeat(240), 19_200_000)),
             Map.of(hour, new AuditTally(240, 2, Map.of(3, 1, 4, 2), List.of(failure))),
+            Map.of(),
             Optional.empty());
     List<EpochSamples> signed = List.of(SamplesCodec.sign(unsigned, KEY, REWARDS, EPOCH.end()));
 

@@ -56,9 +56,10 @@ final class CallAbi {
       case IncentiveCall.SubmitAuditedReport(var report, long revision, var signatures) ->
           to(
               PERFORMANCE_MANAGER,
-              "submitAuditedReport(" + REPORT + ",uint16[],uint32,bytes[])",
+              "submitAuditedReport(" + REPORT + ",uint16[],bytes32,uint32,bytes[])",
               tuple(report.uptime()),
               failedAudits(report),
+              Digests.ofAccounts(report),
               revision,
               signatures.stream().map(Bytes::toArray).toArray(byte[][]::new));
       case IncentiveCall.SetOracleQuorum(var quorum) ->

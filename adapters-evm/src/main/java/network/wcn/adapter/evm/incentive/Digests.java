@@ -1,9 +1,13 @@
 package network.wcn.adapter.evm.incentive;
 
+import java.math.BigInteger;
+import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.OperatorAccount;
+import network.wcn.domain.incentive.OwnWord;
 import network.wcn.domain.incentive.RegistryMessage;
 
 /** The hashes that the contracts compute too: of reports, and of what is signed for them. */
@@ -16,7 +20,9 @@ final class Digests {
       "RotateKey(uint64 operatorId,bytes32 currentKey,bytes32 newKey,uint256 nonce,uint256 deadline)";
   private static final String TRANSFER =
       "TransferOperator(uint64 operatorId,bytes32 networkKey,address currentOwner,address newOwner,uint256 nonce,uint256 deadline)";
-  private static final String REPORT = "Report(bytes32 reportHash,uint32 revision)";
+  private static final String REPORT =
+      "Report(bytes32 reportHash,bytes32 accountsHash,uint32 revision)";
+  static final Bytes NO_ACCOUNTS = Bytes.wrap(new byte[32]);
   private static final Bytes TYPED_DATA_PREFIX = Bytes.fromHex("1901");
 
   private Digests() {}
@@ -32,10 +38,44 @@ final class Digests {
         : Abi.keccak(Abi.encode("(bytes32,uint16[])", uptime, CallAbi.failedAudits(report)));
   }
 
+  /** Hashes the epoch and, in one array, the nine figures of each operator. */
+  static Bytes ofAccounts(AuditedReport report) {
+    if (report.accounts().isEmpty()) {
+      return NO_ACCOUNTS;
+    }
+    BigInteger[] figures =
+        report.accounts().stream()
+            .flatMapToLong(Digests::figures)
+            .mapToObj(Abi::big)
+            .toArray(BigInteger[]::new);
+    return Abi.keccak(Abi.encode("(uint64,uint64[])", report.uptime().epoch(), figures));
+  }
+
+  private static LongStream figures(OperatorAccount account) {
+    OperatorAccount.Audited audited = account.audited();
+    OwnWord said = account.ownWord();
+    return LongStream.of(
+        account.id(),
+        audited.secondsServed(),
+        audited.auditsPassed(),
+        audited.auditsFailed(),
+        said.reads(),
+        said.writes(),
+        said.meanStoredBytes(),
+        said.hours(),
+        said.rejectedReadings());
+  }
+
   /** Returns what oracles sign for a revision of a report. */
   static Bytes of(AuditedReport report, long revision, long chainId, OperatorId manager) {
     return ofStatement(
-        Abi.keccak(Abi.encode("(bytes32,bytes32,uint32)", hash(REPORT), of(report), revision)),
+        Abi.keccak(
+            Abi.encode(
+                "(bytes32,bytes32,bytes32,uint32)",
+                hash(REPORT),
+                of(report),
+                ofAccounts(report),
+                revision)),
         chainId,
         manager);
   }

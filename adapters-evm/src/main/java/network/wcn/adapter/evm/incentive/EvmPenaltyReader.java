@@ -1,6 +1,7 @@
 package network.wcn.adapter.evm.incentive;
 
 import com.esaulpaugh.headlong.abi.Tuple;
+import java.util.Optional;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.AuditedReport;
@@ -67,6 +68,22 @@ final class EvmPenaltyReader implements PenaltyReader {
   @Override
   public Bytes hash(AuditedReport report) {
     return Digests.of(report);
+  }
+
+  @Override
+  public Bytes accountsHash(AuditedReport report) {
+    return Digests.ofAccounts(report);
+  }
+
+  @Override
+  public Optional<Bytes> acceptedAccountsHash(Epoch epoch) {
+    Bytes hash =
+        manager.read(
+            "(bytes32)",
+            answer -> Bytes.wrap(answer.<byte[]>get(0)),
+            "accountsHashOf(uint64)",
+            epoch);
+    return Optional.of(hash).filter(found -> !found.equals(Digests.NO_ACCOUNTS));
   }
 
   @Override

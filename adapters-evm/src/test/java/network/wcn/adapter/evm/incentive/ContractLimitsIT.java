@@ -22,12 +22,16 @@ import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.OperatorAccount;
+import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.StakeLock;
@@ -58,11 +62,20 @@ class ContractLimitsIT {
   }
 
   private static IncentiveCall report(Epoch epoch, int operators, int revision) {
+    return report(epoch, operators, revision, List.of());
+  }
+
+  private static IncentiveCall report(
+      Epoch epoch, int operators, int revision, List<Integer> failedAuditsBps) {
     var entries =
         LongStream.rangeClosed(1, operators)
             .mapToObj(id -> new EpochReport.Entry(id, Epoch.UNITS, 59_999_999, 10_000))
             .toList();
-    return new IncentiveCall.SubmitReport(EpochReport.of(epoch, entries), revision);
+    var accounts = List.of(OperatorAccount.of(epoch, 1, List.of()));
+    return new IncentiveCall.SubmitAuditedReport(
+        new AuditedReport(EpochReport.of(epoch, entries), failedAuditsBps, accounts),
+        revision,
+        List.of());
   }
 
   /**
@@ -90,11 +103,15 @@ class ContractLimitsIT {
     assertThat(CHAIN.attempt(ADMIN, CHAIN.registration(STRANGER, STRANGER, key(999))))
         .contains(IncentiveError.REGISTRY_FULL.with(256));
     assertThat(CHAIN.performance.registry().active()).hasSize(256);
+    measure(ADMIN, new IncentiveCall.SchedulePenaltyRules(new PenaltyRules(10, 500, 2)));
     CHAIN.moveTo(FIRST.plus(52).finalAt());
     assertThat(CHAIN.attempt(ORACLE, report(FIRST, 257)))
         .contains(IncentiveError.TOO_MANY_OPERATORS.with(257));
     List<Epoch> year = IntStream.range(0, 52).mapToObj(FIRST::plus).toList();
-    year.forEach(epoch -> measure(ORACLE, report(epoch, 256)));
+    List<Integer> allButTheFirstFail =
+        IntStream.range(0, 256).map(i -> i == 0 ? 0 : 100).boxed().toList();
+    measure(ORACLE, report(FIRST, 256, 1, allButTheFirstFail));
+    year.stream().skip(1).forEach(epoch -> measure(ORACLE, report(epoch, 256)));
     measure(ADMIN, new IncentiveCall.VoidReport(FIRST));
     measure(ORACLE, report(FIRST, 256, 2));
     CHAIN.moveTo(CHAIN.now() + Epoch.FINALIZATION_SECONDS);
@@ -133,6 +150,7 @@ class ContractLimitsIT {
     measure(ADMIN, new IncentiveCall.ScheduleParameters(RewardParameters.paying(STAKE)));
     measure(ADMIN, new IncentiveCall.SetRole(PERFORMANCE_MANAGER, Role.ORACLE, STRANGER, true));
     measure(ADMIN, new IncentiveCall.SetPaused(REWARDS, true));
+    measure(ADMIN, new IncentiveCall.SetOracleQuorum(OracleQuorum.ONE));
     CHAIN.give(STRANGER, STAKE);
     measure(STRANGER, new IncentiveCall.CreatePermanentLock(STAKE, 4));
     CHAIN.moveTo(FIRST.finalAt());
@@ -143,7 +161,7 @@ class ContractLimitsIT {
     measure(STRANGER, new IncentiveCall.TriggerUnlock());
     CHAIN.moveTo(FIRST.plus(5).start());
     measure(STRANGER, new IncentiveCall.WithdrawAll());
-    CHAIN.send(ORACLE, report(FIRST.plus(1), 1));
+    measure(ORACLE, report(FIRST.plus(1), 1));
     CHAIN.moveTo(FIRST.plus(6).start());
     measure(ADMIN, new IncentiveCall.RecordPayments(FIRST.plus(1), List.of(OWNER)));
   }

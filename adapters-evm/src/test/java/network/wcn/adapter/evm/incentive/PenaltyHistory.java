@@ -30,7 +30,9 @@ import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.OperatorAccount;
 import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.OwnWord;
 import network.wcn.domain.incentive.Penalty;
 import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.ReportRules;
@@ -156,9 +158,14 @@ final class PenaltyHistory {
     for (int i = random.nextInt(6); i > 0; i--) {
       ChainSigner signer = pick(SIGNERS);
       boolean isOfAnotherRevision = rarely();
+      AuditedReport signed =
+          rarely()
+              ? new AuditedReport(report.uptime(), report.failedAuditsBps(), drawAccounts())
+              : report;
       signatures.add(
-          signer.signDigest(reader.digest(report, revision + (isOfAnotherRevision ? 1 : 0))));
-      accounts.add(isOfAnotherRevision ? OperatorId.ZERO : signer.account());
+          signer.signDigest(reader.digest(signed, revision + (isOfAnotherRevision ? 1 : 0))));
+      accounts.add(
+          isOfAnotherRevision || !signed.equals(report) ? OperatorId.ZERO : signer.account());
     }
     var order = new ReportRules(next, revision(next.plus(-1)), PARAMETERS, Set.copyOf(IDS));
     Optional<IncentiveRefusal> refusal =
@@ -180,6 +187,9 @@ final class PenaltyHistory {
           voided.remove(epoch);
           next = epoch.equals(next) ? next.plus(1) : next;
           assertThat(chain.performance.accepted(epoch)).contains(accepted);
+          assertThat(reader.acceptedAccountsHash(epoch))
+              .isEqualTo(
+                  report.accounts().stream().findAny().map(_ -> reader.accountsHash(report)));
         });
   }
 
@@ -194,7 +204,13 @@ final class PenaltyHistory {
         EpochReport.of(epoch, entries),
         Stream.generate(() -> pick(shares))
             .limit(rarely() ? random.nextInt(2) : entries.size())
-            .toList());
+            .toList(),
+        rarely() ? List.of() : drawAccounts());
+  }
+
+  private List<OperatorAccount> drawAccounts() {
+    var said = new OwnWord(random.nextInt(1_000_000), 0, 0, 1, 0);
+    return List.of(new OperatorAccount(1, new OperatorAccount.Audited(15, 1, 0), said));
   }
 
   private void contest(Epoch epoch, long id, OperatorId sender) {

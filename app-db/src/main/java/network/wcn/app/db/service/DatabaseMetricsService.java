@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
@@ -15,7 +16,7 @@ import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.MetricsJson;
 
 /**
- * Sends the database's metrics to the operator's nodes, as Prometheus text.
+ * Sends the database's metrics to the operator's nodes, as Prometheus text, and its usage.
  *
  * @see "docs/protocol.md#metrics-api"
  */
@@ -24,6 +25,7 @@ final class DatabaseMetricsService implements RpcService {
   private final AllowedPeers allowed;
   private final PrometheusMetrics metrics;
   private final ReaderThreads threads;
+  private final UsageMeter meter = new UsageMeter();
 
   DatabaseMetricsService(AllowedPeers allowed, PrometheusMetrics metrics, ReaderThreads threads) {
     this.allowed = allowed;
@@ -49,18 +51,28 @@ final class DatabaseMetricsService implements RpcService {
   @Override
   public void serve(InboundCall call) {
     String target = MetricsJson.REQUEST.decodeRequest(call.request());
-    if (!target.equals(MetricsJson.DATABASE)) {
+    if (!target.equals(MetricsJson.DATABASE) && !target.equals(MetricsJson.USAGE)) {
       String message = "a database has metrics of \"db\" only, not of \"" + target + "\"";
       answer(call, new ApiResult.Err<>(new ApiError(ApiError.NOT_FOUND, Optional.of(message))));
-    } else if (!threads.submit(() -> answering(call))) {
+    } else if (!threads.submit(() -> answering(call, target))) {
       // Gauges ask the engine, so they are read where records are.
       answer(call, new ApiResult.Err<>(ApiError.internal("too many reads wait")));
     }
   }
 
-  private Runnable answering(InboundCall call) {
+  private Runnable answering(InboundCall call, String target) {
     String text = metrics.text();
-    return () -> answer(call, new ApiResult.Ok<>(text));
+    ApiResult<String> result =
+        target.equals(MetricsJson.USAGE) ? usage(text) : new ApiResult.Ok<>(text);
+    return () -> answer(call, result);
+  }
+
+  private ApiResult<String> usage(String metricsText) {
+    return meter
+        .read(new PrometheusText(metricsText))
+        .<ApiResult<String>>map(
+            usage -> new ApiResult.Ok<>(MetricsJson.USAGE_ANSWER.encode(usage).toUtf8()))
+        .orElseGet(() -> new ApiResult.Err<>(ApiError.internal("the disk does not answer")));
   }
 
   private static void answer(InboundCall call, ApiResult<String> result) {

@@ -46,7 +46,16 @@ public final class OracleClient {
    * @throws IOException if it does not answer, or did not compute that report
    */
   public List<EpochSamples> evidence(AcceptedReport report) throws IOException {
-    return fetch(REPORTS + report.hash().toHex(), report.epoch());
+    return evidence(report.epoch(), report.hash());
+  }
+
+  /**
+   * Does the same for the hash of a report or of its accounts.
+   *
+   * @throws IOException if it does not answer, or did not compute those
+   */
+  public List<EpochSamples> evidence(Epoch epoch, Bytes hash) throws IOException {
+    return fetch(REPORTS + hash.toHex(), epoch);
   }
 
   /**

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 import network.wcn.app.base.input.Host;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Usage;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Knows which of the listed nodes count for an operator, by {@link NodeOwners}, and where they are
- * called. Safe for use by many threads.
+ * called, and asks them through the metrics API. Safe for use by many threads.
  */
 final class ListedNodes {
   static final LinkSettings LINKS =
@@ -43,6 +45,7 @@ final class ListedNodes {
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
   private static final int MAX_CONCURRENT = 1_000;
+  private static final int MAX_USAGE_NODES = 4;
   private static final Logger log = LoggerFactory.getLogger(ListedNodes.class);
 
   private final RpcTransport transport;
@@ -69,7 +72,8 @@ final class ListedNodes {
 
   /**
    * Returns the nodes that an operator lists, without those that are known to be another's. Nodes
-   * do not tell a client whose they are, so after a restart {@link #of} would leave out a lender's.
+   * of the reference do not say whose they are, so after a restart {@link #of} may leave out a
+   * lender's.
    */
   synchronized List<NodeEndpoint> unlessBorrowed(ClusterView view, ClusterOperator operator) {
     owners.follow(view);
@@ -104,31 +108,69 @@ final class ListedNodes {
             .flatMap(Optional::stream)
             .flatMap(operator -> operator.nodes().stream())
             .filter(node -> node.secondaryPort() > 0)
-            .gather(Gatherers.mapConcurrent(MAX_CONCURRENT, node -> ask(view, node, deadline)))
+            .gather(
+                Gatherers.mapConcurrent(MAX_CONCURRENT, node -> askOwners(view, node, deadline)))
             .toList();
   }
 
   /** Returns whether the node has answered. */
-  private boolean ask(ClusterView view, NodeEndpoint node, Deadline deadline) {
+  private boolean askOwners(ClusterView view, NodeEndpoint node, Deadline deadline) {
+    Optional<String> answer = ask(node, MetricsJson.OWNERS, deadline);
+    try {
+      if (answer.isPresent()) {
+        synchronized (this) {
+          owners.follow(view);
+          OwnersJson.apply(answer.get(), view, node, owners);
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      log.atDebug().addKeyValue("node", node.peerId()).setCause(e).log("A node named no operator");
+    }
+    return answer.isPresent();
+  }
+
+  /**
+   * Returns what an operator says about its database. All its nodes have the same one, so the
+   * answer of the first that has one counts. Blocks for some seconds.
+   */
+  Optional<Usage> askUsage(ClusterView view, OperatorId operator) {
+    Deadline deadline = Deadline.after(ticker, ANSWER_TIMEOUT);
+    return of(view, operator).stream()
+        .filter(node -> node.secondaryPort() > 0)
+        .limit(MAX_USAGE_NODES)
+        .gather(Gatherers.mapConcurrent(MAX_USAGE_NODES, node -> askUsage(node, deadline)))
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  private Optional<Usage> askUsage(NodeEndpoint node, Deadline deadline) {
+    try {
+      return ask(node, MetricsJson.USAGE, deadline)
+          .map(text -> MetricsJson.USAGE_ANSWER.decode(Bytes.utf8(text)));
+    } catch (MalformedMessageException e) {
+      log.atDebug()
+          .addKeyValue("node", node.peerId())
+          .setCause(e)
+          .log("A node's usage is malformed");
+      return Optional.empty();
+    }
+  }
+
+  /** Returns what a node says about {@code what}, a name of {@link MetricsJson}. */
+  private Optional<String> ask(NodeEndpoint node, String what, Deadline deadline) {
     try (RpcLink link = transport.dial(target(node, Api.METRICS), LINKS)) {
       if (link.awaitOpen(deadline)
           && MetricsJson.RESPONSE.decode(
                   link.callAndWait(
-                      MetricsMethod.GET_METRICS,
-                      MetricsJson.REQUEST.encode(MetricsJson.OWNERS),
-                      deadline))
+                      MetricsMethod.GET_METRICS, MetricsJson.REQUEST.encode(what), deadline))
               instanceof ApiResult.Ok<String>(String answer)) {
-        synchronized (this) {
-          owners.follow(view);
-          OwnersJson.apply(answer, view, node, owners);
-        }
-        return true;
+        return Optional.of(answer);
       }
     } catch (LinkException | MalformedMessageException | IllegalArgumentException e) {
-      log.atDebug().addKeyValue("node", node.peerId()).setCause(e).log("A node named no operator");
+      log.atDebug().addKeyValue("node", node.peerId()).setCause(e).log("A node did not answer");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return false;
+    return Optional.empty();
   }
 }

@@ -53,6 +53,7 @@ public final class OracleServer {
   /** A test chain costs nothing to ask, and somebody waits for its next epoch. */
   private static final Duration TEST_CHAIN_READ_INTERVAL = Duration.ofSeconds(2);
 
+  private static final Duration USAGE_INTERVAL = Duration.ofMinutes(1);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
@@ -141,6 +142,14 @@ public final class OracleServer {
           return READ_INTERVAL;
         });
     repeat(lifecycle, "sampler", () -> sample(sampler));
+    UsageSampler usage = new UsageSampler(nodes::askUsage, store, metrics);
+    repeat(
+        lifecycle,
+        "usage",
+        () -> {
+          usage.sample(targets.get().orElseThrow(), this::now);
+          return probeSettings.followsChainClock() ? READ_INTERVAL : USAGE_INTERVAL;
+        });
     if (settings.canSign()) {
       Reporter reporter =
           new Reporter(

@@ -217,6 +217,10 @@ public final class Reporter {
     }
     Bytes hash = hash(audited);
     store.keepEvidence(hash, oracles);
+    // Other samples can give the same report with other accounts, and would replace that file.
+    chain
+        .penalties()
+        .ifPresent(reader -> store.keepEvidence(reader.accountsHash(audited), oracles));
     CallReceipt receipt =
         contracts.submit(
             chain

@@ -18,6 +18,8 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.HourSamples;
+import network.wcn.domain.incentive.HourUsage;
+import network.wcn.domain.incentive.Usage;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.incentive.SamplesCodec;
@@ -27,13 +29,12 @@ import network.wcn.wire.incentive.SamplesCodec;
  *
  * <p>{@code samples/EPOCH/HOUR.txt} holds one hour of all operators. It is replaced atomically and
  * synced after each round, so a crash loses at most the running round. {@code reports/HASH.txt}
- * holds the samples of all oracles from which the report with that hash was computed, and {@code
- * signatures/DIGEST} this oracle's signature of a report. {@code NETWORK} names the network of all
- * of them.
+ * holds the samples of all oracles from which the report or the accounts with that hash were
+ * computed, and {@code signatures/DIGEST} this oracle's signature of a report. {@code NETWORK}
+ * names the network of all of them.
  *
- * <p>One thread records; any thread or process may read. Methods throw {@link UncheckedIOException}
- * if the disk fails or a file is damaged, or if an hour has fewer rounds than its {@link
- * RoundCount}.
+ * <p>One process records; any may read. Methods throw {@link UncheckedIOException} if the disk
+ * fails or a file is damaged, or if an hour has fewer rounds than its {@link RoundCount}.
  */
 public final class SampleStore {
   private final Path directory;
@@ -96,7 +97,8 @@ public final class SampleStore {
    *
    * @param latencyMicros by the operator's ID in the registry; empty for one that is down
    */
-  void record(long time, Map<Long, OptionalLong> latencyMicros, Map<Long, AuditTally> audits) {
+  synchronized void record(
+      long time, Map<Long, OptionalLong> latencyMicros, Map<Long, AuditTally> audits) {
     Epoch epoch = Epoch.at(time);
     int unit = epoch.unitsBefore(time);
     int hour = unit / Epoch.UNITS_PER_HOUR;
@@ -109,15 +111,25 @@ public final class SampleStore {
     });
   }
 
+  /** Adds what operators said about their databases, by their IDs in the registry. */
+  synchronized void recordUsage(long time, Map<Long, Usage> answers) {
+    Epoch epoch = Epoch.at(time);
+    int unit = epoch.unitsBefore(time);
+    Path file = hourFile(epoch, unit / Epoch.UNITS_PER_HOUR);
+    writing(() -> write(file, List.of(readHour(epoch, file).withUsage(unit, answers))));
+  }
+
   public EpochSamples samples(Epoch epoch) {
     Map<EpochSamples.Key, HourSamples> hours = new HashMap<>();
     Map<EpochSamples.Key, AuditTally> audits = new HashMap<>();
+    Map<EpochSamples.Key, HourUsage> usage = new HashMap<>();
     for (int hour = 0; hour < Epoch.HOURS; hour++) {
       EpochSamples samples = checkedHour(epoch, hour);
       hours.putAll(samples.hours());
       audits.putAll(samples.audits());
+      usage.putAll(samples.usage());
     }
-    return new EpochSamples(epoch, hours, audits, Optional.empty());
+    return new EpochSamples(epoch, hours, audits, usage, Optional.empty());
   }
 
   private EpochSamples checkedHour(Epoch epoch, int hour) {
@@ -146,7 +158,9 @@ public final class SampleStore {
     writing(() -> write(evidenceFile(reportHash), oracles));
   }
 
-  /** Returns the text of the samples behind a report, if this oracle computed it. */
+  /**
+   * Returns the text of the samples behind a report or its accounts, if this oracle computed them.
+   */
   public Optional<String> evidence(Bytes reportHash) {
     return disk.timed("a read", () -> read(evidenceFile(reportHash)));
   }

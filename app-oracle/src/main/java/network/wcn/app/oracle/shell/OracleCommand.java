@@ -1,9 +1,7 @@
 package network.wcn.app.oracle.shell;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,6 @@ import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.ProcessText;
-import network.wcn.app.base.input.TextFile;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.app.oracle.service.OracleServer;
@@ -28,6 +25,7 @@ import network.wcn.app.oracle.service.SampleStore;
 import network.wcn.app.oracle.settings.OracleSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.app.oracle.wiring.OracleAdapters;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
@@ -42,7 +40,6 @@ import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.identity.SecretKey;
-import network.wcn.wire.incentive.SamplesCodec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -123,69 +120,51 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
         "Computes an epoch's report from samples, and compares its hash with the chain's.",
         "Exit status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL and REWARDS_CONTRACT_ADDRESS."
       })
-  int report(
-      @Mixin Output output,
-      @Option(names = "--epoch", description = "Default: the last that has ended.")
-          @Nullable Integer number,
-      @Option(
-              names = "--oracle-url",
-              paramLabel = "URL",
-              description = "Take the samples that this oracle publishes.")
-          @Nullable String url,
-      @Option(
-              names = "--samples",
-              paramLabel = "FILE",
-              description = "Take these; default: those in ORACLE_DIR.")
-          @Nullable Path file) {
-    if (url != null && file != null) {
-      throw output.wrongUsage("one only: --oracle-url or --samples");
-    }
-    Optional<OracleClient> publisher =
-        Optional.ofNullable(url)
-            .map(text ->
-                new OracleClient(output.checked(() -> OracleClient.URL.parser().apply(text))));
+  int report(@Mixin Output output, @Mixin SampleOptions source) {
+    source.check(output);
     OracleSettings settings = settings();
     try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
-      PerformanceReader chain = contracts.performance().orElseThrow();
-      Epoch epoch =
-          number == null
-              ? Epoch.at(contracts.now()).plus(-1)
-              : output.checked(() -> new Epoch(number));
-      Optional<AcceptedReport> accepted = chain.accepted(epoch);
+      Epoch epoch = source.epoch(output, contracts.now());
+      Optional<AcceptedReport> accepted = contracts.performance().orElseThrow().accepted(epoch);
       List<EpochSamples> samples =
-          file != null
-              ? SamplesCodec.decode(epoch, TextFile.read(file).text())
-              : publisher
-                  .map(oracle -> published(oracle, epoch, accepted))
-                  .orElseGet(() -> kept(settings, contracts, epoch, accepted));
+          source.samples(
+              epoch, accepted.map(AcceptedReport::hash), () -> usedStore(settings, contracts));
       Reporter reporter = reporter(settings, contracts, Reporter.Keys.NONE);
       AuditedReport report = reporter.compute(epoch, samples);
       return new ReportOutput(report, reporter.hash(report), samples, accepted).print(output);
     }
   }
 
-  private static List<EpochSamples> published(
-      OracleClient oracle, Epoch epoch, Optional<AcceptedReport> accepted) {
-    try {
-      return accepted.isPresent()
-          ? oracle.evidence(accepted.get())
-          : List.of(oracle.samples(epoch));
-    } catch (IOException e) {
-      throw new CommandException(String.valueOf(e.getMessage()), e);
+  @Command(
+      name = "accounts",
+      description = {
+        "Computes what each operator served and stored in an epoch, and compares the hash with the chain's.",
+        "Exit status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL and REWARDS_CONTRACT_ADDRESS."
+      })
+  int accounts(@Mixin Output output, @Mixin SampleOptions source) {
+    source.check(output);
+    OracleSettings settings = settings();
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      PerformanceReader chain = contracts.performance().orElseThrow();
+      Epoch epoch = source.epoch(output, contracts.now());
+      Optional<Bytes> reportHash = chain.accepted(epoch).map(AcceptedReport::hash);
+      Optional<Bytes> chainHash =
+          chain.penalties().flatMap(reader -> reader.acceptedAccountsHash(epoch));
+      List<EpochSamples> samples =
+          source.samples(
+              epoch, chainHash.or(() -> reportHash), () -> usedStore(settings, contracts));
+      AuditedReport report =
+          reporter(settings, contracts, Reporter.Keys.NONE).compute(epoch, samples);
+      Optional<Bytes> hash = chain.penalties().map(reader -> reader.accountsHash(report));
+      boolean isVoided = reportHash.isPresent() && chain.isVoided(epoch);
+      return new AccountsOutput(epoch, report.accounts(), samples, hash, chainHash, isVoided)
+          .print(output);
     }
   }
 
-  private static List<EpochSamples> kept(
-      OracleSettings settings,
-      IncentiveContracts contracts,
-      Epoch epoch,
-      Optional<AcceptedReport> accepted) {
+  private static SampleStore usedStore(OracleSettings settings, IncentiveContracts contracts) {
     requireDirectory(settings);
-    SampleStore store = store(settings, contracts);
-    return accepted
-        .flatMap(report -> store.evidence(report.hash()))
-        .map(text -> SamplesCodec.decode(epoch, text))
-        .orElseGet(() -> List.of(store.samples(epoch)));
+    return store(settings, contracts);
   }
 
   /** A wrong directory must not pass for a week without samples, which pays everybody in full. */

@@ -55,16 +55,7 @@ record ReportOutput(
               .put("failed_audits_bps", audited.failedAuditsBps(entry.id())));
     }
     Optional<String> chainHash = accepted.map(onChain -> "0x" + onChain.hash().toHex());
-    List<String> signers =
-        samples.stream()
-            .flatMap(oracle -> oracle.signature().stream())
-            .map(signature -> signature.oracle().toString())
-            .toList();
-    lines.add(
-        "Oracles: "
-            + samples.size()
-            + "; samples signed by: "
-            + (signers.isEmpty() ? "none" : String.join(", ", signers)));
+    lines.add(oraclesLine(samples));
     lines.add("Hash: 0x" + hash.toHex());
     lines.add(
         matches
@@ -78,10 +69,25 @@ record ReportOutput(
         new JsonObject()
             .put("epoch", report.epoch().number())
             .put("operators", entries)
-            .put("signers", signers)
+            .put("signers", signers(samples))
             .put("hash", "0x" + hash.toHex())
             .put("chain_hash", chainHash)
             .put("matches", matches));
     return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+
+  static List<String> signers(List<EpochSamples> samples) {
+    return samples.stream()
+        .flatMap(oracle -> oracle.signature().stream())
+        .map(signature -> signature.oracle().toString())
+        .toList();
+  }
+
+  static String oraclesLine(List<EpochSamples> samples) {
+    List<String> signers = signers(samples);
+    return "Oracles: "
+        + samples.size()
+        + "; samples signed by: "
+        + (signers.isEmpty() ? "none" : String.join(", ", signers));
   }
 }

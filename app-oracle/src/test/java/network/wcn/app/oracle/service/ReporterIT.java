@@ -51,20 +51,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reports of one registered operator on a local chain, with two more oracles behind HTTP. */
 class ReporterIT {
-  private static final Epoch FIRST = new Epoch(2870);
+  static final Epoch FIRST = new Epoch(2870);
   private static final ChainSigner KEY = ChainSigner.of("01".repeat(32));
 
-  @AutoClose
-  private final DevelopmentChain process =
-      DevelopmentChain.start(
-          Path.of(System.getProperty("wcn.root", "..")),
-          "--timestamp",
-          Long.toString(FIRST.start() - 10_000));
+  @AutoClose private final DevelopmentChain process = startChain();
 
   @AutoClose private final IncentiveContracts contracts = deploy(process);
   private final PerformanceReader chain = contracts.performance().orElseThrow();
 
   @TempDir Path directory;
+
+  static DevelopmentChain startChain() {
+    return DevelopmentChain.start(
+        Path.of(System.getProperty("wcn.root", "..")),
+        "--timestamp",
+        Long.toString(FIRST.start() - 10_000));
+  }
 
   private static EvmConnection connect(DevelopmentChain process, ChainSigner key) {
     DevelopmentChain.fund(process.port(), List.of(key.account()));
@@ -73,7 +75,7 @@ class ReporterIT {
     return new EvmConnection(settings, Optional.of(key), Metrics.none());
   }
 
-  private static IncentiveContracts deploy(DevelopmentChain process) {
+  static IncentiveContracts deploy(DevelopmentChain process) {
     EvmConnection connection = connect(process, KEY);
     var deployment = new IncentiveDeployment(connection, KEY.account(), (_, _, _) -> {});
     OperatorId rewards =
@@ -104,7 +106,7 @@ class ReporterIT {
     return store;
   }
 
-  private static HttpPort publish(SampleStore store) throws IOException {
+  static HttpPort publish(SampleStore store) throws IOException {
     return HttpPort.open(
         0, Map.of(), Set.of(), new OraclePages(store, store::samples, () -> false)::route);
   }

@@ -17,6 +17,7 @@ import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.domain.incentive.Usage;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,21 @@ class SampleStoreTest {
 
     assertThat(uptime.outages())
         .containsExactly(new OperatorUptime.Outage(EPOCH.end() - 15, EPOCH.end()));
+  }
+
+  @Test
+  void usageAndVerdictsShareAnHourAndLoseNothingOfEachOther() {
+    SampleStore store = new SampleStore(directory);
+    store.recordUsage(EPOCH.start(), Map.of(1L, new Usage(9, 10, 0, 0)));
+    store.record(EPOCH.start(), DOWN, Map.of());
+    store.recordUsage(EPOCH.start() + 60, Map.of(1L, new Usage(9, 25, 0, 0)));
+
+    EpochSamples samples = new SampleStore(directory).samples(EPOCH);
+
+    assertThat(samples.hour(0, 1).verdicts()).startsWith("DN");
+    assertThat(samples.usage(0, 1).readings())
+        .map(reading -> reading.usage().reads())
+        .containsExactly(10L, 25L);
   }
 
   /** The fixture was written by the oracle of 0.3.0. */

@@ -89,6 +89,11 @@ public final class NodeInspector {
     return ask(database.orElseThrow(), MetricsJson.DATABASE, deadline);
   }
 
+  /** Returns what our database says to {@link MetricsJson#USAGE}, within 2 s. */
+  public ApiResult<String> askUsage() {
+    return ask(database.orElseThrow(), MetricsJson.USAGE, within(SHORT));
+  }
+
   /** Returns what a node says about {@code what}, a name of {@link MetricsJson}. */
   public ApiResult<String> ask(NodeEndpoint node, String what, Deadline deadline) {
     return ask(addresses.secondary(node, Api.METRICS), what, deadline);

@@ -2,9 +2,12 @@ package network.wcn.app.node.service.status;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.membership.NodeInspector;
@@ -12,8 +15,10 @@ import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
+import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.json.ApiError;
@@ -22,11 +27,13 @@ import network.wcn.wire.json.MetricsJson;
 
 /**
  * Lets every node show the whole network: tells other nodes the metrics of this node and its
- * database, how far its operator is in a migration, and whether it can reach the node that asks.
+ * database, how far its operator is in a migration, and whether it can reach the node that asks. A
+ * client that the cluster lists may ask only what an oracle needs: usage and owners.
  *
  * @see "docs/protocol.md#metrics-api"
  */
 public final class NodeMetricsService implements RpcService {
+  private static final Set<String> FOR_CLIENTS = Set.of(MetricsJson.USAGE, MetricsJson.OWNERS);
 
   private final ViewSource views;
   private final PrometheusMetrics metrics;
@@ -34,6 +41,13 @@ public final class NodeMetricsService implements RpcService {
   private final StatusPage status;
   private final Supplier<String> owners;
   private final WallClock clock;
+
+  @GuardedBy("this")
+  private CompletableFuture<ApiResult<String>> usage =
+      CompletableFuture.completedFuture(new ApiResult.Ok<>(""));
+
+  @GuardedBy("this")
+  private long usageAskedAt = Long.MIN_VALUE;
 
   public NodeMetricsService(
       ViewSource views,
@@ -62,17 +76,25 @@ public final class NodeMetricsService implements RpcService {
 
   @Override
   public Admission admit(PeerId peer, InetAddress address) {
-    return Admission.ofNode(views.view().isNode(peer));
+    ClusterView view = views.view();
+    return !view.isNode(peer) && view.isClient(peer)
+        ? new Admission.Accepted(PeerClass.CLIENT)
+        : Admission.ofNode(view.isNode(peer));
   }
 
   @Override
   public void serve(InboundCall call) {
     String target = MetricsJson.REQUEST.decodeRequest(call.request());
+    if (!FOR_CLIENTS.contains(target) && !views.view().isNode(call.peer())) {
+      call.fail();
+      return;
+    }
     switch (target) {
       case MetricsJson.NODE -> answer(call, new ApiResult.Ok<>(metrics.text()));
       case MetricsJson.MIGRATION -> answer(call, new ApiResult.Ok<>(status.ownPart().toString()));
       case MetricsJson.OWNERS -> answer(call, new ApiResult.Ok<>(owners.get()));
       case MetricsJson.DATABASE -> later(call, () -> inspector.askDatabase(call.deadline()));
+      case MetricsJson.USAGE -> later(call, usage()::join);
       case MetricsJson.CALLER -> later(call, () -> new ApiResult.Ok<>(see(call.peer())));
       default ->
           answer(
@@ -83,6 +105,17 @@ public final class NodeMetricsService implements RpcService {
                       Optional.of(
                           "there are metrics of \"node\" and \"db\", not of \"" + target + "\""))));
     }
+  }
+
+  /** Asks the database at most once a second, however many clients ask. */
+  private synchronized CompletableFuture<ApiResult<String>> usage() {
+    if (usage.isDone() && usageAskedAt != clock.unixSeconds()) {
+      usageAskedAt = clock.unixSeconds();
+      usage =
+          CompletableFuture.supplyAsync(
+              inspector::askUsage, Thread.ofVirtual().name("usage")::start);
+    }
+    return usage;
   }
 
   /**

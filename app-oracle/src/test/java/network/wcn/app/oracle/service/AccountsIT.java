@@ -1,0 +1,157 @@
+package network.wcn.app.oracle.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.http.HttpPort;
+import network.wcn.app.oracle.shell.OracleCommand;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.Usage;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.tck.chain.DevelopmentChain;
+import network.wcn.tck.process.CommandRun;
+import network.wcn.wire.incentive.SamplesCodec;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A stranger checks the accounts of one operator against a local chain. */
+class AccountsIT {
+  private static final Epoch EPOCH = ReporterIT.FIRST;
+
+  @AutoClose private final DevelopmentChain process = ReporterIT.startChain();
+  @AutoClose private final IncentiveContracts contracts = ReporterIT.deploy(process);
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void theEpochHasEnded() {
+    DevelopmentChain.moveTo(process.port(), EPOCH.end());
+  }
+
+  private SampleStore store() {
+    return new SampleStore(directory);
+  }
+
+  private Reporter reporter() {
+    return new Reporter(contracts, store(), List.of(), Reporter.Keys.NONE);
+  }
+
+  private void reportAWeekWith8000Reads() {
+    store()
+        .record(
+            EPOCH.start(),
+            Map.of(1L, OptionalLong.of(900)),
+            Map.of(1L, new AuditTally(100, 2, Map.of(), List.of())));
+    store().recordUsage(EPOCH.start(), Map.of(1L, new Usage(41, 1_000, 100, 5_000_000)));
+    store().recordUsage(EPOCH.start() + 60, Map.of(1L, new Usage(41, 9_000, 700, 6_000_000)));
+    assertThat(reporter().submitEndedBy(EPOCH.end())).containsExactly(EPOCH);
+  }
+
+  private CommandRun oracle(String... words) {
+    OracleCommand command =
+        new OracleCommand() {
+          @Override
+          protected Map<String, String> variables() {
+            return Map.of(
+                "RPC_PROVIDER_URL", process.httpUrl().toString(),
+                "REWARDS_CONTRACT_ADDRESS",
+                    String.valueOf(contracts.addresses().get(IncentiveContract.REWARDS)),
+                "ORACLE_DIR", directory.toString());
+          }
+        };
+    return CommandRun.of(_ -> CommandShell.of(command), "", words);
+  }
+
+  private String saved(String samples) throws IOException {
+    return Files.writeString(directory.resolve("saved.txt"), samples).toString();
+  }
+
+  @Test
+  @Tag("accounts")
+  void anybodyComputesTheAccountsOnTheChainFromThePublishedSamples() throws IOException {
+    reportAWeekWith8000Reads();
+
+    try (HttpPort port = ReporterIT.publish(store())) {
+      String url = "http://127.0.0.1:" + port.port();
+      JsonNode json = oracle("accounts", "--oracle-url", url, "--json").json();
+
+      assertThat(json.path("matches").asBoolean()).isTrue();
+      assertThat(json.path("operators").path(0))
+          .hasToString(
+              """
+              {"id":1,"audited":{"seconds_served":15,"audits_passed":98,"audits_failed":2},\
+              "own_word":{"reads":8000,"writes":600,"mean_stored_bytes":6000000,"hours":1,"rejected_readings":0}}\
+              """);
+      assertThat(oracle("accounts", "--oracle-url", url).out())
+          .containsSubsequence("audited", "own word", "8,000", "The chain has the same hash.");
+    }
+  }
+
+  @Test
+  @Tag("accounts")
+  void anotherOwnWordChangesTheAccountsAndNoReward() throws IOException {
+    reportAWeekWith8000Reads();
+    String file =
+        saved(SamplesCodec.encode(List.of(store().samples(EPOCH))).replace(" 9000 ", " 9001 "));
+
+    CommandRun accounts = oracle("accounts", "--samples", file);
+
+    assertThat(accounts.status()).isOne();
+    assertThat(accounts.out()).contains("ANOTHER hash");
+    assertThat(oracle("report", "--samples", file).out()).contains("The chain has the same hash.");
+  }
+
+  @Test
+  void aReplacementThatIsRefusedLeavesTheAcceptedAccountsCheckable() {
+    reportAWeekWith8000Reads();
+    store().recordUsage(EPOCH.start() + 120, Map.of(1L, new Usage(41, 9_500, 700, 6_000_000)));
+    CallReceipt _ = contracts.submit(new IncentiveCall.SetOracleQuorum(new OracleQuorum(2)));
+
+    assertThatThrownBy(reporter()::replaceNewest).hasMessageContaining("needs 2 oracles");
+
+    assertThat(oracle("accounts").out()).contains("8,000", "The chain has the same hash.");
+  }
+
+  @Test
+  void aVoidedReportIsNamedAndAClosedEpochHasNoAccounts() {
+    reportAWeekWith8000Reads();
+    CallReceipt _ = contracts.submit(new IncentiveCall.VoidReport(EPOCH));
+    assertThat(oracle("accounts").out()).contains("was voided");
+
+    DevelopmentChain.moveTo(process.port(), EPOCH.finalAt());
+    CallReceipt _ = contracts.submit(new IncentiveCall.CloseEpochWithoutReport(EPOCH));
+
+    assertThat(oracle("accounts").out()).contains("The chain has no accounts");
+  }
+
+  @Test
+  void aReportOfTheLastReleaseStillVerifiesAndHasNoAccounts() throws IOException {
+    String file = saved("wcn-samples 1 epoch 2870\n0 1 200U8D32N 19200000\nend\n");
+    var report = EpochReport.of(EPOCH, List.of(new EpochReport.Entry(1, 40_312, 96_000, 9_998)));
+    CallReceipt _ = contracts.submit(new IncentiveCall.SubmitReport(report, 1));
+
+    JsonNode accounts = oracle("accounts", "--samples", file, "--json").json();
+
+    assertThat(oracle("report", "--samples", file).out()).contains("The chain has the same hash.");
+    assertThat(accounts.has("matches")).isFalse();
+    assertThat(accounts.at("/operators/0/audited/seconds_served").asLong()).isEqualTo(3_000);
+    assertThat(accounts.at("/operators/0/own_word").has("reads")).isFalse();
+  }
+}

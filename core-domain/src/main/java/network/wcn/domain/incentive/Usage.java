@@ -1,0 +1,28 @@
+package network.wcn.domain.incentive;
+
+import network.wcn.domain.Checks;
+
+/**
+ * What an operator's database says about itself. Nobody can check it.
+ *
+ * @param run a random number that is new whenever the counters begin again
+ * @param reads how many it has answered in this run
+ * @param writes how many it has answered in this run
+ * @param storedBytes the size of its directory
+ */
+public record Usage(long run, long reads, long writes, long storedBytes) {
+  /** The greatest number with 18 digits. */
+  public static final long MAX_VALUE = 999_999_999_999_999_999L;
+
+  /**
+   * Checks the values.
+   *
+   * @throws IllegalArgumentException if one is negative or above {@link #MAX_VALUE}
+   */
+  public Usage {
+    Checks.range("a run", run, MAX_VALUE);
+    Checks.range("the number of reads", reads, MAX_VALUE);
+    Checks.range("the number of writes", writes, MAX_VALUE);
+    Checks.range("the number of stored bytes", storedBytes, MAX_VALUE);
+  }
+}
