@@ -17,6 +17,7 @@ const solc = createRequire(join(modules, 'solc', 'package.json'))('solc');
 const wanted = {
   'src/Cluster.sol': ['Cluster'],
   'src/ClusterLoader.sol': ['ClusterLoader'],
+  'src/DevnetCluster.sol': ['DevnetCluster'],
   '@openzeppelin/contracts/proxy/ERC1967/ERC1967Proxy.sol': ['ERC1967Proxy'],
   'src/incentive/NodePerformanceRewards.sol': ['NodePerformanceRewards'],
   'src/incentive/OperatorRegistry.sol': ['OperatorRegistry'],
@@ -25,6 +26,9 @@ const wanted = {
   'src/incentive/StakingLens.sol': ['StakingLens'],
   'src/incentive/StakingRewardDistributor.sol': ['StakingRewardDistributor'],
   'src/incentive/TestToken.sol': ['TestToken'],
+  'src/open/Admission.sol': ['Admission'],
+  'src/open/Delegation.sol': ['Delegation'],
+  'src/open/StakeGovernor.sol': ['StakeGovernor'],
 };
 const read = (path) => readFileSync(path.startsWith('@') ? join(modules, path) : join(here, path), 'utf8');
 

@@ -327,7 +327,7 @@ contract Cluster is Ownable2StepUpgradeable, UUPSUpgradeable {
     // solhint-disable-next-line no-empty-blocks
     function _authorizeUpgrade(address) internal override onlyOwner {}
 
-    function _nextVersion() private returns (uint128) {
+    function _nextVersion() internal virtual returns (uint128) {
         return ++version;
     }
 

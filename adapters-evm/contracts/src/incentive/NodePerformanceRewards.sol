@@ -3,16 +3,15 @@ pragma solidity 0.8.26;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
+import {Backing, Delegation} from "../open/Delegation.sol";
+import {Enrolment} from "../open/Enrolment.sol";
 import {Epochs} from "./Epochs.sol";
 import {Governed} from "./Governed.sol";
+import {IStakeWeight} from "./IStakeWeight.sol";
 import {Parameters, PerformanceManager} from "./PerformanceManager.sol";
-
-/// All that rewards need of StakeWeight, ours or the one on OP Mainnet.
-interface IStakeWeight {
-    function balanceOfAtTime(address account, uint256 time) external view returns (uint256);
-}
 
 /// The facts that decide a claim. The operator and the stake weight are the account's at the epoch's start.
 struct Claim {
@@ -26,6 +25,8 @@ struct Claim {
 
 /// Pays each operator once per epoch: the maximum reward times its score, if its owner had enough stake. Claims never
 /// expire, and nothing is ever taken from a stake. Tools find all other contracts through this one.
+///
+/// In an open network the weight of an owner's backers counts too, and each claim pays them their parts.
 contract NodePerformanceRewards is Governed {
     using BitMaps for BitMaps.BitMap;
     using SafeERC20 for IERC20;
@@ -47,9 +48,14 @@ contract NodePerformanceRewards is Governed {
     /// The payments that were made outside this contract.
     mapping(uint64 epoch => BitMaps.BitMap) private paidByHand;
 
+    /// The zero address unless the network is open.
+    Enrolment public admission;
+
     event PerformanceRewardClaimed(
         uint64 indexed id, uint64 indexed epoch, address indexed owner, address recipient, uint16 score, uint256 amount
     );
+    event BackerPaid(uint64 indexed id, uint64 indexed epoch, address indexed backer, address recipient, uint256 amount);
+    event AdmissionSet(address admission);
     event PaymentRecorded(uint64 indexed id, uint64 indexed epoch, address indexed owner, uint256 amount);
     event RecipientSet(address indexed owner, address recipient);
     event RewardsFunded(address indexed from, uint256 amount);
@@ -60,10 +66,12 @@ contract NodePerformanceRewards is Governed {
     error InsufficientRewardBalance(uint256 balance, uint256 needed);
     error InsufficientStakeWeight(uint256 weight, uint256 needed);
     error NoReport(uint256 epoch);
+    error NotBacker(address caller, uint256 epoch);
     error NothingToClaim(uint256 id, uint256 epoch);
     error NotOperator(address caller, uint256 epoch);
     error RewardsPaused();
     error TooManyEpochs(uint256 count);
+    error UnchangedState();
 
     // slither-disable-next-line missing-zero-check
     function initialize(address admin, address token_, address stakeWeight_, address distributor_, address manager_)
@@ -78,17 +86,7 @@ contract NodePerformanceRewards is Governed {
     }
 
     function claim(uint64 epoch) public returns (uint256 amount) {
-        if (paused) revert RewardsPaused();
-        Claim memory c = claimOf(msg.sender, epoch);
-        amount = _due(c, msg.sender, epoch);
-        uint256 balance = token.balanceOf(address(this));
-        if (balance < amount) revert InsufficientRewardBalance(balance, amount);
-
-        // Marked before the token is called, so a token that calls back finds the epoch paid.
-        paid[epoch].set(c.operatorId);
-        address to = recipient[msg.sender] == address(0) ? msg.sender : recipient[msg.sender];
-        token.safeTransfer(to, amount);
-        emit PerformanceRewardClaimed(c.operatorId, epoch, msg.sender, to, c.score, amount);
+        return _claim(msg.sender, epoch);
     }
 
     /// Pays all of these epochs, or none.
@@ -97,6 +95,23 @@ contract NodePerformanceRewards is Governed {
         for (uint256 i = 0; i < epochs.length; i++) {
             total += claim(epochs[i]);
         }
+    }
+
+    /// Lets a backer claim for the owner that it backed in these epochs. Everybody gets the same as by `claimMany`.
+    function claimAsBacker(uint64[] calldata epochs) external {
+        if (epochs.length > MAX_EPOCHS_PER_CALL) revert TooManyEpochs(epochs.length);
+        for (uint256 i = 0; i < epochs.length; i++) {
+            address owner = _isOpen() ? _delegation().backedIn(msg.sender, SafeCast.toUint48(epochs[i])) : address(0);
+            if (owner == address(0)) revert NotBacker(msg.sender, epochs[i]);
+            _claim(owner, epochs[i]);
+        }
+    }
+
+    /// Opens the network, once: another contract would have another past, and so price epochs anew.
+    function setAdmission(address admission_) external onlyRole(DEFAULT_ADMIN_ROLE) {
+        if (_isOpen()) revert UnchangedState();
+        admission = Enrolment(_nonZero(admission_));
+        emit AdmissionSet(admission_);
     }
 
     /// Marks rewards that are due as paid, without moving tokens: the admin pays them by hand. Works during a pause.
@@ -134,8 +149,10 @@ contract NodePerformanceRewards is Governed {
         uint256 start = Epochs.start(epoch);
         c.claimableAt = manager.claimableAt(epoch);
         c.operatorId = manager.registry().operatorAt(account, SafeCast.toUint48(start));
+        // A candidate is registered, but earns nothing before it has shards.
+        if (_isOpen() && admission.joinedAt(c.operatorId) > start) c.operatorId = 0;
         c.isPaid = paid[epoch].get(c.operatorId);
-        c.stakeWeight = stakeWeight.balanceOfAtTime(account, start);
+        c.stakeWeight = _isOpen() ? _delegation().weightAt(account, start) : stakeWeight.balanceOfAtTime(account, start);
         c.score = manager.scoreOf(epoch, c.operatorId);
         c.parameters = manager.parametersOf(epoch);
     }
@@ -151,6 +168,46 @@ contract NodePerformanceRewards is Governed {
 
     function reward(uint256 maxReward, uint256 score) public pure returns (uint256) {
         return maxReward * score / BPS;
+    }
+
+    function _claim(address owner, uint64 epoch) private returns (uint256 amount) {
+        if (paused) revert RewardsPaused();
+        Claim memory c = claimOf(owner, epoch);
+        amount = _due(c, owner, epoch);
+        uint256 balance = token.balanceOf(address(this));
+        if (balance < amount) revert InsufficientRewardBalance(balance, amount);
+
+        // Marked before the token is called, so a token that calls back finds the epoch paid.
+        paid[epoch].set(c.operatorId);
+        uint256 rest = _isOpen() ? amount - _payBackers(c, owner, epoch, amount) : amount;
+        token.safeTransfer(_recipientOf(owner), rest);
+        emit PerformanceRewardClaimed(c.operatorId, epoch, owner, _recipientOf(owner), c.score, rest);
+    }
+
+    /// Each backer gets its share of the weight, less the commission, rounded down. Returns the sum.
+    function _payBackers(Claim memory c, address owner, uint64 epoch, uint256 amount) private returns (uint256 sum) {
+        Backing memory backing = _delegation().backingAt(owner, Epochs.start(epoch));
+        for (uint256 i = 0; i < backing.backers.length; i++) {
+            uint256 weight = backing.backers[i].weight;
+            uint256 part = weight == 0 ? 0 : Math.mulDiv(amount * (BPS - backing.commission), weight, c.stakeWeight * BPS);
+            if (part == 0) continue;
+            address backer = backing.backers[i].account;
+            sum += part;
+            token.safeTransfer(_recipientOf(backer), part);
+            emit BackerPaid(c.operatorId, epoch, backer, _recipientOf(backer), part);
+        }
+    }
+
+    function _recipientOf(address account) private view returns (address) {
+        return recipient[account] == address(0) ? account : recipient[account];
+    }
+
+    function _isOpen() private view returns (bool) {
+        return address(admission) != address(0);
+    }
+
+    function _delegation() private view returns (Delegation) {
+        return admission.delegation();
     }
 
     /// What the claim pays now; reverts with the reason if that is nothing.
