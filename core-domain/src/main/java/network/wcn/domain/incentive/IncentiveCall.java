@@ -7,6 +7,9 @@ import network.wcn.domain.identity.OperatorId;
 
 /** A transaction to one of the contracts. Records are named after the contracts' functions. */
 public sealed interface IncentiveCall {
+  /** The parent of {@link OpenCall}, which has a file of its own. */
+  sealed interface OfOpenNetwork extends IncentiveCall permits OpenCall {}
+
   /** A call by which an account changes its own lock. */
   sealed interface StakeCall extends IncentiveCall {
     /** Returns the tokens that the call takes from the account. */

@@ -9,7 +9,12 @@ public enum IncentiveContract {
   DISTRIBUTOR,
   REGISTRY,
   PERFORMANCE_MANAGER,
-  REWARDS;
+  REWARDS,
+  /** This and the following exist only in an open network. */
+  ADMISSION,
+  DELEGATION,
+  GOVERNOR,
+  TIMELOCK;
 
   /** Returns like {@code stake_weight}. */
   public String label() {

@@ -142,7 +142,59 @@ public enum IncentiveError {
       "InvalidOperatorSignature()", "the operator's key did not sign this transfer"),
   INVALID_OWNER_SIGNATURE("InvalidOwnerSignature()", "the new owner did not sign this transfer"),
 
-  NOT_PENDING_ADMIN("NotPendingAdmin(address)", "{0:account} was not proposed as the admin");
+  NOT_PENDING_ADMIN("NotPendingAdmin(address)", "{0:account} was not proposed as the admin"),
+
+  INVALID_APPLICATION(
+      "InvalidApplication(uint256)",
+      "the operator's data has {0:number} bytes, and a candidate's has 1 to 1024"),
+  TOO_LITTLE_WEIGHT(
+      "TooLittleWeight(uint256,uint256)",
+      "the stake weight is {0:weight}, backers included, and the minimum {1:weight}"),
+  INVALID_CONSENT(
+      "InvalidConsent(address)",
+      "the operator's account {0:account} did not sign this application"),
+  NOT_CANDIDATE("NotCandidate(address)", "{0:account} is no candidate"),
+  NOT_ENROLLED("NotEnrolled(address)", "{0:account} is neither a member nor a candidate"),
+  IN_PROBATION("InProbation(uint256)", "the probation lasts until {0:time}"),
+  INVALID_ADMISSION_RULES("InvalidAdmissionRules()", "the rules of admission are out of range"),
+  CLUSTER_NOT_READY(
+      "ClusterNotReady()",
+      "the cluster is migrating, has a placement, or lists an operator without shards or registration"),
+  INVALID_CLUSTER_SETTINGS(
+      "InvalidClusterSettings()",
+      "an open network allows 1024 bytes of operator data or more, and has at least 5 members and its minimum"),
+  MIGRATION_RUNS("MigrationRuns(uint256)", "a migration runs, and has time until {0:time}"),
+  RESTING("Resting(uint256)", "the network rests after a migration until {0:time}"),
+  NOTHING_TO_DO("NothingToDo()", "no candidate has passed its probation, and no member can go"),
+  TOO_FEW_CANDIDATES(
+      "TooFewCandidates(uint256,uint256)",
+      "to keep its minimum the network needs {1:number} of the candidates, and {0:number} have passed their probation"),
+  NEWCOMER_LIMIT("NewcomerLimit(uint256)", "no more newcomers are admitted before {0:time}"),
+  HELD_UP_BY_MAINTENANCE(
+      "HeldUpByMaintenance(uint256)",
+      "an operator's maintenance holds the migration up, at most until {0:time}"),
+
+  INVALID_COMMISSION(
+      "InvalidCommission(uint256)", "a commission is 0 to 10000 basis points, got {0:number}"),
+  NO_BACKERS_TAKEN(
+      "NoBackersTaken(address)", "{0:account} takes no backers: it has stated no commission"),
+  OUTWEIGHED_BY_BACKERS(
+      "OutweighedByBackers(uint256,uint256)",
+      "the stake weight will be {0:weight} when the next epoch begins, and must exceed {1:weight}"),
+  NOT_BACKER("NotBacker(address,uint256)", "{0:account} backed nobody in epoch {1:number}"),
+
+  TOO_FEW_VOTES_TO_PROPOSE(
+      "GovernorInsufficientProposerVotes(address,uint256,uint256)",
+      "{0:account} has a stake weight of {1:weight}, and a proposal takes {2:weight}"),
+  DESCRIPTION_TOO_LONG(
+      "DescriptionTooLong(uint256)", "a description has at most 1000 bytes, got {0:number}"),
+  UNKNOWN_PROPOSAL("GovernorNonexistentProposal(uint256)", "there is no proposal {0:proposal}"),
+  UNEXPECTED_PROPOSAL_STATE(
+      "GovernorUnexpectedProposalState(uint256,uint8,bytes32)",
+      "proposal {0:proposal} exists already, or is in no state for this"),
+  ALREADY_VOTED("GovernorAlreadyCastVote(address)", "{0:account} has voted already"),
+  TIMELOCK_NOT_READY(
+      "TimelockUnexpectedOperationState(bytes32,bytes32)", "the timelock's delay has not passed");
 
   private final String signature;
   private final String template;

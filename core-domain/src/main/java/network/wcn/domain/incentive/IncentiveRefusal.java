@@ -39,6 +39,7 @@ public record IncentiveRefusal(IncentiveError error, List<BigInteger> arguments)
       case "tokens" -> Tokens.exact(word);
       case "weight" -> Tokens.rounded(word);
       case "weeks" -> String.format(Locale.ROOT, "%.1f", word.doubleValue() / Epoch.WEEK_SECONDS);
+      case "proposal" -> ProposalId.shortText(word);
       case "time" ->
           word.bitLength() > MAX_TIME_BITS ? "further notice" : UtcTime.text(word.longValue());
       default -> word.toString();

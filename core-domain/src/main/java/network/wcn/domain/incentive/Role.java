@@ -37,7 +37,10 @@ public enum Role {
   /** Returns whether this role allows anything in {@code contract}. */
   public boolean existsIn(IncentiveContract contract) {
     return switch (this) {
-      case ADMIN, PAUSER -> contract != IncentiveContract.TOKEN;
+      case ADMIN, PAUSER ->
+          contract != IncentiveContract.TOKEN
+              && contract != IncentiveContract.GOVERNOR
+              && contract != IncentiveContract.TIMELOCK;
       case ORACLE, GUARDIAN -> contract == IncentiveContract.PERFORMANCE_MANAGER;
       case REGISTRY_MANAGER -> contract == IncentiveContract.REGISTRY;
       case REWARD_MANAGER -> contract == IncentiveContract.DISTRIBUTOR;

@@ -34,16 +34,6 @@ public final class ClusterKeyCheck {
   /** Unless fewer are listed: one random address in a hundred is a private one. */
   private static final int MIN_PRIVATE_ADDRESSES = 3;
 
-  private static final int FIRST_MULTICAST_OCTET = 224;
-
-  private static final List<Subnet> PRIVATE_SUBNETS =
-      List.of(
-          new Subnet(Ipv4Address.parse("10.0.0.0"), 8),
-          new Subnet(Ipv4Address.parse("100.64.0.0"), 10),
-          new Subnet(Ipv4Address.parse("127.0.0.0"), 8),
-          new Subnet(Ipv4Address.parse("172.16.0.0"), 12),
-          new Subnet(Ipv4Address.parse("192.168.0.0"), 16));
-
   /** What is known of a key. */
   public enum Verdict {
     RIGHT,
@@ -59,12 +49,6 @@ public final class ClusterKeyCheck {
     FOR,
     AGAINST,
     SILENT
-  }
-
-  private record Subnet(Ipv4Address base, int prefixBits) {
-    boolean contains(Ipv4Address address) {
-      return (address.bits() ^ base.bits()) >>> (Integer.SIZE - prefixBits) == 0;
-    }
   }
 
   private ClusterKeyCheck() {}
@@ -128,19 +112,13 @@ public final class ClusterKeyCheck {
   }
 
   private static boolean isImpossible(NodeEndpoint node) {
-    int firstOctet = node.address().bits() >>> 24;
-    return firstOctet == 0
-        || firstOctet >= FIRST_MULTICAST_OCTET
-        || node.privateAddress().filter(inner -> !isPrivate(inner)).isPresent();
+    return node.address().isReserved()
+        || node.privateAddress().filter(inner -> !inner.isPrivate()).isPresent();
   }
 
   private static boolean hasManyPrivate(Set<Location> listed) {
-    long count = listed.stream().map(Location::address).filter(ClusterKeyCheck::isPrivate).count();
+    long count = listed.stream().map(Location::address).filter(Ipv4Address::isPrivate).count();
     return count >= Math.clamp(listed.size(), 1, MIN_PRIVATE_ADDRESSES)
         && 3 * count >= listed.size();
-  }
-
-  private static boolean isPrivate(Ipv4Address address) {
-    return PRIVATE_SUBNETS.stream().anyMatch(subnet -> subnet.contains(address));
   }
 }

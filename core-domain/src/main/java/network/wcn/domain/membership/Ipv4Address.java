@@ -46,6 +46,24 @@ public record Ipv4Address(int bits) {
     return new Ipv4Address(ByteBuffer.wrap(octets.unsafeArray()).getInt());
   }
 
+  /** Returns whether this is an address of a private network, or loopback. */
+  public boolean isPrivate() {
+    return isIn(10, 0, 8)
+        || isIn(100, 64, 10)
+        || isIn(127, 0, 8)
+        || isIn(172, 16, 12)
+        || isIn(192, 168, 16);
+  }
+
+  /** Returns whether no node can have this address: a multicast or link-local one, for example. */
+  public boolean isReserved() {
+    return isIn(0, 0, 8) || isIn(169, 254, 16) || isIn(224, 0, 3);
+  }
+
+  private boolean isIn(int firstOctet, int secondOctet, int prefixBits) {
+    return (bits ^ (firstOctet << 24 | secondOctet << 16)) >>> (Integer.SIZE - prefixBits) == 0;
+  }
+
   /** Returns the four octets. */
   public Bytes toBytes() {
     return Bytes.wrap(ByteBuffer.allocate(SIZE_BYTES).putInt(bits).array());

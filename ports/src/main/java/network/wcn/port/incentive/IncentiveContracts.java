@@ -34,6 +34,11 @@ public interface IncentiveContracts extends AutoCloseable {
   /** Returns nothing if the network has only the contracts of staking. */
   Optional<PerformanceReader> performance();
 
+  /** Returns nothing unless the network is open. If it was not, each call looks again. */
+  default Optional<OpenNetworkReader> open() {
+    return Optional.empty();
+  }
+
   EncodedCall encode(IncentiveCall call);
 
   /** Returns why the contract would refuse this call of {@code sender}; nothing is sent. */

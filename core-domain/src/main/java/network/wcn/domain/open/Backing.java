@@ -1,0 +1,77 @@
+package network.wcn.domain.open;
+
+import java.math.BigInteger;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.Scores;
+
+/**
+ * The stake weight behind an operator's owner at one time, and how it divides a reward.
+ *
+ * <p>Example: the owner has a weight of 60,000 and one backer 40,000, and the commission is 10 %.
+ * Of a reward of 1,000 the backer gets 360, and the owner 640.
+ *
+ * @param ownWeight 0 while the owner backs another account
+ * @param commissionBps of the backers' part; empty if the owner takes no backers
+ */
+public record Backing(BigInteger ownWeight, OptionalInt commissionBps, List<Backer> backers) {
+  /** A heavier holder takes the place of the lightest. */
+  public static final int MAX_BACKERS = 32;
+
+  private static final BigInteger BPS = BigInteger.valueOf(Scores.MAX_BPS);
+
+  public record Backer(OperatorId account, BigInteger weight) {}
+
+  public Backing {
+    backers = List.copyOf(backers);
+  }
+
+  public BigInteger weight() {
+    return backers.stream().map(Backer::weight).reduce(ownWeight, BigInteger::add);
+  }
+
+  /** Returns what an account gets of a reward as a backer, rounded down; 0 if it is none. */
+  public BigInteger partOf(OperatorId account, BigInteger reward) {
+    BigInteger kept = BPS.subtract(BigInteger.valueOf(commissionBps.orElse(0)));
+    return backers.stream()
+        .filter(backer -> backer.account().equals(account) && backer.weight().signum() > 0)
+        .map(backer ->
+            reward.multiply(kept).multiply(backer.weight()).divide(weight().multiply(BPS)))
+        .findFirst()
+        .orElse(BigInteger.ZERO);
+  }
+
+  /** Returns what the backers leave of a reward, so that nothing is lost by rounding. */
+  public BigInteger ownersPart(BigInteger reward) {
+    return backers.stream()
+        .map(backer -> partOf(backer.account(), reward))
+        .reduce(reward, BigInteger::subtract);
+  }
+
+  /** Returns the backer that a new one would have to outweigh and replace, if the list is full. */
+  public Optional<Backer> toReplace() {
+    return backers.size() < MAX_BACKERS
+        ? Optional.empty()
+        : backers.stream().min(Comparator.comparing(Backer::weight));
+  }
+
+  /** Returns why a holder with this weight cannot back {@code owner}, whose backing this is. */
+  public Optional<IncentiveRefusal> refusal(
+      OperatorId owner, OperatorId holder, BigInteger weight) {
+    if (owner.equals(holder)) {
+      return Optional.of(IncentiveError.INVALID_ADDRESS.with(owner));
+    }
+    if (commissionBps.isEmpty()) {
+      return Optional.of(IncentiveError.NO_BACKERS_TAKEN.with(owner));
+    }
+    BigInteger toExceed = toReplace().map(Backer::weight).orElse(BigInteger.ZERO);
+    return weight.compareTo(toExceed) > 0
+        ? Optional.empty()
+        : Optional.of(IncentiveError.OUTWEIGHED_BY_BACKERS.with(weight, toExceed));
+  }
+}

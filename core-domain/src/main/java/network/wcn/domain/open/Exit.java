@@ -1,0 +1,41 @@
+package network.wcn.domain.open;
+
+import java.util.Locale;
+
+/** Why an operator has to go. In the order of the contract's numbers. */
+public enum Exit {
+  NONE("it may stay"),
+  STAKE("its stake weight is below the minimum"),
+  SUSPENSION("it is suspended for failed audits"),
+  LOW_SCORE("its score was too low in two epochs in a row"),
+  PROBATION("it did not pass its probation"),
+  LEFT("it has asked to leave"),
+  EXPELLED("a vote has expelled it"),
+  STALLED("it did not finish a migration in time");
+
+  private final String reason;
+
+  Exit(String reason) {
+    this.reason = reason;
+  }
+
+  /** Returns like {@code it has asked to leave}. */
+  public String reason() {
+    return reason;
+  }
+
+  /** Returns like {@code low_score}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether only a vote can take it back. The others end with their ground. */
+  public boolean isFinal() {
+    return this == LEFT || isDropped();
+  }
+
+  /** Returns whether no migration may wait for such an operator. */
+  public boolean isDropped() {
+    return this == EXPELLED || this == STALLED;
+  }
+}

@@ -1,0 +1,43 @@
+package network.wcn.domain.open;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.OperatorRegistry;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.KeyspaceSpec;
+import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.membership.SlotMask;
+
+/** Says what keeps the admission contract from taking a cluster over. */
+public final class Opening {
+  private Opening() {}
+
+  /** Returns each obstacle in plain words; none if the cluster is ready. */
+  public static List<String> obstacles(ContractView cluster, OperatorRegistry registry) {
+    List<String> obstacles = new ArrayList<>();
+    SlotMask members = cluster.newestKeyspace().operators();
+    if (cluster.migration().isRunning()) {
+      obstacles.add("a migration runs");
+    }
+    if (cluster.newestKeyspace().replicationStrategy() != KeyspaceSpec.UNIFORM) {
+      obstacles.add("it has a placement, and an open network spreads its shards evenly");
+    }
+    if (members.count() < Math.max(Roster.MIN_MEMBERS, cluster.settings().minOperators())) {
+      obstacles.add("only " + members.count() + " operators have shards");
+    }
+    if (cluster.settings().maxOperatorDataBytes() < Roster.MAX_DATA_BYTES) {
+      obstacles.add("its settings allow less than 1024 bytes of operator data");
+    }
+    for (int slot = 0; slot < cluster.operatorSlots().size(); slot++) {
+      Optional<OperatorId> listed = cluster.operatorSlots().get(slot).map(OperatorEntry::id);
+      if (listed.isPresent() && !members.contains(slot)) {
+        obstacles.add("operator " + listed.get() + " has no shards");
+      } else if (listed.isPresent() && registry.withClusterAddress(listed.get()).isEmpty()) {
+        obstacles.add("operator " + listed.get() + " is not registered for rewards");
+      }
+    }
+    return List.copyOf(obstacles);
+  }
+}
