@@ -9,7 +9,10 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.cluster.ClusterContract.EventListener;
+import network.wcn.port.cluster.ClusterContract.Subscription;
 import network.wcn.port.cluster.ContractRefusedException;
 import network.wcn.port.metrics.Metrics;
 
@@ -54,6 +57,15 @@ public final class EvmClusterContract implements ClusterContract {
     this.reader = new ChainReader(chain, contract, metrics);
     this.sender = signer.map(key -> new TransactionSender(chain, key, settings, metrics));
     this.balance = sender.map(account -> new LowBalanceWarning(account, metrics));
+  }
+
+  /** Reads the view of a contract once, over a connection that serves others too. */
+  public static ContractView viewAt(EvmConnection chain, OperatorId address) {
+    try {
+      return ContractAbi.decodeView(chain.call(address, ContractAbi.getView()));
+    } catch (RevertException reverted) {
+      throw new ChainException("the contract at " + address + " is no cluster", reverted);
+    }
   }
 
   @Override

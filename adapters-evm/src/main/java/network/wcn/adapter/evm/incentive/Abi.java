@@ -4,24 +4,27 @@ import com.esaulpaugh.headlong.abi.Address;
 import com.esaulpaugh.headlong.abi.Tuple;
 import com.esaulpaugh.headlong.abi.TupleType;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.adapter.evm.RevertException;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Checks;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.NetworkKey;
+import network.wcn.domain.incentive.ProposalId;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveRefusedException;
 import org.web3j.crypto.Hash;
 
 /** Converts between our values and those of the contracts' binary interface. */
 final class Abi {
-  private static final int SELECTOR_BYTES = 4;
+  static final int SELECTOR_BYTES = 4;
   private static final int WORD_BYTES = 32;
 
   private Abi() {}
@@ -34,8 +37,11 @@ final class Abi {
 
   /** Returns what Solidity's {@code abi.encode} does, for types like {@code (address,uint256)}. */
   static Bytes encode(String types, Object... arguments) {
-    Object[] values = Arrays.stream(arguments).map(Abi::value).toArray();
-    return Bytes.wrap(TupleType.parse(types).encode(Tuple.from(values)).array());
+    return Bytes.wrap(TupleType.parse(types).encode(tuple(arguments)).array());
+  }
+
+  static Tuple tuple(Object... fields) {
+    return Tuple.from(Arrays.stream(fields).map(Abi::value).toArray());
   }
 
   private static Object value(Object ours) {
@@ -44,6 +50,8 @@ final class Abi {
       case Bytes bytes -> bytes.toArray();
       case NetworkKey key -> key.bytes().toArray();
       case Epoch epoch -> big(epoch.number());
+      case Duration period -> period.toSeconds();
+      case ProposalId id -> id.value();
       default -> ours;
     };
   }
@@ -65,11 +73,25 @@ final class Abi {
     return OperatorId.parse(tuple.<Address>get(index).toString());
   }
 
+  static List<OperatorId> accounts(Tuple tuple, int index) {
+    return Arrays.stream(tuple.<Address[]>get(index))
+        .map(address -> OperatorId.parse(address.toString()))
+        .toList();
+  }
+
+  /** Returns the constant of an enum that has the order of the contract's. */
+  static <E extends Enum<E>> E constant(Class<E> type, Tuple tuple, int index) {
+    E[] constants = type.getEnumConstants();
+    int number = tuple.<Integer>get(index);
+    Checks.range("a " + type.getSimpleName(), number, constants.length - 1);
+    return constants[number];
+  }
+
   static Bytes keccak(Bytes data) {
     return Bytes.wrap(Hash.sha3(data.toArray()));
   }
 
-  private static Bytes selector(String signature) {
+  static Bytes selector(String signature) {
     return keccak(Bytes.utf8(signature)).slice(0, SELECTOR_BYTES);
   }
 

@@ -20,6 +20,7 @@ import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.port.incentive.IncentiveContracts.EncodedCall;
 
@@ -43,6 +44,7 @@ final class CallAbi {
       case IncentiveCall.StakeCall stake -> new EncodedCall(address(STAKE_WEIGHT), stake(stake));
       case IncentiveCall.RegistryCall change ->
           new EncodedCall(address(REGISTRY), registry(change));
+      case OpenCall open -> new OpenCallAbi(this).encode(open);
       case IncentiveCall.Approve(var spender, var amount) ->
           to(TOKEN, "approve(address,uint256)", address(spender), amount);
       case IncentiveCall.Transfer(var recipient, var amount) ->
@@ -193,7 +195,7 @@ final class CallAbi {
     return report.failedAuditsBps().stream().mapToInt(bps -> bps).toArray();
   }
 
-  private static BigInteger[] bigs(LongStream numbers) {
+  static BigInteger[] bigs(LongStream numbers) {
     return numbers.mapToObj(Abi::big).toArray(BigInteger[]::new);
   }
 
@@ -201,8 +203,12 @@ final class CallAbi {
     return big(weeks * Epoch.WEEK_SECONDS);
   }
 
-  private EncodedCall to(IncentiveContract contract, String signature, Object... arguments) {
+  EncodedCall to(IncentiveContract contract, String signature, Object... arguments) {
     return new EncodedCall(address(contract), Abi.call(signature, arguments));
+  }
+
+  Map<IncentiveContract, OperatorId> addresses() {
+    return addresses;
   }
 
   OperatorId address(IncentiveContract contract) {

@@ -8,6 +8,7 @@ import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.OperatorAccount;
 import network.wcn.domain.incentive.OwnWord;
+import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.RegistryMessage;
 
 /** The hashes that the contracts compute too: of reports, and of what is signed for them. */
@@ -23,6 +24,8 @@ final class Digests {
   private static final String REPORT =
       "Report(bytes32 reportHash,bytes32 accountsHash,uint32 revision)";
   static final Bytes NO_ACCOUNTS = Bytes.wrap(new byte[32]);
+  private static final String APPLY =
+      "Apply(address owner,bytes32 networkKey,bytes data,uint256 validUntil)";
   private static final Bytes TYPED_DATA_PREFIX = Bytes.fromHex("1901");
 
   private Digests() {}
@@ -89,8 +92,20 @@ final class Digests {
     return typed("WCN Operator Registry", chainId, registry, Abi.keccak(struct(message)));
   }
 
+  /** Returns the hash of the struct by which an operator's account consents to an application. */
+  static Bytes application(OperatorId owner, NetworkKey key, Bytes data, long validUntil) {
+    return Abi.keccak(
+        Abi.encode(
+            "(bytes32,address,bytes32,bytes32,uint256)",
+            hash(APPLY),
+            owner,
+            key,
+            Abi.keccak(data),
+            Abi.big(validUntil)));
+  }
+
   /** Returns the digest of EIP-712. */
-  private static Bytes typed(String name, long chainId, OperatorId contract, Bytes structHash) {
+  static Bytes typed(String name, long chainId, OperatorId contract, Bytes structHash) {
     Bytes domain =
         Abi.encode(
             "(bytes32,bytes32,bytes32,uint256,address)",

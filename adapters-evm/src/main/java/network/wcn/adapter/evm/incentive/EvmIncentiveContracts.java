@@ -17,6 +17,7 @@ import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveContracts.EncodedCall;
+import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
 
@@ -32,13 +33,13 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
       OperatorId.parse("0xF368F535e329c6d08DFf0d4b2dA961C4e7F3fCAF");
 
   private final EvmConnection chain;
-  private final Map<IncentiveContract, OperatorId> addresses;
-  private final CallAbi calls;
+
+  /** Grows once, when the network is found to be open. */
+  private volatile CallAbi calls;
 
   EvmIncentiveContracts(EvmConnection chain, Map<IncentiveContract, OperatorId> addresses) {
     this.chain = chain;
-    this.addresses = Collections.unmodifiableMap(new EnumMap<>(addresses));
-    this.calls = new CallAbi(this.addresses);
+    this.calls = new CallAbi(Collections.unmodifiableMap(new EnumMap<>(addresses)));
   }
 
   /** Returns the contracts that {@code finder} finds, and closes the connection if it fails. */
@@ -60,15 +61,36 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
   public static IncentiveContracts ofRewards(EvmConnection chain, OperatorId address) {
     ContractReader rewards = new ContractReader(chain, address);
     ContractReader manager = rewards.follow("manager()");
-    return new EvmIncentiveContracts(
-        chain,
-        Map.of(
-            IncentiveContract.TOKEN, rewards.account("token()"),
-            IncentiveContract.STAKE_WEIGHT, rewards.account("stakeWeight()"),
-            IncentiveContract.DISTRIBUTOR, rewards.account("distributor()"),
-            IncentiveContract.REGISTRY, manager.account("registry()"),
-            IncentiveContract.PERFORMANCE_MANAGER, manager.address(),
-            IncentiveContract.REWARDS, address));
+    var contracts =
+        new EvmIncentiveContracts(
+            chain,
+            Map.of(
+                IncentiveContract.TOKEN, rewards.account("token()"),
+                IncentiveContract.STAKE_WEIGHT, rewards.account("stakeWeight()"),
+                IncentiveContract.DISTRIBUTOR, rewards.account("distributor()"),
+                IncentiveContract.REGISTRY, manager.account("registry()"),
+                IncentiveContract.PERFORMANCE_MANAGER, manager.address(),
+                IncentiveContract.REWARDS, address));
+    contracts.findOpenContracts();
+    return contracts;
+  }
+
+  private void findOpenContracts() {
+    ContractReader rewards = new ContractReader(chain, calls.address(IncentiveContract.REWARDS));
+    if (!rewards.answers("admission()")) {
+      return;
+    }
+    ContractReader admission = rewards.follow("admission()");
+    if (admission.address().isZero()) {
+      return;
+    }
+    ContractReader governor = admission.follow("governor()");
+    Map<IncentiveContract, OperatorId> all = new EnumMap<>(addresses());
+    all.put(IncentiveContract.ADMISSION, admission.address());
+    all.put(IncentiveContract.DELEGATION, admission.account("delegation()"));
+    all.put(IncentiveContract.GOVERNOR, governor.address());
+    all.put(IncentiveContract.TIMELOCK, governor.account("timelock()"));
+    calls = new CallAbi(Collections.unmodifiableMap(all));
   }
 
   /**
@@ -98,7 +120,7 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
 
   @Override
   public Map<IncentiveContract, OperatorId> addresses() {
-    return addresses;
+    return calls.addresses();
   }
 
   @Override
@@ -108,9 +130,23 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
 
   @Override
   public Optional<PerformanceReader> performance() {
-    return addresses.containsKey(IncentiveContract.REWARDS)
+    return has(IncentiveContract.REWARDS)
         ? Optional.of(new EvmPerformanceReader(chain, calls))
         : Optional.empty();
+  }
+
+  @Override
+  public Optional<OpenNetworkReader> open() {
+    if (has(IncentiveContract.REWARDS) && !has(IncentiveContract.ADMISSION)) {
+      findOpenContracts();
+    }
+    return has(IncentiveContract.ADMISSION)
+        ? Optional.of(new EvmOpenNetworkReader(chain, calls))
+        : Optional.empty();
+  }
+
+  private boolean has(IncentiveContract contract) {
+    return addresses().containsKey(contract);
   }
 
   @Override

@@ -28,7 +28,7 @@ final class EvmPenaltyReader implements PenaltyReader {
         CallAbi.PENALTY_RULES, EvmPenaltyReader::decodeRules, "penaltyRulesOf(uint64)", epoch);
   }
 
-  private static PenaltyRules decodeRules(Tuple rules) {
+  static PenaltyRules decodeRules(Tuple rules) {
     return new PenaltyRules(rules.<Integer>get(0), rules.<Integer>get(1), rules.<Integer>get(2));
   }
 

@@ -129,7 +129,7 @@ final class EvmPerformanceReader implements PerformanceReader {
         CallAbi.PARAMETERS, EvmPerformanceReader::decodeParameters, "parametersOf(uint64)", epoch);
   }
 
-  private static RewardParameters decodeParameters(Tuple tuple) {
+  static RewardParameters decodeParameters(Tuple tuple) {
     return new RewardParameters(
         tuple.<Integer>get(0), tuple.<Long>get(2), tuple.<Long>get(3), tuple.get(4), tuple.get(5));
   }

@@ -12,7 +12,7 @@ import network.wcn.port.incentive.IncentiveContracts;
 /** Reads versions and roles of our contracts ({@code Governed.sol}). */
 public final class Governance {
   /** The version of the contracts that this release deploys. */
-  public static final long VERSION = 2;
+  public static final long VERSION = 3;
 
   private final EvmConnection chain;
   private final CallAbi contracts;

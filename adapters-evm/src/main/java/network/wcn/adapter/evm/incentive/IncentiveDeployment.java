@@ -1,7 +1,9 @@
 package network.wcn.adapter.evm.incentive;
 
+import com.esaulpaugh.headlong.abi.Tuple;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.wcn.adapter.evm.ContractArtifact;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.PlannedTransaction;
@@ -9,9 +11,12 @@ import network.wcn.adapter.evm.Receipt;
 import network.wcn.adapter.evm.RevertException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.VotingRules;
 import network.wcn.port.cluster.ChainException;
+import network.wcn.port.incentive.IncentiveContracts;
 
 /**
  * Deploys the contracts of the incentive layer. Each but the test token takes two transactions: its
@@ -105,6 +110,70 @@ public final class IncentiveDeployment {
             manager));
   }
 
+  /**
+   * Deploys governor, timelock, delegation and admission, and returns the last. They have no say
+   * before a {@link Handover}.
+   *
+   * @param guardian may pause them
+   */
+  public OperatorId deployOpen(
+      IncentiveContracts rewards,
+      OperatorId cluster,
+      OperatorId guardian,
+      AdmissionRules admission,
+      VotingRules voting) {
+    CallAbi known = new CallAbi(rewards.addresses());
+    OperatorId stakeWeight = known.address(IncentiveContract.STAKE_WEIGHT);
+    Receipt receipt = create(governorCode(stakeWeight, voting));
+    OperatorId governor = receipt.createdContract().orElseThrow();
+    listener.deployed(IncentiveContract.GOVERNOR, governor, receipt.gasUsed());
+    OperatorId timelock = new ContractReader(chain, governor).account("timelock()");
+    OperatorId delegation =
+        proxy(
+            IncentiveContract.DELEGATION,
+            Abi.call("initialize(address,address,address)", timelock, guardian, stakeWeight));
+    OperatorId manager = known.address(IncentiveContract.PERFORMANCE_MANAGER);
+    return proxy(
+        IncentiveContract.ADMISSION,
+        Abi.call(
+            "initialize((address,address,address,address,address,address),"
+                + OpenCallAbi.ADMISSION_RULES
+                + ")",
+            Abi.tuple(timelock, guardian, governor, cluster, manager, delegation),
+            OpenCallAbi.tuple(admission)));
+  }
+
+  /** Returns the transactions of {@link #deployOpen}, to estimate their cost. */
+  public List<PlannedTransaction> planOpen(VotingRules voting) {
+    return Stream.of(
+            List.of(PlannedTransaction.creation(governorCode(admin, voting))),
+            plan(IncentiveContract.DELEGATION),
+            plan(IncentiveContract.ADMISSION))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /**
+   * Points a cluster on a test chain to {@code DevnetCluster.sol}. The key must own the cluster.
+   */
+  public void useDevnetCode(OperatorId cluster) {
+    OperatorId code = create(artifacts.apply("DevnetCluster")).createdContract().orElseThrow();
+    Receipt _ =
+        chain.send(cluster, Abi.call("upgradeToAndCall(address,bytes)", code, Bytes.empty()));
+  }
+
+  private Bytes governorCode(OperatorId stakeWeight, VotingRules rules) {
+    Tuple voting =
+        Abi.tuple(
+            rules.delay(),
+            rules.period(),
+            rules.timelockDelay(),
+            rules.quorumBps(),
+            rules.threshold());
+    return code(IncentiveContract.GOVERNOR)
+        .concat(Abi.encode("(address,(uint48,uint32,uint32,uint16,uint256))", stakeWeight, voting));
+  }
+
   /** Deploys only a contract's code, to which its proxy can be upgraded. Returns its address. */
   public OperatorId deployCode(IncentiveContract contract) {
     Receipt receipt = create(code(contract));
@@ -141,6 +210,9 @@ public final class IncentiveDeployment {
           case REGISTRY -> "OperatorRegistry";
           case PERFORMANCE_MANAGER -> "PerformanceManager";
           case REWARDS -> "NodePerformanceRewards";
+          case ADMISSION -> "Admission";
+          case DELEGATION -> "Delegation";
+          case GOVERNOR, TIMELOCK -> "StakeGovernor";
         });
   }
 

@@ -94,7 +94,7 @@ final class IncentiveChain implements AutoCloseable {
     snapshot = rpc("evm_snapshot").asText();
   }
 
-  private static IncentiveDeployment deployment(EvmConnection connection) {
+  static IncentiveDeployment deployment(EvmConnection connection) {
     return new IncentiveDeployment(
         connection,
         ADMIN,
@@ -107,6 +107,11 @@ final class IncentiveChain implements AutoCloseable {
 
   static SecretKey key(int number) {
     return new SecretKey(Bytes.fromHex(String.format(Locale.ROOT, "%064x", number)));
+  }
+
+  /** Makes the present state the one to which {@link #reset} goes back. */
+  void keep() {
+    snapshot = rpc("evm_snapshot").asText();
   }
 
   /** Goes back to the contracts as they were deployed. */

@@ -1,0 +1,187 @@
+package network.wcn.adapter.evm.incentive;
+
+import com.esaulpaugh.headlong.abi.Tuple;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.adapter.evm.EvmClusterContract;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.NetworkKey;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.ProposalId;
+import network.wcn.domain.incentive.VotingRules;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.open.Backing;
+import network.wcn.domain.open.Exit;
+import network.wcn.domain.open.Progress;
+import network.wcn.domain.open.Proposal;
+import network.wcn.domain.open.Roster;
+import network.wcn.domain.open.Standing;
+import network.wcn.port.incentive.OpenNetworkReader;
+import network.wcn.port.incentive.PerformanceReader;
+
+/** Reads the contracts of an open network. */
+final class EvmOpenNetworkReader implements OpenNetworkReader {
+  /** With all their backers, these stay within the gas that providers allow a call. */
+  private static final int STANDINGS_PER_CALL = 16;
+
+  private static final String STATE =
+      "(" + OpenCallAbi.ADMISSION_RULES + ",(uint256,uint256,uint256,uint256,uint16),address[])";
+  private static final String STANDINGS =
+      "((uint256,address,uint256,bool,uint16,uint8,uint256,uint256,address[],bytes)[])";
+
+  private final EvmConnection chain;
+  private final CallAbi calls;
+  private final ContractReader admission;
+  private final ContractReader delegation;
+  private final EvmProposals governor;
+
+  EvmOpenNetworkReader(EvmConnection chain, CallAbi calls) {
+    this.chain = chain;
+    this.calls = calls;
+    this.admission = reader(IncentiveContract.ADMISSION);
+    this.delegation = reader(IncentiveContract.DELEGATION);
+    this.governor = new EvmProposals(reader(IncentiveContract.GOVERNOR), new CallDecoder(calls));
+  }
+
+  private ContractReader reader(IncentiveContract contract) {
+    return new ContractReader(chain, calls.address(contract));
+  }
+
+  @Override
+  public OperatorId cluster() {
+    return admission.account("cluster()");
+  }
+
+  @Override
+  public Roster roster() {
+    long now = chain.head().timeSeconds();
+    ContractView view = EvmClusterContract.viewAt(chain, cluster());
+    Tuple state = admission.read(STATE, answer -> answer, "getState()");
+    Tuple progress = state.get(1);
+    List<OperatorId> queue = Abi.accounts(state, 2);
+    List<OperatorEntry> members =
+        view.operatorSlots().stream()
+            .flatMap(Optional::stream)
+            .filter(listed -> !queue.contains(listed.id()))
+            .toList();
+    PerformanceReader performance = new EvmPerformanceReader(chain, calls);
+    return new Roster(
+        now,
+        view,
+        OpenCallAbi.admissionRules(state.get(0)),
+        new Progress(
+            Abi.number(progress, 0),
+            Abi.number(progress, 1),
+            Abi.number(progress, 2),
+            new Epoch(Abi.number(progress, 3)),
+            progress.<Integer>get(4)),
+        standings(members),
+        standings(queue.stream().map(id -> new OperatorEntry(id, Bytes.empty())).toList()).stream()
+            .filter(Standing::isCandidate)
+            .toList(),
+        performance.parameters(Epoch.at(now)).minStakeWeight(),
+        new EvmPenaltyReader(chain, reader(IncentiveContract.PERFORMANCE_MANAGER)).quorum(),
+        admission.flag("paused()"));
+  }
+
+  private List<Standing> standings(List<OperatorEntry> operators) {
+    return operators.stream()
+        .gather(Gatherers.windowFixed(STANDINGS_PER_CALL))
+        .flatMap(page ->
+            admission
+                .read(
+                    STANDINGS,
+                    answer -> standings(page, answer.get(0)),
+                    "standingsOf(address[])",
+                    (Object) Abi.addresses(page.stream().map(OperatorEntry::id).toList()))
+                .stream())
+        .toList();
+  }
+
+  private static List<Standing> standings(List<OperatorEntry> operators, Tuple[] facts) {
+    return IntStream.range(0, facts.length)
+        .mapToObj(i -> standing(operators.get(i), facts[i]))
+        .toList();
+  }
+
+  private static Standing standing(OperatorEntry listed, Tuple facts) {
+    Bytes applied = Bytes.wrap(facts.get(9));
+    return new Standing(
+        applied.isEmpty() ? listed : new OperatorEntry(listed.id(), applied),
+        Abi.number(facts, 0),
+        Abi.account(facts, 1),
+        facts.get(2),
+        facts.<Boolean>get(3),
+        facts.<Integer>get(4),
+        Abi.constant(Exit.class, facts, 5),
+        Abi.number(facts, 6),
+        Abi.number(facts, 7),
+        Abi.accounts(facts, 8));
+  }
+
+  @Override
+  public Backing backing(OperatorId owner, long time) {
+    return delegation.read(
+        "((uint256,bool,uint16,(address,uint256)[]))",
+        answer -> backing(answer.get(0)),
+        "backingAt(address,uint256)",
+        owner,
+        Abi.big(time));
+  }
+
+  private static Backing backing(Tuple backing) {
+    return new Backing(
+        backing.get(0),
+        backing.<Boolean>get(1) ? OptionalInt.of(backing.<Integer>get(2)) : OptionalInt.empty(),
+        Stream.of(backing.<Tuple[]>get(3))
+            .map(backer -> new Backing.Backer(Abi.account(backer, 0), backer.get(1)))
+            .toList());
+  }
+
+  @Override
+  public Optional<OperatorId> backed(OperatorId holder, Epoch epoch) {
+    return Optional.of(delegation.account("backedIn(address,uint48)", holder, epoch.number()))
+        .filter(owner -> !owner.isZero());
+  }
+
+  @Override
+  public Bytes consent(OperatorId owner, NetworkKey key, Bytes data, long validUntil) {
+    Bytes application = Digests.application(owner, key, data, validUntil);
+    return Digests.typed("WCN Admission", chain.chainId(), admission.address(), application);
+  }
+
+  @Override
+  public VotingRules votingRules() {
+    return governor.rules();
+  }
+
+  @Override
+  public List<Proposal> proposals() {
+    return governor.read(_ -> true);
+  }
+
+  @Override
+  public List<Proposal> openProposals() {
+    return governor.read(Proposal.State::isOpen);
+  }
+
+  @Override
+  public ProposalId idOf(OpenCall.Propose proposal) {
+    return new OpenCallAbi(calls).idOf(proposal);
+  }
+
+  @Override
+  public IncentiveCall decode(OpenCall.Other call) {
+    return new CallDecoder(calls).decode(call);
+  }
+}
