@@ -12,11 +12,13 @@ import java.util.stream.Gatherers;
 import network.wcn.app.base.input.Host;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Usage;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOwners;
 import network.wcn.port.rpc.LinkException;
@@ -29,6 +31,7 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.json.ApiResult;
+import network.wcn.wire.json.ClusterJson;
 import network.wcn.wire.json.MetricsJson;
 import network.wcn.wire.json.OwnersJson;
 import org.slf4j.Logger;
@@ -95,6 +98,27 @@ final class ListedNodes {
             isHere ? InetAddress.getLoopbackAddress() : listed,
             api == Api.METRICS ? node.secondaryPort() : node.primaryPort()),
         api);
+  }
+
+  /** Returns the owner that a node's view names; nothing unless it answers in time. */
+  Optional<OperatorId> clusterOwner(NodeEndpoint node, Duration timeout) {
+    Deadline deadline = Deadline.after(ticker, timeout);
+    try (RpcLink link = transport.dial(target(node, Api.CLUSTER), LINKS)) {
+      if (link.awaitOpen(deadline)
+          && ClusterJson.VIEW.decode(
+                  link.callAndWait(
+                      ClusterMethod.GET_CLUSTER_VIEW,
+                      ClusterJson.VIEW_REQUEST.encode(""),
+                      deadline))
+              instanceof ApiResult.Ok<ContractView>(ContractView view)) {
+        return Optional.of(view.owner());
+      }
+    } catch (LinkException | MalformedMessageException | IllegalArgumentException e) {
+      log.atDebug().addKeyValue("node", node.peerId()).setCause(e).log("A node showed no view");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
   }
 
   /** If several operators list one node, asks all nodes whose it is. Blocks for some seconds. */

@@ -35,6 +35,7 @@ import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
@@ -169,6 +170,7 @@ public final class OracleServer {
             suspender.suspendDue();
             return readInterval();
           });
+      keepOpenNetwork(lifecycle, contracts, nodes);
     }
     log.atInfo()
         .addKeyValue("peer_id", probeSettings.secretKey().peerId())
@@ -176,6 +178,32 @@ public final class OracleServer {
         .addKeyValue("sends_reports", settings.canSign())
         .addKeyValue("next_epoch", nextEpoch)
         .log("The oracle runs");
+  }
+
+  /** Both loops idle until the network is opened. */
+  private void keepOpenNetwork(
+      Lifecycle lifecycle, IncentiveContracts contracts, ListedNodes nodes) {
+    Keeper keeper = new Keeper(contracts, metrics);
+    repeat(
+        lifecycle,
+        "keeper",
+        () -> {
+          contracts.open().map(OpenNetworkReader::roster).ifPresent(keeper::keep);
+          return readInterval();
+        });
+    Examiner examiner =
+        new Examiner(
+            contracts::submit,
+            new OnChainData(probeSettings.encryptionKey()),
+            node -> nodes.clusterOwner(node, probeSettings.timeout()),
+            metrics);
+    repeat(
+        lifecycle,
+        "examiner",
+        () -> {
+          contracts.open().map(OpenNetworkReader::roster).ifPresent(examiner::examine);
+          return untilNextUnit();
+        });
   }
 
   private Optional<Namespace> auditNamespace(ClusterView view) {
@@ -294,6 +322,10 @@ public final class OracleServer {
   private Duration sample(Sampler sampler) throws InterruptedException {
     sampledNanos = ticker.nanos();
     sampler.sample(targets.get().orElseThrow(), now());
+    return untilNextUnit();
+  }
+
+  private Duration untilNextUnit() {
     long nowMicros = systemClock.unixMicros() + TimeUnit.SECONDS.toMicros(clockOffsetSeconds.get());
     return Duration.of(UNIT_MICROS - nowMicros % UNIT_MICROS, ChronoUnit.MICROS);
   }

@@ -1,0 +1,158 @@
+package network.wcn.app.oracle.service;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.membership.ClusterOperator;
+import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.open.Probation;
+import network.wcn.domain.open.Roster;
+import network.wcn.domain.open.Standing;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.metrics.Metrics;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the candidates of an open network, and vouches for those that pass their {@link
+ * Probation}. It remembers nothing across a restart. Not safe for use by several threads.
+ */
+final class Examiner {
+  private static final int MAX_CONCURRENT = 1_000;
+  private static final Logger log = LoggerFactory.getLogger(Examiner.class);
+
+  private final Function<IncentiveCall, CallReceipt> chain;
+  private final ContractDataReader data;
+  private final Probe probe;
+  private final Metrics metrics;
+
+  /** By the ID in the registry, which each application gets anew. */
+  private final Map<Long, Probation> probations = new HashMap<>();
+
+  private final Set<Long> vouched = new HashSet<>();
+
+  /** The candidates whose objection is in the log. */
+  private final Set<Long> reported = new HashSet<>();
+
+  /** Returns the owner that a node's view names, if the node answers under its listed key. */
+  @FunctionalInterface
+  interface Probe {
+    Optional<OperatorId> clusterOwner(NodeEndpoint node);
+  }
+
+  Examiner(
+      Function<IncentiveCall, CallReceipt> chain,
+      ContractDataReader data,
+      Probe probe,
+      Metrics metrics) {
+    this.chain = chain;
+    this.data = data;
+    this.probe = probe;
+    this.metrics = metrics;
+  }
+
+  /** Calls the nodes of all candidates once. */
+  void examine(Roster roster) {
+    Set<Long> present = roster.candidates().stream().map(Standing::id).collect(Collectors.toSet());
+    probations.keySet().retainAll(present);
+    vouched.retainAll(present);
+    reported.retainAll(present);
+    List<ClusterOperator> members = roster.members().stream().map(this::read).toList();
+    List<Standing> watched = watched(roster, members);
+    List<Boolean> answers =
+        watched.stream()
+            .gather(
+                Gatherers.mapConcurrent(
+                    MAX_CONCURRENT, each -> !answers(roster, read(each).nodes()).contains(false)))
+            .toList();
+    if (answers.contains(false) && isBlind(roster, members)) {
+      return;
+    }
+    for (int i = 0; i < watched.size(); i++) {
+      count(roster, watched.get(i), answers.get(i));
+    }
+  }
+
+  private ClusterOperator read(Standing operator) {
+    return data.operator(operator.operator());
+  }
+
+  private List<Standing> watched(Roster roster, List<ClusterOperator> members) {
+    List<Standing> watched = new ArrayList<>();
+    List<ClusterOperator> earlier = new ArrayList<>();
+    for (Standing candidate : roster.candidates()) {
+      Optional<String> objection = Probation.objection(read(candidate), members, earlier);
+      if (objection.isEmpty() && !vouched.contains(candidate.id())) {
+        watched.add(candidate);
+      } else if (objection.isPresent() && reported.add(candidate.id())) {
+        log.atWarn()
+            .addKeyValue("operator", candidate.address())
+            .addKeyValue("reason", objection.get())
+            .log("A candidate cannot pass its probation");
+      }
+      earlier.add(read(candidate));
+    }
+    return watched;
+  }
+
+  /** A node of another network has another owner in its view. */
+  private List<Boolean> answers(Roster roster, List<NodeEndpoint> nodes) {
+    Optional<OperatorId> owner = Optional.of(roster.cluster().owner());
+    return nodes.stream()
+        .gather(
+            Gatherers.mapConcurrent(MAX_CONCURRENT, node -> probe.clusterOwner(node).equals(owner)))
+        .toList();
+  }
+
+  /** If no member answers either, the fault may be the oracle's. */
+  private boolean isBlind(Roster roster, List<ClusterOperator> members) {
+    return !answers(
+            roster, members.stream().flatMap(each -> each.nodes().stream().limit(1)).toList())
+        .contains(true);
+  }
+
+  private void count(Roster roster, Standing candidate, boolean isReachable) {
+    Probation probation =
+        probations.getOrDefault(candidate.id(), Probation.BEGUN).after(isReachable);
+    probations.put(candidate.id(), probation);
+    metrics
+        .counter("wcn_oracle_probation_rounds_total", "verdict", isReachable ? "up" : "down")
+        .increment();
+    if (isReachable
+        && !roster.isPaused()
+        && roster.now() >= roster.probationEnd(candidate)
+        && probation.isPassed(roster.rules())) {
+      vouch(candidate);
+    }
+  }
+
+  private void vouch(Standing candidate) {
+    try {
+      CallReceipt receipt = chain.apply(new OpenCall.Vouch(candidate.address(), candidate.id()));
+      metrics.counter("wcn_oracle_admission_calls_total", "call", "vouch").increment();
+      log.atInfo()
+          .addKeyValue("operator", candidate.address())
+          .addKeyValue("transaction", receipt.transaction())
+          .log("A candidate has passed its probation");
+    } catch (IncentiveRefusedException refused) {
+      // Unchanged means that this oracle has vouched before its restart.
+      if (refused.refusal().error() != IncentiveError.UNCHANGED_STATE) {
+        throw refused;
+      }
+    }
+    vouched.add(candidate.id());
+  }
+}
