@@ -18,6 +18,7 @@ import network.wcn.cli.contract.OptionTypes;
 import network.wcn.cli.contract.RefusalAdvice;
 import network.wcn.cli.contract.StatusCommand;
 import network.wcn.cli.key.KeyCommand;
+import network.wcn.cli.open.GovernanceCommand;
 import network.wcn.cli.operator.OperatorCommand;
 import network.wcn.client.OperationException;
 import network.wcn.port.cluster.CallNotSentException;
@@ -61,6 +62,7 @@ public final class Main extends CommandGroup {
     groups.put("client", () -> CommandShell.group(new ClientCommand(), factory, command));
     groups.put("operator", () -> OperatorCommand.group(factory, command));
     groups.put("admin", () -> AdminCommand.group(factory, command));
+    groups.put("governance", () -> GovernanceCommand.group(factory));
     boolean asksForVersion = name.equals("--version") || name.equals("-V");
     if (!groups.containsKey(name) && !asksForVersion) {
       groups.putAll(ofOtherModules());

@@ -7,6 +7,7 @@ import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.MaintenanceCommand;
 import network.wcn.cli.contract.SigningRole;
 import network.wcn.cli.incentive.IncentivesCommand;
+import network.wcn.cli.open.OpenCommand;
 import network.wcn.domain.identity.OperatorId;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -41,7 +42,8 @@ public final class AdminCommand extends ContractCommandGroup {
         VotersCommand.class,
         ExportCommand.class,
         ImportCommand.class,
-        IncentivesCommand.class);
+        IncentivesCommand.class,
+        OpenCommand.class);
   }
 
   @Override

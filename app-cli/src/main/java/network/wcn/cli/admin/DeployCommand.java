@@ -19,6 +19,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractText;
 import network.wcn.cli.contract.FeeCheck;
+import network.wcn.cli.contract.SettingsOptions;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;

@@ -3,6 +3,7 @@ package network.wcn.cli.admin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -15,6 +16,8 @@ import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.MigrationPlan;
 import network.wcn.domain.keyspace.Placement;
+import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.open.SharedShards;
 
 /**
  * Shows the owner what a migration will do: how many shards each operator has before and
@@ -85,6 +88,14 @@ final class MigrationPreview {
     List<String> warnings = new ArrayList<>(risksAfter.warnings());
     if (change.beginsPlacement()) {
       warnings.add(PlacementSupport.WARNING);
+    }
+    if (change.after() instanceof UniformLayout(var slots)
+        && session.settings().allowsVerifiedNamespaces()) {
+      warnings.add(
+          String.format(
+              Locale.ROOT,
+              "one party with two of these operators would hold two replicas of %.1f %% of the shards, where verified namespaces do not hold against it",
+              100 * SharedShards.share(2, 2, slots.size())));
     }
     if (change.after().replicas() < change.before().replicas()) {
       warnings.add("with three replicas a shard outlasts one failure, no longer two");

@@ -7,6 +7,7 @@ import network.wcn.cli.contract.Change;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.ContractText;
+import network.wcn.cli.contract.SettingsOptions;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import picocli.CommandLine.Command;

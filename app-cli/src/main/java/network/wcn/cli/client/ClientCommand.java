@@ -9,6 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.cli.contract.DurationText;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;

@@ -15,6 +15,7 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.cli.contract.DurationText;
 import network.wcn.cli.file.NetworkFile;
 import network.wcn.cli.key.KeyText;
 import network.wcn.client.ClientConfig;

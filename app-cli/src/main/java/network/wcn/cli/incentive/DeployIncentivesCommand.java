@@ -3,6 +3,7 @@ package network.wcn.cli.incentive;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,7 @@ import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.oracle.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.FeeCheck;
 import network.wcn.cli.wiring.ChainAccess;
@@ -144,7 +146,7 @@ final class DeployIncentivesCommand implements Runnable {
                 + ".",
             "  They use " + stake + ".",
             "  " + roles(sender),
-            "  From the next epoch on: " + RewardText.parameters(parameters) + ".",
+            "  From the next epoch on: " + RulesText.of(parameters) + ".",
             FeeCheck.check(chain, sender, plan(deployment, sender, roleCalls.size()), json));
     if (!Transactions.isAgreed(change, text, json)) {
       return;
@@ -183,7 +185,7 @@ final class DeployIncentivesCommand implements Runnable {
 
   private List<IncentiveContract> contracts() {
     return hasTestToken
-        ? List.of(IncentiveContract.values())
+        ? List.copyOf(EnumSet.range(IncentiveContract.TOKEN, IncentiveContract.REWARDS))
         : List.of(
             IncentiveContract.REGISTRY,
             IncentiveContract.PERFORMANCE_MANAGER,

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /**
  * Options that name the contracts of stake and rewards, and the account that a command is about.
  */
-final class IncentiveOptions {
+public final class IncentiveOptions {
   private static final String REWARDS_VARIABLE = "REWARDS_CONTRACT_ADDRESS";
   private static final String DISTRIBUTOR_VARIABLE = "STAKING_DISTRIBUTOR_ADDRESS";
 
@@ -48,7 +48,7 @@ final class IncentiveOptions {
   private @Nullable OperatorId account;
 
   /** Connects to the contracts and runs {@code task}. */
-  void run(ContractOptions options, Consumer<IncentiveSession> task) {
+  public void run(ContractOptions options, Consumer<IncentiveSession> task) {
     if (rewards != null && distributor != null) {
       throw options.output().wrongUsage("one only: --rewards-address or --distributor-address");
     }

@@ -17,13 +17,14 @@ import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
 import org.jspecify.annotations.Nullable;
 
 /** One command's connection to the contracts, with the errors for what the user left out. */
-final class IncentiveSession {
+public final class IncentiveSession {
   private final EvmConnection chain;
   private final IncentiveContracts contracts;
   private final Optional<ChainSigner> signer;
@@ -43,16 +44,16 @@ final class IncentiveSession {
     this.options = options;
   }
 
-  EvmConnection chain() {
+  public EvmConnection chain() {
     return chain;
   }
 
-  Governance governance() {
+  public Governance governance() {
     return new Governance(chain, contracts);
   }
 
   /** Fails the command if a contract is too old for it. */
-  void requireCurrent(IncentiveContract contract) {
+  public void requireCurrent(IncentiveContract contract) {
     if (governance().isOutdated(contract)) {
       throw outdated(contract);
     }
@@ -65,15 +66,15 @@ final class IncentiveSession {
             + " is of an earlier release, which cannot do this: run wcn admin incentives upgrade");
   }
 
-  IncentiveContracts contracts() {
+  public IncentiveContracts contracts() {
     return contracts;
   }
 
-  StakingReader staking() {
+  public StakingReader staking() {
     return contracts.staking();
   }
 
-  PerformanceReader performance() {
+  public PerformanceReader performance() {
     return contracts
         .performance()
         .orElseThrow(() ->
@@ -88,12 +89,31 @@ final class IncentiveSession {
     return penalties.orElseThrow(() -> outdated(IncentiveContract.PERFORMANCE_MANAGER));
   }
 
-  OperatorId address(IncentiveContract contract) {
+  public OperatorId address(IncentiveContract contract) {
     return Objects.requireNonNull(contracts.addresses().get(contract));
   }
 
-  /** Returns the account that the command is about. */
-  OperatorId account() {
+  /** Returns the contracts that only an open network has. */
+  public OpenNetworkReader open() {
+    PerformanceReader _ = performance();
+    return contracts
+        .open()
+        .orElseThrow(() ->
+            new CommandException(
+                "this network is not open: its owner admits operators and decides"));
+  }
+
+  /** Returns the account that the command is about: in a proposal, the timelock. */
+  public OperatorId account() {
+    if (Proposing.around(options.output()).isEmpty()) {
+      return sender();
+    }
+    OpenNetworkReader _ = open();
+    return address(IncentiveContract.TIMELOCK);
+  }
+
+  /** Returns the account that would send the command's transactions. */
+  OperatorId sender() {
     return account.orElseThrow(() ->
         options
             .output()
@@ -114,14 +134,14 @@ final class IncentiveSession {
         .orElseGet(this::account);
   }
 
-  ChainSigner signer() {
+  public ChainSigner signer() {
     return signer.orElseThrow(options::noAccount);
   }
 
   /**
    * Returns the operator with this address in the cluster, or else the one that the account owns.
    */
-  RegisteredOperator operator(@Nullable OperatorId clusterAddress) {
+  public RegisteredOperator operator(@Nullable OperatorId clusterAddress) {
     OperatorRegistry registry = performance().registry();
     return clusterAddress == null
         ? registry
@@ -134,7 +154,7 @@ final class IncentiveSession {
   }
 
   /** Refuses the zero address, whose key nobody has. */
-  static void requireUsable(Output output, Stream<OperatorId> accounts) {
+  public static void requireUsable(Output output, Stream<OperatorId> accounts) {
     if (accounts.anyMatch(OperatorId::isZero)) {
       throw output.wrongUsage("nobody has the key of the zero address");
     }
@@ -151,7 +171,7 @@ final class IncentiveSession {
   }
 
   /** Returns the failure for a refusal, with what to do where that is not obvious. */
-  static CommandException explain(IncentiveRefusal refusal) {
+  public static CommandException explain(IncentiveRefusal refusal) {
     String advice =
         switch (refusal.error()) {
           case ALREADY_CREATED_LOCK -> "; add to it with wcn operator stake extend";
@@ -161,6 +181,7 @@ final class IncentiveSession {
           case NOT_PERMANENT -> ", so its time runs down already";
           case LOCK_STILL_ACTIVE ->
               "; a permanent lock runs down only after wcn operator stake unlock";
+          case KEY_RETIRED -> "; make a new one with wcn key generate";
           default -> "";
         };
     return new CommandException(

@@ -1,10 +1,12 @@
 package network.wcn.cli.incentive;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.oracle.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.identity.OperatorId;
@@ -16,6 +18,7 @@ import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.UtcTime;
 import network.wcn.port.incentive.PerformanceReader;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,16 +51,31 @@ import picocli.CommandLine.Parameters;
       "--dry-run --json checks a change and prints the calls to propose there."
     })
 public final class IncentivesCommand extends CommandGroup {
-  static final String OPERATOR = "The operator's address in the cluster.";
+  public static final String OPERATOR = "The operator's address in the cluster.";
   private static final String CONTRACT =
-      "stake_weight, distributor, registry, performance_manager or rewards.";
+      "stake_weight, distributor, registry, performance_manager, rewards, admission or delegation.";
 
   /** A node's account has its key on a server, so it must not hold the stake. */
-  static void requireSeparate(OperatorId operator, OperatorId owner) {
+  public static void requireSeparate(OperatorId operator, OperatorId owner) {
     if (operator.equals(owner)) {
       throw new CommandException(
           owner + " is the node's account, whose key is on a server: stake with a separate one");
     }
+  }
+
+  /** Returns the commands whose changes a vote can decide, as classes and static methods. */
+  public static List<Object> proposable() {
+    return Stream.<Object>concat(
+            Stream.of("parameters", "oracle", "pause", "closeEpoch")
+                .map(method ->
+                    CommandLine.getCommandMethods(IncentivesCommand.class, method).getFirst()),
+            Stream.of(
+                PenaltyCommands.SetRules.class,
+                PenaltyCommands.SetQuorum.class,
+                PenaltyCommands.Reinstate.class,
+                RoleCommands.SetRole.class,
+                FundsCommands.EmergencyWithdraw.class))
+        .toList();
   }
 
   @Command(name = "status", description = "Prints contracts, parameters, funds and operators.")
@@ -68,7 +86,7 @@ public final class IncentivesCommand extends CommandGroup {
   @Command(
       name = "parameters",
       description = "Changes how operators are paid, from the next epoch on.")
-  void parameters(
+  static void parameters(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Mixin ParameterOptions changes) {
@@ -83,8 +101,7 @@ public final class IncentivesCommand extends CommandGroup {
                   .put("from_epoch", next.number())
                   .put("parameters", ParameterOptions.json(after));
           if (after.equals(before)) {
-            change.finish(
-                json, "unchanged", "Nothing to change: " + RewardText.parameters(after) + ".");
+            change.finish(json, "unchanged", "Nothing to change: " + RulesText.of(after) + ".");
             return;
           }
           new Transactions(session, change)
@@ -95,9 +112,9 @@ public final class IncentivesCommand extends CommandGroup {
                       + " on ("
                       + UtcTime.text(next.start())
                       + "):\n  Before: "
-                      + RewardText.parameters(before)
+                      + RulesText.of(before)
                       + "\n  After:  "
-                      + RewardText.parameters(after),
+                      + RulesText.of(after),
                   json);
         });
   }
@@ -168,7 +185,7 @@ public final class IncentivesCommand extends CommandGroup {
   }
 
   @Command(name = "oracle", description = "Lets an account send reports, or no longer.")
-  void oracle(
+  static void oracle(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Parameters(paramLabel = "ADDRESS", description = "The oracle's account.") OperatorId account,
@@ -185,14 +202,14 @@ public final class IncentivesCommand extends CommandGroup {
   }
 
   @Command(name = "pause", description = "Stops the calls of one contract, or lets them go on.")
-  void pause(
+  static void pause(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Parameters(paramLabel = "CONTRACT", description = CONTRACT) String name,
       @Option(names = "--resume", description = "End the pause.") boolean isResumed) {
     IncentiveContract contract =
         Stream.of(IncentiveContract.values())
-            .filter(each -> each != IncentiveContract.TOKEN && each.label().equals(name))
+            .filter(each -> Role.PAUSER.existsIn(each) && each.label().equals(name))
             .findFirst()
             .orElseThrow(
                 () -> change.output().wrongUsage("\"" + name + "\" is none of " + CONTRACT));
@@ -206,7 +223,7 @@ public final class IncentivesCommand extends CommandGroup {
   @Command(
       name = "close-epoch",
       description = "Gives up on an epoch's report, so that later ones can follow.")
-  void closeEpoch(
+  static void closeEpoch(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Option(
@@ -251,6 +268,10 @@ public final class IncentivesCommand extends CommandGroup {
         change,
         session -> {
           PerformanceReader _ = session.performance();
+          if (call instanceof IncentiveCall.SetPaused(var contract, _)
+              && !session.contracts().addresses().containsKey(contract)) {
+            throw new CommandException("only an open network has the contract " + contract.label());
+          }
           new Transactions(session, change).add(call).send(text, new JsonObject());
         });
   }

@@ -10,6 +10,7 @@ import network.wcn.adapter.evm.incentive.Governance;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.oracle.rewards.PenaltyJson;
+import network.wcn.app.oracle.rewards.RulesText;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
@@ -111,9 +112,9 @@ final class IncentivesStatus {
             .filter(performance::isPaused)
             .map(IncentiveContract::label)
             .toList();
-    lines.add("This epoch: " + RewardText.parameters(current) + ".");
+    lines.add("This epoch: " + RulesText.of(current) + ".");
     if (!scheduled.equals(current)) {
-      lines.add("From the next on: " + RewardText.parameters(scheduled) + ".");
+      lines.add("From the next on: " + RulesText.of(scheduled) + ".");
     }
     lines.add(
         "The next report is that of epoch "
@@ -164,10 +165,10 @@ final class IncentivesStatus {
         "A report needs "
             + RewardText.count(oracles, "oracle")
             + ". This epoch, "
-            + PenaltyText.rules(current)
+            + RulesText.of(current)
             + ".");
     if (!scheduled.equals(current)) {
-      lines.add("From the next on, " + PenaltyText.rules(scheduled) + ".");
+      lines.add("From the next on, " + RulesText.of(scheduled) + ".");
     }
     List<JsonObject> announced = new ArrayList<>();
     List<String> suspended = new ArrayList<>();

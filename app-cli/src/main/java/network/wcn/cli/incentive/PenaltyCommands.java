@@ -3,6 +3,7 @@ package network.wcn.cli.incentive;
 import java.util.Objects;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.oracle.rewards.PenaltyJson;
+import network.wcn.app.oracle.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
@@ -69,7 +70,7 @@ final class PenaltyCommands {
               .put("from_epoch", next.number())
               .put("penalty_rules", PenaltyJson.of(after));
       if (after.equals(before)) {
-        change.finish(json, "unchanged", "Nothing to change: " + PenaltyText.rules(after) + ".");
+        change.finish(json, "unchanged", "Nothing to change: " + RulesText.of(after) + ".");
         return;
       }
       new Transactions(session, change)
@@ -77,10 +78,7 @@ final class PenaltyCommands {
           .send(
               "From epoch %s on (%s):\n  Before: %s\n  After:  %s"
                   .formatted(
-                      next,
-                      UtcTime.text(next.start()),
-                      PenaltyText.rules(before),
-                      PenaltyText.rules(after)),
+                      next, UtcTime.text(next.start()), RulesText.of(before), RulesText.of(after)),
               json);
     }
   }

@@ -7,7 +7,6 @@ import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.audit.FailedAudit;
 import network.wcn.domain.incentive.Penalty;
-import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.RunningEpoch;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.UtcTime;
@@ -15,26 +14,6 @@ import network.wcn.domain.incentive.UtcTime;
 /** Describes audits and penalties for people. */
 final class PenaltyText {
   private PenaltyText() {}
-
-  static String rules(PenaltyRules rules) {
-    List<String> steps = new ArrayList<>();
-    if (rules.scoreFactor() > 0) {
-      steps.add("the score falls by " + rules.scoreFactor() + " times the share of failed audits");
-    }
-    if (rules.withholdAtBps() > 0) {
-      steps.add(
-          "an epoch with "
-              + Scores.percent(rules.withholdAtBps())
-              + " of failed audits is withheld");
-    }
-    if (rules.suspendAfter() > 0) {
-      steps.add(
-          "a suspension follows "
-              + RewardText.count(rules.suspendAfter(), "withheld epoch")
-              + " in a row");
-    }
-    return steps.isEmpty() ? "failed audits cost nothing" : String.join("; ", steps);
-  }
 
   static String penalty(Penalty penalty) {
     return "Epoch %s: %s of audits failed, which %s.%s"

@@ -11,7 +11,6 @@ import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorUptime;
-import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.RunningEpoch;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.StakeLock;
@@ -70,17 +69,6 @@ final class RewardText {
                     ? ", the next one)."
                     : ", in " + (epoch.number() - running.number()) + " weeks)."))
         .orElse("The weight stays at or above " + limit + ".");
-  }
-
-  static String parameters(RewardParameters parameters) {
-    return "up to %s per operator and epoch, from a stake weight of %s; uptime counts %s, latency (best %d ms, worst %d ms) %s"
-        .formatted(
-            tokens(parameters.maxReward()),
-            Tokens.exact(parameters.minStakeWeight()),
-            Scores.percent(parameters.uptimeWeightBps()),
-            parameters.minLatencyMicros() / 1_000,
-            parameters.maxLatencyMicros() / 1_000,
-            Scores.percent(parameters.latencyWeightBps()));
   }
 
   static String summary(RewardSummary summary) {

@@ -6,7 +6,7 @@ import network.wcn.domain.incentive.Tokens;
 import picocli.CommandLine.ITypeConverter;
 
 /** Reads an option's amount of tokens as wei. */
-final class TokenAmount implements ITypeConverter<BigInteger> {
+public final class TokenAmount implements ITypeConverter<BigInteger> {
   @Override
   public BigInteger convert(String text) throws Exception {
     return OptionTypes.reader(Tokens::parse).convert(text);

@@ -10,6 +10,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.oracle.rewards.ProposalText;
+import network.wcn.app.oracle.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.FeeCheck;
 import network.wcn.domain.identity.OperatorId;
@@ -17,11 +19,13 @@ import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.ProposalId;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 
 /** Checks a command's calls, shows what they do, asks, and sends them one after another. */
-final class Transactions {
+public final class Transactions {
   /**
    * For a call that cannot be estimated before its approval: a new lock on OP Mainnet's contract.
    */
@@ -32,21 +36,21 @@ final class Transactions {
   private final List<IncentiveCall> calls = new ArrayList<>();
   private final List<PlannedTransaction> plan = new ArrayList<>();
 
-  Transactions(IncentiveSession session, ChangeOptions options) {
+  public Transactions(IncentiveSession session, ChangeOptions options) {
     this.session = session;
     this.options = options;
   }
 
   /** Adds a call, which the contract must accept as things stand. */
   @CanIgnoreReturnValue
-  Transactions add(IncentiveCall call) {
+  public Transactions add(IncentiveCall call) {
     check(session.contracts().refusal(session.account(), call));
     append(call, OptionalLong.empty());
     return this;
   }
 
   /** Adds a call that builds on an earlier one, so that it cannot be tried or estimated yet. */
-  void addFollowing(IncentiveCall call, long assumedGas) {
+  public void addFollowing(IncentiveCall call, long assumedGas) {
     append(call, OptionalLong.of(assumedGas));
   }
 
@@ -98,16 +102,37 @@ final class Transactions {
   }
 
   /** Fails the command if there is a refusal. */
-  static void check(Optional<IncentiveRefusal> refusal) {
+  public static void check(Optional<IncentiveRefusal> refusal) {
     if (refusal.isPresent()) {
       throw IncentiveSession.explain(refusal.get());
     }
   }
 
   /** Shows {@code text}, and sends the calls if the user agrees. */
-  void send(String text, JsonObject json) {
+  public void send(String text, JsonObject json) {
+    Proposing.around(options.output())
+        .ifPresentOrElse(
+            group -> propose(group.description(options.output()), json), () -> sendAll(text, json));
+  }
+
+  /** Shows the calls as voters will see them, and not as the command describes them. */
+  private void propose(String description, JsonObject json) {
+    var proposal = new OpenCall.Propose(calls, description);
+    check(session.contracts().refusal(session.sender(), proposal));
+    ProposalId id = session.open().idOf(proposal);
+    List<String> effects = calls.stream().map(ProposalText::effect).toList();
+    Transactions proposing = new Transactions(session, options);
+    proposing.append(proposal, OptionalLong.empty());
+    proposing.sendAll(
+        "Makes proposal %s:\n  %s\nThe rules: %s."
+            .formatted(
+                id, String.join("\n  ", effects), RulesText.of(session.open().votingRules())),
+        json.put("proposal", id.hex()).put("effects", effects));
+  }
+
+  private void sendAll(String text, JsonObject json) {
     IncentiveContracts contracts = session.contracts();
-    OperatorId account = options.isDryRun() ? session.account() : session.signer().account();
+    OperatorId account = options.isDryRun() ? session.sender() : session.signer().account();
     List<JsonObject> encoded =
         calls.stream().map(contracts::encode).map(Transactions::json).toList();
     json.put("account", account).put("chain_id", contracts.chainId()).put("calls", encoded);
@@ -144,7 +169,7 @@ final class Transactions {
   }
 
   /** Asks; with {@code --json} too the user sees before what will move. */
-  static boolean isAgreed(ChangeOptions options, String text, JsonObject json) {
+  public static boolean isAgreed(ChangeOptions options, String text, JsonObject json) {
     if (options.output().isJson()) {
       options.output().note(text);
     }

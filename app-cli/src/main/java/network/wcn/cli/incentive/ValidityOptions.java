@@ -5,7 +5,7 @@ import network.wcn.app.base.command.Output;
 import picocli.CommandLine.Option;
 
 /** The option that says how long a new signature for the registry holds. */
-final class ValidityOptions {
+public final class ValidityOptions {
   private static final int MAX_DAYS = 365;
 
   @Option(
@@ -15,7 +15,7 @@ final class ValidityOptions {
           "How long the signature holds, 1 to 365; default 30. It must outlast a timelock.")
   private int days = 30;
 
-  long deadline(Output output, long now) {
+  public long deadline(Output output, long now) {
     output.requireRange("--valid-days", days, 1, MAX_DAYS);
     return now + Duration.ofDays(days).toSeconds();
   }

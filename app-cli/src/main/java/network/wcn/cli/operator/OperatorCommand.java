@@ -21,6 +21,9 @@ import network.wcn.cli.incentive.RegistryCommands;
 import network.wcn.cli.incentive.RewardsCommand;
 import network.wcn.cli.incentive.StakeCommand;
 import network.wcn.cli.key.KeyCommand;
+import network.wcn.cli.open.AdvanceCommand;
+import network.wcn.cli.open.ApplyCommand;
+import network.wcn.cli.open.LeaveCommand;
 import network.wcn.cli.transport.TestClientCommand;
 import network.wcn.cli.transport.TestServerCommand;
 import network.wcn.domain.keyspace.Labels;
@@ -64,6 +67,9 @@ public final class OperatorCommand extends ContractCommandGroup {
         ClientAccessCommand.class,
         MaintenanceCommand.class,
         OperatorCommand.MigrationCommand.class,
+        ApplyCommand.class,
+        LeaveCommand.class,
+        AdvanceCommand.class,
         RewardsCommand.class,
         StakeCommand.class,
         ClaimCommand.class,

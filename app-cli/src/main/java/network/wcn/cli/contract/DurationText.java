@@ -1,4 +1,4 @@
-package network.wcn.cli.client;
+package network.wcn.cli.contract;
 
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -8,13 +8,13 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads durations from the command line: {@code 12h}, {@code 1500ms}, or a number of seconds. */
-final class DurationText {
+public final class DurationText {
   private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|[smhd]|)");
 
   private DurationText() {}
 
   /** Reads a record's time to live, in the range that the network takes. */
-  static final class Lifetime implements ITypeConverter<Duration> {
+  public static final class Lifetime implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String given) {
       try {
@@ -26,7 +26,7 @@ final class DurationText {
   }
 
   /** Reads how long an operation may take. */
-  static final class Timeout implements ITypeConverter<Duration> {
+  public static final class Timeout implements ITypeConverter<Duration> {
     private static final Duration MAX = Duration.ofDays(365);
 
     @Override
@@ -36,6 +36,14 @@ final class DurationText {
         throw new TypeConversionException("a timeout is 1ms to 365d, got " + given);
       }
       return timeout;
+    }
+  }
+
+  /** Reads a length of time on a chain. */
+  public static final class Period implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String given) {
+      return Duration.ofSeconds(parse(given).toSeconds());
     }
   }
 

@@ -1,4 +1,4 @@
-package network.wcn.cli.admin;
+package network.wcn.cli.contract;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import network.wcn.wire.onchain.SettingsCodec;
 import picocli.CommandLine.Option;
 
 /** Command-line options with which the owner changes the network's settings. */
-final class SettingsOptions {
+public final class SettingsOptions {
   private static final long MAX_MILLIS = 0xffff_ffffL;
 
   @Option(
@@ -56,7 +56,7 @@ final class SettingsOptions {
   private Optional<Boolean> allowsVerifiedNamespaces = Optional.empty();
 
   /** Returns {@code old} with what is given; defaults replace what cannot be read. */
-  ContractSettings applyTo(ContractSettings old) {
+  public ContractSettings applyTo(ContractSettings old) {
     NetworkSettings base = readable(old);
     return SettingsCodec.update(
         old,

@@ -1,0 +1,205 @@
+package network.wcn.cli.open;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.SecretFiles;
+import network.wcn.app.oracle.rewards.RosterText;
+import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.ContractSession;
+import network.wcn.cli.contract.ContractText;
+import network.wcn.cli.contract.FeeCheck;
+import network.wcn.cli.contract.LabelOptions;
+import network.wcn.cli.incentive.IncentiveOptions;
+import network.wcn.cli.incentive.IncentiveSession;
+import network.wcn.cli.incentive.IncentivesCommand;
+import network.wcn.cli.incentive.Transactions;
+import network.wcn.cli.incentive.ValidityOptions;
+import network.wcn.client.NodeProbe;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.AccountKey;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.NetworkKey;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.Periods;
+import network.wcn.domain.incentive.RegistryMessage;
+import network.wcn.domain.incentive.UtcTime;
+import network.wcn.domain.keyspace.Labels;
+import network.wcn.domain.membership.ClusterOperator;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.open.Probation;
+import network.wcn.domain.open.Roster;
+import network.wcn.domain.open.Standing;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.OnChainData;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code wcn operator apply}: makes an operator a candidate of an open network. */
+@Command(
+    name = "apply",
+    description = {
+      "Applies to join an open network. The staking account signs.",
+      "The nodes must run already; they are not ready before they are admitted."
+    })
+public final class ApplyCommand implements Runnable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  @Mixin private ChangeOptions change = new ChangeOptions();
+  @Mixin private IncentiveOptions incentives = new IncentiveOptions();
+  @Mixin private LabelOptions labels = new LabelOptions();
+  @Mixin private ValidityOptions validity = new ValidityOptions();
+
+  @Option(
+      names = {"-n", "--name"},
+      required = true,
+      description = "At most 32 bytes of UTF-8.")
+  private String name = "";
+
+  @Option(
+      names = "--node",
+      required = true,
+      description = "\"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY SECONDARY\"; at least twice.")
+  private List<NodeEndpoint> nodes = List.of();
+
+  @Option(
+      names = "--operator-key-file",
+      required = true,
+      paramLabel = "FILE",
+      description = "Holds the key of the operator's account, which one of its nodes has too.")
+  private Path accountFile = Path.of("");
+
+  @Option(
+      names = "--secret-key-file",
+      required = true,
+      paramLabel = "FILE",
+      description = "Holds the operator's network key: a node's SECRET_KEY, or a separate one.")
+  private Path keyFile = Path.of("");
+
+  @Override
+  public void run() {
+    ChainSigner account =
+        ChainSigner.of(
+            SecretFiles.read(accountFile, SettingType.ACCOUNT_KEY.expected(), AccountKey::check));
+    SecretKey key = SecretFiles.read(keyFile, SettingType.SECRET_KEY.expected(), SecretKey::parse);
+    NodeOperator operator =
+        change
+            .output()
+            .checked(() ->
+                new NodeOperator(
+                        account.account(),
+                        name,
+                        nodes,
+                        List.of(),
+                        labels.applyTo(Labels.NONE, change))
+                    .requireWritable()
+                    .requireNodesForChain());
+    incentives.run(
+        change,
+        session ->
+            change.runAt(
+                session.open().cluster(),
+                cluster -> apply(session, cluster, operator, account, key)));
+  }
+
+  private void apply(
+      IncentiveSession session,
+      ContractSession cluster,
+      NodeOperator operator,
+      ChainSigner account,
+      SecretKey key) {
+    OperatorId owner = session.account();
+    IncentivesCommand.requireSeparate(operator.id(), owner);
+    cluster.requireConfirmedKey();
+    Roster roster = session.open().roster();
+    OperatorEntry entry = cluster.entry(operator);
+    var registration =
+        new RegistryMessage.Registration(
+            new NetworkKey(key.publicKey()),
+            owner,
+            validity.deadline(change.output(), roster.now()));
+    Bytes consent =
+        session.open().consent(owner, registration.key(), entry.data(), registration.deadline());
+    Transactions transactions =
+        new Transactions(session, change)
+            .add(
+                new OpenCall.Apply(
+                    entry,
+                    registration.key(),
+                    key.sign(session.performance().digest(registration)),
+                    account.signDigest(consent),
+                    registration.deadline()));
+    requireNoObjection(roster, operator);
+    requireNodes(roster);
+    if (session.chain().balance(operator.id()).signum() == 0) {
+      throw FeeCheck.tooLittleEther(
+          "the operator's account "
+              + operator.id()
+              + " has no ether, with which its node reports the end of its copy");
+    }
+    long probationEnd = roster.now() + roster.rules().probation().toSeconds();
+    transactions.send(
+        preview(roster, operator, probationEnd),
+        new JsonObject()
+            .put("operator", ContractText.json(operator))
+            .put("probation_end", probationEnd));
+  }
+
+  private void requireNoObjection(Roster roster, NodeOperator operator) {
+    var data = new OnChainData(change.clusterKey().orElseThrow());
+    Function<List<Standing>, List<ClusterOperator>> read =
+        some -> some.stream().map(each -> data.operator(each.operator())).toList();
+    Optional<String> objection =
+        Probation.objection(
+            operator, read.apply(roster.members()), read.apply(roster.candidates()));
+    if (objection.isPresent()) {
+      throw new CommandException("no oracle would vouch for this operator: " + objection.get());
+    }
+  }
+
+  /** Each node proves its key in the handshake, as it must to the oracles. */
+  private void requireNodes(Roster roster) {
+    try (NodeProbe probe = NodeProbe.open()) {
+      for (NodeEndpoint node : nodes) {
+        String which = "the node at " + node.address() + ":" + node.primaryPort();
+        try {
+          if (!probe.view(node, TIMEOUT).owner().equals(roster.cluster().owner())) {
+            throw new CommandException(which + " follows another network's contract");
+          }
+        } catch (LinkException fault) {
+          throw new CommandException(
+              which + " does not prove its key: " + fault.getMessage(), fault);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException("interrupted while the nodes were asked", e);
+    }
+  }
+
+  private static String preview(Roster roster, NodeOperator operator, long probationEnd) {
+    return """
+    Applies for this operator:
+    %s
+    Its probation lasts until %s. Candidates before it: %d.
+    Once admitted it has %s to copy its shards, or it is out. No tokens move.
+    %s\
+    """
+        .formatted(
+            ContractText.text(operator).stripTrailing(),
+            UtcTime.text(probationEnd),
+            roster.candidates().size(),
+            Periods.text(roster.rules().deadline()),
+            RosterText.sharedShards(roster.members().size() + 1, roster.minWeight()));
+  }
+}

@@ -1,0 +1,190 @@
+package network.wcn.cli.open;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.oracle.rewards.ProposalText;
+import network.wcn.app.oracle.rewards.RulesText;
+import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.ContractCommandGroup;
+import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.SigningRole;
+import network.wcn.cli.incentive.IncentiveOptions;
+import network.wcn.cli.incentive.IncentiveSession;
+import network.wcn.cli.incentive.Transactions;
+import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.Periods;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.incentive.UtcTime;
+import network.wcn.domain.open.Proposal;
+import network.wcn.port.incentive.OpenNetworkReader;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IFactory;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn governance}: how the stakers of an open network decide. */
+@Command(
+    name = "governance",
+    description = "Proposes, shows, votes on and executes the changes of an open network.",
+    footer = {
+      "",
+      "The staking account signs: --private-key-file, --private-key, --signer-url,",
+      "WCN_STAKING_PRIVATE_KEY, or --as N of a devnet. Looking needs no key.",
+      "Exit status: 0 done, 1 failed, refused or declined, 2 wrong usage."
+    })
+public final class GovernanceCommand extends ContractCommandGroup {
+  private static final String WHICH = "Its ID as list prints it, or more of its digits.";
+  private static final Pattern ID = Pattern.compile("(?:0x)?([0-9a-f]{8,64})");
+
+  /** Returns the group with all of its commands. */
+  public static CommandLine group(IFactory factory) {
+    return new CommandLine(new GovernanceCommand(), factory)
+        .addSubcommand(ProposeCommand.group(factory));
+  }
+
+  @Override
+  protected SigningRole signingRole() {
+    return SigningRole.OPERATOR;
+  }
+
+  @Command(name = "list", description = "Prints the open proposals, and what each would do.")
+  void list(
+      @Mixin ContractOptions options,
+      @Mixin IncentiveOptions incentives,
+      @Option(names = "--all", description = "Also those that have ended.") boolean showsAll) {
+    incentives.run(
+        options,
+        session -> {
+          OpenNetworkReader network = session.open();
+          long now = session.contracts().now();
+          List<Proposal> proposals = showsAll ? network.proposals() : network.openProposals();
+          List<String> lines = new ArrayList<>();
+          lines.add("The rules: " + RulesText.of(network.votingRules()) + ".");
+          proposals.forEach(proposal -> lines.addAll(ProposalText.lines(proposal, now)));
+          if (proposals.isEmpty()) {
+            lines.add(showsAll ? "Nothing was proposed yet." : "No proposal is open.");
+          }
+          List<JsonObject> json =
+              proposals.stream().map(each -> ProposalText.json(each, now)).toList();
+          options
+              .output()
+              .answer(
+                  String.join("\n", lines),
+                  new JsonObject().put("time", now).put("proposals", json));
+        });
+  }
+
+  @Command(
+      name = "vote",
+      description = "Votes with the weight that you had when the vote began. That is final.")
+  void vote(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Parameters(index = "0", paramLabel = "PROPOSAL", description = WHICH) String id,
+      @Parameters(index = "1", paramLabel = "BALLOT", description = "for, against or abstain.")
+          OpenCall.Ballot ballot) {
+    String digits = digits(id, change.output());
+    incentives.run(
+        change,
+        session -> {
+          Proposal proposal = find(session, digits);
+          if (proposal.state() != Proposal.State.ACTIVE) {
+            throw notNow("voted on", proposal, session);
+          }
+          BigInteger weight = session.staking().weightAt(session.account(), proposal.votingStart());
+          if (weight.signum() == 0) {
+            throw new CommandException(
+                "%s had no stake weight when the vote began, on %s"
+                    .formatted(session.account(), UtcTime.text(proposal.votingStart())));
+          }
+          String answer = ballot.name().toLowerCase(Locale.ROOT);
+          send(
+              new Transactions(session, change).add(new OpenCall.Vote(proposal.id(), ballot)),
+              session,
+              proposal,
+              "Votes \"%s\" with a weight of %s.".formatted(answer, Tokens.rounded(weight)));
+        });
+  }
+
+  @Command(
+      name = "execute",
+      description =
+          "Queues an accepted proposal in the timelock; after its delay, executes it. Any account may.")
+  void execute(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Parameters(paramLabel = "PROPOSAL", description = WHICH) String id) {
+    String digits = digits(id, change.output());
+    incentives.run(
+        change,
+        session -> {
+          Proposal proposal = find(session, digits);
+          OpenCall call =
+              proposal
+                  .dueCall(session.contracts().now())
+                  .orElseThrow(() -> notNow("executed", proposal, session));
+          send(
+              new Transactions(session, change).add(call),
+              session,
+              proposal,
+              call instanceof OpenCall.Queue
+                  ? "Queues it in the timelock. Run this command again after %s."
+                      .formatted(Periods.text(session.open().votingRules().timelockDelay()))
+                  : "Executes it.");
+        });
+  }
+
+  private static void send(
+      Transactions transactions, IncentiveSession session, Proposal proposal, String text) {
+    long now = session.contracts().now();
+    transactions.send(
+        String.join("\n", ProposalText.lines(proposal, now)) + "\n" + text,
+        new JsonObject().put("proposal", ProposalText.json(proposal, now)));
+  }
+
+  private static String digits(String id, Output output) {
+    Matcher typed = ID.matcher(id.toLowerCase(Locale.ROOT));
+    if (!typed.matches()) {
+      throw output.wrongUsage("a proposal's ID is 8 to 64 hex digits, got \"" + id + "\"");
+    }
+    return typed.group(1);
+  }
+
+  /** A proposer can search for an ID that begins like another's. */
+  private static Proposal find(IncentiveSession session, String digits) {
+    List<Proposal> found =
+        session.open().proposals().stream()
+            .filter(each -> each.id().hex().startsWith(digits))
+            .toList();
+    if (found.size() != 1) {
+      throw new CommandException(
+          found.isEmpty()
+              ? "there is no proposal " + digits + ": see wcn governance list --all"
+              : "several proposals begin with "
+                  + digits
+                  + ": give all digits, from wcn governance list --json");
+    }
+    return found.getFirst();
+  }
+
+  private static CommandException notNow(String done, Proposal proposal, IncentiveSession session) {
+    return new CommandException(
+        ExitStatus.FAILED,
+        IncentiveError.UNEXPECTED_PROPOSAL_STATE.solidityName(),
+        "proposal %s cannot be %s now: %s"
+            .formatted(
+                proposal.id(), done, ProposalText.stage(proposal, session.contracts().now())),
+        null);
+  }
+}

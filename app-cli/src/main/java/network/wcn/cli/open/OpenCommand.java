@@ -1,0 +1,203 @@
+package network.wcn.cli.open;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.adapter.evm.EvmClusterContract;
+import network.wcn.adapter.evm.PlannedTransaction;
+import network.wcn.adapter.evm.incentive.Governance;
+import network.wcn.adapter.evm.incentive.Handover;
+import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.oracle.rewards.RosterText;
+import network.wcn.app.oracle.rewards.RulesText;
+import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.FeeCheck;
+import network.wcn.cli.incentive.IncentiveOptions;
+import network.wcn.cli.incentive.IncentiveSession;
+import network.wcn.cli.incentive.Transactions;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AdmissionRules;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.Role;
+import network.wcn.domain.incentive.VotingRules;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.open.Opening;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.OpenNetworkReader;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.wire.onchain.SettingsCodec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code wcn admin open}. After a failure it goes on with what is left. */
+@Command(
+    name = "open",
+    description = {
+      "Gives the network away: anybody with stake can then join, and stakers decide by vote.",
+      "The key must own the cluster and be the admin of the rewards."
+    })
+public final class OpenCommand implements Runnable {
+  /** The calls of the handover, which cannot be estimated before the contracts exist. */
+  private static final long HANDOVER_GAS = 2_500_000;
+
+  private static final long CALL_GAS = 100_000;
+
+  @Mixin private ChangeOptions change = new ChangeOptions();
+  @Mixin private IncentiveOptions incentives = new IncentiveOptions();
+  @Mixin private AdmissionOptions admission = new AdmissionOptions();
+  @Mixin private VotingOptions voting = new VotingOptions();
+
+  @Option(
+      names = "--guardian",
+      required = true,
+      paramLabel = "ADDRESS",
+      description = "An account that can pause the contracts, and nothing else.")
+  private OperatorId guardian = OperatorId.ZERO;
+
+  @Override
+  public void run() {
+    IncentiveSession.requireUsable(change.output(), Stream.of(guardian));
+    incentives.run(
+        change,
+        session -> {
+          PerformanceReader _ = session.performance();
+          if (session.contracts().open().isPresent()) {
+            resume(session);
+          } else {
+            open(session);
+          }
+        });
+  }
+
+  private void open(IncentiveSession session) {
+    Output output = change.output();
+    AdmissionRules entry = admission.applyTo(AdmissionRules.DEFAULTS, output);
+    VotingRules votes =
+        voting.applyTo(VotingRules.DEFAULTS, session.staking().totalWeight(), output);
+    ContractView cluster = readyCluster(session, change.address());
+    requireOwner(session, cluster);
+    OperatorId owner = change.isDryRun() ? session.account() : session.signer().account();
+    JsonObject json = new JsonObject().put("guardian", guardian);
+    var deployment =
+        new IncentiveDeployment(
+            session.chain(),
+            owner,
+            (contract, address, _) -> output.note(contract.label() + " is at " + address));
+    List<PlannedTransaction> plan = new ArrayList<>(deployment.planOpen(votes));
+    plan.add(PlannedTransaction.call(change.address(), Bytes.empty()).assuming(HANDOVER_GAS));
+    String text =
+        "%s\nSent by %s on chain %s. %s"
+            .formatted(
+                preview(session, cluster, entry, votes),
+                owner,
+                session.contracts().chainId(),
+                FeeCheck.check(session.chain(), owner, plan, json));
+    if (!Transactions.isAgreed(change, text, json)) {
+      return;
+    }
+    IncentiveContracts contracts = session.contracts();
+    OperatorId address =
+        change.send(
+            owner,
+            () -> deployment.deployOpen(contracts, change.address(), guardian, entry, votes));
+    CallReceipt _ = change.send(owner, () -> contracts.submit(new OpenCall.SetAdmission(address)));
+    OpenNetworkReader _ = session.open();
+    List<IncentiveCall> calls = remainingCalls(session);
+    for (int i = 0; i < calls.size(); i++) {
+      IncentiveCall call = calls.get(i);
+      CallReceipt _ = change.send(owner, () -> contracts.submit(call));
+      output.note("Step " + (i + 1) + " of " + calls.size() + " of the handover is done.");
+    }
+    contracts.addresses().forEach((contract, at) -> json.put(contract.label() + "_address", at));
+    change.finish(json, "done", "The network is open. Your key has no say in it any more.");
+  }
+
+  private List<IncentiveCall> remainingCalls(IncentiveSession session) {
+    return new Handover(session.chain(), session.contracts(), session.account())
+        .remainingCalls(guardian);
+  }
+
+  private void resume(IncentiveSession session) {
+    JsonObject json = new JsonObject().put("guardian", guardian);
+    List<IncentiveCall> calls = remainingCalls(session);
+    if (calls.isEmpty()) {
+      change.finish(
+          json,
+          "unchanged",
+          "Nothing to change: the network is open, and this key has no say in it.");
+      return;
+    }
+    if (calls.contains(new OpenCall.TakeOver())) {
+      ContractView _ = readyCluster(session, session.open().cluster());
+    }
+    Transactions transactions = new Transactions(session, change).add(calls.getFirst());
+    calls.stream().skip(1).forEach(call -> transactions.addFollowing(call, CALL_GAS));
+    transactions.send("Finishes the handover. The rules stay as they were deployed.", json);
+  }
+
+  private static ContractView readyCluster(IncentiveSession session, OperatorId address) {
+    ContractView cluster = EvmClusterContract.viewAt(session.chain(), address);
+    List<String> obstacles = Opening.obstacles(cluster, session.performance().registry());
+    if (!obstacles.isEmpty()) {
+      throw new CommandException("the cluster cannot be opened: " + String.join("; ", obstacles));
+    }
+    return cluster;
+  }
+
+  private static void requireOwner(IncentiveSession session, ContractView cluster) {
+    OperatorId account = session.account();
+    Governance governance = session.governance();
+    if (!cluster.owner().equals(account)) {
+      throw new CommandException("the cluster's owner is " + cluster.owner() + ", not " + account);
+    }
+    for (IncentiveContract contract :
+        EnumSet.range(IncentiveContract.REGISTRY, IncentiveContract.REWARDS)) {
+      session.requireCurrent(contract);
+      if (!governance.hasRole(contract, Role.ADMIN, account)) {
+        throw IncentiveSession.explain(IncentiveError.MISSING_ROLE.with(account, Role.ADMIN));
+      }
+    }
+  }
+
+  private String preview(
+      IncentiveSession session, ContractView cluster, AdmissionRules entry, VotingRules votes) {
+    long now = session.contracts().now();
+    RewardParameters parameters = session.performance().parameters(Epoch.at(now));
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Gives the cluster to an admission contract, and your roles to a timelock. Only a vote can undo that.");
+    lines.add("Nobody has audited these contracts.");
+    lines.add("  Admission: " + RulesText.of(entry) + ".");
+    lines.add("  Voting: " + RulesText.of(votes) + ".");
+    lines.add("  " + guardian + " can pause. Roles that other accounts have stay.");
+    lines.add(
+        RosterText.sharedShards(
+            cluster.newestKeyspace().operators().count(), parameters.minStakeWeight()));
+    if (!SettingsCodec.decode(cluster.settings()).allowsVerifiedNamespaces()) {
+      lines.add(
+          "Warning: verified namespaces are off, and in all others any operator can forge and delete records.");
+    }
+    for (RegisteredOperator operator : session.performance().registry().active()) {
+      if (!parameters.isEnoughStake(session.staking().weightAt(operator.owner(), now))) {
+        lines.add(
+            "Warning: operator "
+                + operator.clusterAddress()
+                + " has too little stake, and will have to go.");
+      }
+    }
+    return String.join("\n", lines);
+  }
+}

@@ -1,0 +1,198 @@
+package network.wcn.cli.open;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.input.TypedAddress;
+import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.SettingsOptions;
+import network.wcn.cli.incentive.IncentiveOptions;
+import network.wcn.cli.incentive.IncentiveSession;
+import network.wcn.cli.incentive.IncentivesCommand;
+import network.wcn.cli.incentive.Proposing;
+import network.wcn.cli.incentive.Transactions;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AdmissionRules;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.VotingRules;
+import network.wcn.domain.membership.ContractSettings;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IFactory;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+
+/**
+ * {@code wcn governance propose}. Its commands are those of a network's owner, and a few that only
+ * an open network has. Each change is tried as the timelock before it is proposed.
+ */
+@Command(name = "propose", description = "Asks the stakers to vote on a change.")
+final class ProposeCommand extends CommandGroup implements Proposing {
+  @Option(
+      names = "--description",
+      scope = ScopeType.INHERIT,
+      paramLabel = "TEXT",
+      description = "Why; required. It becomes public on the chain, and may be a link.")
+  private String description = "";
+
+  static CommandLine group(IFactory factory) {
+    CommandLine group = new CommandLine(new ProposeCommand(), factory);
+    IncentivesCommand.proposable()
+        .forEach(command -> group.addSubcommand(new CommandLine(command, factory)));
+    return group;
+  }
+
+  @Override
+  public String description(Output output) {
+    if (description.isBlank()) {
+      throw output.wrongUsage("give --description, which says why the stakers should agree");
+    }
+    return description.strip();
+  }
+
+  @Command(name = "admission", description = "Changes how operators are let in and out.")
+  void admission(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Mixin AdmissionOptions options) {
+    propose(
+        change,
+        incentives,
+        session -> {
+          AdmissionRules old = session.open().roster().rules();
+          AdmissionRules next = options.applyTo(old, change.output());
+          return next.equals(old) ? List.of() : List.of(new OpenCall.SetAdmissionRules(next));
+        });
+  }
+
+  @Command(name = "settings", description = "Changes what all nodes of the network share.")
+  void settings(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Mixin SettingsOptions options) {
+    propose(
+        change,
+        incentives,
+        session -> {
+          ContractSettings old = session.open().roster().cluster().settings();
+          ContractSettings next = change.output().checked(() -> options.applyTo(old));
+          return next.equals(old) ? List.of() : List.of(new OpenCall.UpdateClusterSettings(next));
+        });
+  }
+
+  @Command(name = "voting", description = "Changes how the stakers decide.")
+  void voting(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Mixin VotingOptions options) {
+    propose(
+        change,
+        incentives,
+        session -> {
+          VotingRules old = session.open().votingRules();
+          List<IncentiveCall> calls =
+              new ArrayList<>(
+                  setters(options.applyTo(old, session.staking().totalWeight(), change.output())));
+          calls.removeAll(setters(old));
+          return calls;
+        });
+  }
+
+  private static List<IncentiveCall> setters(VotingRules rules) {
+    return List.of(
+        new OpenCall.SetVotingDelay(rules.delay()),
+        new OpenCall.SetVotingPeriod(rules.period()),
+        new OpenCall.SetTimelockDelay(rules.timelockDelay()),
+        new OpenCall.SetVotingQuorum(rules.quorumBps()),
+        new OpenCall.SetProposalThreshold(rules.threshold()));
+  }
+
+  @Command(name = "expel", description = "Has an operator removed, or lets it stay.")
+  void expel(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Option(
+              names = "--operator",
+              required = true,
+              paramLabel = "ADDRESS",
+              description = IncentivesCommand.OPERATOR)
+          OperatorId operator,
+      @Option(names = "--revoke", description = "Let it stay, whatever was recorded.")
+          boolean isRevoked) {
+    propose(change, incentives, _ -> List.of(new OpenCall.SetExpelled(operator, !isRevoked)));
+  }
+
+  @Command(
+      name = "owner",
+      description = "Offers the cluster to an account, which ends open enrolment.")
+  void owner(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Parameters(paramLabel = "ADDRESS", description = "The next owner.") OperatorId owner) {
+    propose(change, incentives, _ -> List.of(new OpenCall.TransferCluster(owner)));
+  }
+
+  @Command(
+      name = "call",
+      description =
+          "Makes any calls, all or none: for example those that upgrade --code-only prints.")
+  void call(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "ADDRESS:DATA",
+              description = "A contract, and the call in hex.")
+          List<String> typed) {
+    List<OpenCall.Other> calls =
+        change.output().checked(() -> typed.stream().map(ProposeCommand::parse).toList());
+    propose(change, incentives, session -> calls.stream().map(session.open()::decode).toList());
+  }
+
+  private static OpenCall.Other parse(String typed) {
+    String[] parts = typed.split(":(0x)?", -1);
+    if (parts.length != 2) {
+      throw new IllegalArgumentException(
+          "a call is like 0x1234...:0xabcd..., got \"" + typed + "\"");
+    }
+    return new OpenCall.Other(
+        TypedAddress.parse(parts[0]), BigInteger.ZERO, Bytes.fromHex(parts[1]));
+  }
+
+  private static void propose(
+      ChangeOptions change,
+      IncentiveOptions incentives,
+      Function<IncentiveSession, List<IncentiveCall>> changes) {
+    incentives.run(
+        change,
+        session -> {
+          List<IncentiveCall> calls = changes.apply(session);
+          if (calls.isEmpty()) {
+            throw change.output().wrongUsage("nothing to propose: the network has that already");
+          }
+          Transactions transactions = new Transactions(session, change);
+          for (IncentiveCall call : calls) {
+            // The governor takes a change of itself only from a proposal that it is executing.
+            if (session
+                .contracts()
+                .encode(call)
+                .to()
+                .equals(session.address(IncentiveContract.GOVERNOR))) {
+              transactions.addFollowing(call, 0);
+            } else {
+              transactions.add(call);
+            }
+          }
+          transactions.send("", new JsonObject());
+        });
+  }
+}

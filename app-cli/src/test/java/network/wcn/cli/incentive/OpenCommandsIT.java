@@ -1,0 +1,206 @@
+package network.wcn.cli.incentive;
+
+import static network.wcn.cli.incentive.CommandChain.ADMIN;
+import static network.wcn.cli.incentive.CommandChain.ALICE;
+import static network.wcn.cli.incentive.CommandChain.BOB;
+import static network.wcn.cli.incentive.CommandChain.FIRST;
+import static network.wcn.cli.incentive.CommandChain.address;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.evm.EvmClusterContract;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.EvmContractDeployment;
+import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AdmissionRules;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.incentive.VotingRules;
+import network.wcn.domain.membership.Genesis;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.SettingsCodec;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Opens a network of five by the commands, and governs it. Alice has all stake; Bob is the
+ * guardian.
+ */
+class OpenCommandsIT {
+  private static final String OPEN = "admin open --guardian " + address(BOB);
+
+  @AutoClose private final CommandChain chain = new CommandChain();
+  @TempDir private Path keys = Path.of("");
+
+  @Test
+  void anOwnerOpensItsNetworkAndTheStakersDecide() throws IOException {
+    try (RewardNetwork network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys)) {
+      deployCluster(network);
+      assertThat(chain.refused(ALICE, "governance list")).contains("this network is not open");
+      assertThat(chain.refused(ADMIN, OPEN)).contains("is not registered for rewards");
+      registerFounders(network);
+      open(network);
+      changeTheMinimumStake(network);
+      showEachProposalInPlainWords();
+      leave();
+    }
+  }
+
+  @Test
+  void aHandoverThatFailedIsFinishedByTheSameCommand() throws IOException {
+    try (RewardNetwork network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys);
+        EvmConnection owner = chain.connect(ADMIN)) {
+      OperatorId cluster = deployCluster(network);
+      registerFounders(network);
+      OperatorId admission =
+          new IncentiveDeployment(owner, address(ADMIN), (_, _, _) -> {})
+              .deployOpen(
+                  network.contracts,
+                  cluster,
+                  address(BOB),
+                  AdmissionRules.DEFAULTS,
+                  VotingRules.DEFAULTS);
+      CallReceipt _ = network.contracts.submit(new OpenCall.SetAdmission(admission));
+
+      assertThat(chain.done(ADMIN, OPEN).out()).contains("Finishes the handover");
+
+      assertThat(EvmClusterContract.viewAt(owner, cluster).owner()).isEqualTo(admission);
+      assertThat(chain.done(ADMIN, OPEN).told()).contains("Nothing to change");
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private OperatorId deployCluster(RewardNetwork network) {
+    List<OperatorEntry> founders =
+        IntStream.rangeClosed(11, 15)
+            .mapToObj(i -> new OperatorEntry(address(i), Bytes.utf8("data")))
+            .toList();
+    OperatorId cluster =
+        EvmContractDeployment.deploy(
+            chain.settings(),
+            ChainSigner.of(CommandChain.key(ADMIN)),
+            new Genesis(address(ADMIN), SettingsCodec.encode(NetworkSettings.DEFAULTS), founders));
+    chain.use(
+        "--contract-address %s --rewards-address %s"
+            .formatted(cluster, network.contracts.addresses().get(IncentiveContract.REWARDS)));
+    return cluster;
+  }
+
+  private void registerFounders(RewardNetwork network) throws IOException {
+    for (int i = 12; i <= 15; i++) {
+      Files.writeString(keys.resolve("key" + i), SecretKey.random().secretText());
+      chain.done(ADMIN, network.registration(address(i), i + 10, network.key("key" + i)));
+    }
+  }
+
+  private void open(RewardNetwork network) {
+    assertThat(chain.refused(ALICE, OPEN)).contains("the cluster's owner is");
+    assertThat(chain.refused(ADMIN, OPEN + " --probation 31d")).contains("1 minute to 30 days");
+    assertThat(chain.refused(ADMIN, OPEN + " --proposal-threshold 200000"))
+        .contains("nobody could propose");
+    assertThat(chain.done(ADMIN, OPEN + " --dry-run").told())
+        .contains("100.0 % of the shards", "verified namespaces are off", "has too little stake");
+
+    chain.done(ADMIN, OPEN);
+
+    assertThat(chain.done(ADMIN, OPEN).told()).contains("Nothing to change");
+    assertThat(chain.refused(ADMIN, "admin incentives parameters --max-reward 1"))
+        .contains("lacks the role admin");
+    assertThat(network.contracts.open()).isPresent();
+  }
+
+  private void changeTheMinimumStake(RewardNetwork network) {
+    String propose = "governance propose parameters --min-stake-weight 120000";
+    assertThat(chain.refused(ALICE, propose)).contains("give --description");
+    assertThat(chain.refused(BOB, propose + " --description Why"))
+        .contains("a proposal takes 100,000.00");
+    String id =
+        chain
+            .done(ALICE, propose + " --json --description Why\u001b[2J\nnot")
+            .json()
+            .path("proposal")
+            .asText();
+    String vote = "governance vote " + id.substring(0, 8) + " for";
+    String execute = "governance execute " + id;
+    assertThat(chain.done(0, "governance list").out())
+        .contains("from a stake weight of 120,000", "says: Why [2J not");
+    assertThat(chain.refused(ALICE, vote)).contains("the vote begins on");
+
+    chain.moveTo(network.contracts.now() + Duration.ofHours(25).toSeconds());
+    assertThat(chain.refused(BOB, vote)).contains("had no stake weight");
+    chain.done(ALICE, vote);
+    assertThat(chain.refused(ALICE, vote)).contains("has voted already");
+    assertThat(chain.refused(BOB, execute)).contains("would pass now");
+    chain.moveTo(network.contracts.now() + Duration.ofDays(5).toSeconds());
+    assertThat(chain.done(BOB, execute).told()).contains("again after 2 days");
+    assertThat(chain.refused(BOB, execute)).contains("can be executed from");
+    chain.moveTo(network.contracts.now() + Duration.ofDays(2).toSeconds());
+    chain.done(BOB, execute);
+
+    assertThat(
+            network
+                .contracts
+                .performance()
+                .orElseThrow()
+                .parameters(FIRST.plus(3))
+                .minStakeWeight())
+        .isEqualTo(Tokens.wei(120_000));
+    assertThat(chain.done(0, "governance list").out()).contains("No proposal is open");
+  }
+
+  private void showEachProposalInPlainWords() {
+    Map.of(
+            "admission --deadline 90m",
+            "90 minutes for a migration",
+            "voting --voting-period 3d --timelock-delay 1d",
+            "Votes last 3 days.\n  Accepted proposals wait 1 day.",
+            "settings --verified-namespaces true",
+            "verified namespaces are allowed",
+            "expel --operator " + address(12),
+            "Expels operator",
+            "role pauser --revoke " + address(BOB),
+            "loses the role pauser in admission",
+            "penalties --score-factor 3",
+            "the score falls by 3 times",
+            "pause admission --resume",
+            "Resumes admission",
+            "owner " + address(BOB),
+            "WARNING: Offers the cluster",
+            "call " + address(BOB) + ":0x1234",
+            "WARNING: Makes an unknown call")
+        .forEach((change, words) ->
+            assertThat(
+                    chain
+                        .done(
+                            ALICE, "governance propose " + change + " --description Why --dry-run")
+                        .out())
+                .contains(words));
+    assertThat(
+            chain.refused(
+                ALICE, "governance propose settings --max-operator-data-bytes 9 --description Why"))
+        .contains("1024 bytes of operator data or more");
+  }
+
+  private void leave() {
+    assertThat(chain.done(BOB, "operator advance").out())
+        .contains("has to go: its stake weight is below");
+    assertThat(chain.refused(BOB, "operator advance")).contains("no candidate has passed");
+    assertThat(chain.done(ALICE, "operator leave").out()).contains("waits for a candidate");
+    assertThat(chain.done(ALICE, "operator leave").told()).contains("Nothing to change");
+  }
+}
