@@ -206,6 +206,14 @@ public final class Anvil implements AutoCloseable {
     call(port, "evm_mine", Long.toString(timeSeconds));
   }
 
+  /** Mines a block on the chain at {@code port}, and returns its Unix time. */
+  public static long mine(int port) {
+    call(port, "evm_mine", "");
+    // This code, run as a constructor, returns the block's time.
+    String code = "{\"data\":\"0x425f5260205ff3\"},\"latest\"";
+    return Long.parseLong(call(port, "eth_call", code).substring(2), 16);
+  }
+
   /** Returns whether the chain at {@code port} of this machine has a contract at this address. */
   public static boolean hasContract(int port, OperatorId address) {
     try {

@@ -156,10 +156,14 @@ final class TestDevnet implements AutoCloseable {
   }
 
   static void await(BooleanSupplier condition, Duration timeout, String failure) {
+    await(condition, timeout, Duration.ofMillis(50), failure);
+  }
+
+  static void await(BooleanSupplier condition, Duration timeout, Duration pause, String failure) {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       assertTrue(System.nanoTime() < deadline, failure);
-      LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+      LockSupport.parkNanos(pause.toNanos());
     }
   }
 

@@ -1,6 +1,7 @@
 package network.wcn.devnet;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.anvil.Anvil;
+import network.wcn.app.base.command.CommandShell;
 import network.wcn.domain.identity.OperatorId;
 
 /**
@@ -18,6 +20,8 @@ import network.wcn.domain.identity.OperatorId;
  * <p>The argument is the network's {@code devnet.json}. Serves until a signal comes.
  */
 public final class ChainMain {
+  private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(10);
+
   private ChainMain() {}
 
   public static void main(String[] arguments) {
@@ -32,9 +36,20 @@ public final class ChainMain {
       deploy(chain, file);
     }
     System.err.println("anvil serves " + contract + " at " + chain.webSocketUrl());
+    if (file.hasNoOwner()) {
+      // Probations and votes end by the time of the newest block.
+      Thread.ofVirtual().name("blocks").start(() -> mineSteadily(chain));
+    }
     ProcessHandle _ = chain.process().onExit().join();
     System.err.println("anvil ended");
     Runtime.getRuntime().halt(1);
+  }
+
+  private static void mineSteadily(Anvil chain) {
+    while (chain.process().isAlive()) {
+      CommandShell.pause(BLOCK_INTERVAL);
+      long _ = Anvil.mine(chain.port());
+    }
   }
 
   /** Gives money to every account of a network and deploys its contract with every operator. */

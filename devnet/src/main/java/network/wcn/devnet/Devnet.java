@@ -132,6 +132,10 @@ public final class Devnet {
       progress.accept(line(began, "deploying the contracts of stake and rewards"));
       new DevnetIncentives(network).deploy();
     }
+    if (file.hasNoOwner()) {
+      DevnetClock clock = new DevnetClock(file);
+      clock.noteLead(clock.now());
+    }
     nodes.forEach(processes::start);
     progress.accept(line(began, "starting " + nodes.size() + " nodes"));
     awaitReady(databases, waiting -> progress.accept(line(began, waiting)));

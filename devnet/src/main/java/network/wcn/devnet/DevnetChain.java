@@ -37,7 +37,7 @@ final class DevnetChain {
     return as(file.chain().ownerPrivateKey());
   }
 
-  private ClusterContract as(String privateKey) {
+  ClusterContract as(String privateKey) {
     DevnetFile.Chain chain = file.chain();
     ChainSigner signer = ChainSigner.of(privateKey);
     if (ChainKind.of(file) == ChainKind.RAFT) {

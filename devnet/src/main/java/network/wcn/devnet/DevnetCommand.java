@@ -37,7 +37,9 @@ import picocli.CommandLine.ScopeType;
       ShowCommand.class,
       EnvCommand.class,
       CutCommand.class,
-      NextEpochCommand.class
+      NextEpochCommand.class,
+      SkipCommand.class,
+      StrangerCommand.class
     },
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT)
@@ -63,6 +65,12 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       names = "--incentives",
       description = "Add stake, rewards and an oracle, for good; see next-epoch.")
   private boolean hasIncentives;
+
+  @Option(
+      names = "--open",
+      description =
+          "Make a new network without an owner, with --incentives; see stranger and skip.")
+  private boolean isOpen;
 
   @Option(
       names = "--relay",
@@ -152,8 +160,10 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       devnet.network().write(referenceServers);
       devnet.releaseFoundingDatabases();
     }
-    if (hasIncentives && devnet.network().read().findIncentives().isEmpty()) {
-      devnet.network().update(file -> file.withIncentives(DevnetIncentives.draw(file, isNew)));
+    if ((hasIncentives || isOpen) && devnet.network().read().findIncentives().isEmpty()) {
+      devnet
+          .network()
+          .update(file -> file.withIncentives(DevnetIncentives.draw(file, isNew, isOpen)));
     }
     if (hasRelays) {
       devnet.network().update(file -> file.withApps(DevnetApps.RELAYS));
@@ -171,6 +181,10 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     }
     if (ChainKind.of(file) == ChainKind.RAFT && hasIncentives) {
       throw place.wrongUsage("--incentives needs contracts on an EVM chain: --chain anvil");
+    }
+    if (isOpen && (ChainKind.of(file) == ChainKind.RAFT || file.replicas() != null)) {
+      throw place.wrongUsage(
+          "--open needs --chain anvil, and spreads five replicas evenly: no regions or --replicas");
     }
   }
 
@@ -194,6 +208,9 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   private void adopt(Devnet devnet) {
     DevnetFile file = devnet.network().read();
     shape.requireSame(file, place);
+    if (isOpen && !file.hasNoOwner()) {
+      throw place.wrongUsage("--open is for a new network; use another --dir");
+    }
     requireUsableChain(file);
     ReferenceServers referenceServers =
         reference.ofExisting(file, devnet.network().referenceServers(), place);

@@ -72,20 +72,33 @@ public record DevnetFile(
    * @param oracleSecretKey with which the oracle audits; absent if rewards were added to a network
    *     later
    * @param stakingPrivateKeys in the order of the operators
+   * @param guardianPrivateKey only in an open network
    */
   public record Incentives(
       @Nullable String rewardsAddress,
       String oracleUrl,
       String oraclePrivateKey,
       @Nullable String oracleSecretKey,
-      List<String> stakingPrivateKeys) {
+      List<String> stakingPrivateKeys,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String guardianPrivateKey) {
     public Incentives {
       stakingPrivateKeys = List.copyOf(stakingPrivateKeys);
     }
 
+    Incentives withStaker(String key) {
+      List<String> keys = Stream.concat(stakingPrivateKeys.stream(), Stream.of(key)).toList();
+      return new Incentives(
+          rewardsAddress, oracleUrl, oraclePrivateKey, oracleSecretKey, keys, guardianPrivateKey);
+    }
+
     Incentives deployedAt(OperatorId rewards) {
       return new Incentives(
-          rewards.toString(), oracleUrl, oraclePrivateKey, oracleSecretKey, stakingPrivateKeys);
+          rewards.toString(),
+          oracleUrl,
+          oraclePrivateKey,
+          oracleSecretKey,
+          stakingPrivateKeys,
+          guardianPrivateKey);
     }
 
     Optional<SecretKey> auditKey() {
@@ -278,6 +291,25 @@ public record DevnetFile(
 
   Optional<Incentives> findIncentives() {
     return Optional.ofNullable(incentives);
+  }
+
+  /** Returns whether the network has no owner, so that anybody with stake can join. */
+  boolean hasNoOwner() {
+    return findIncentives().map(Incentives::guardianPrivateKey).isPresent();
+  }
+
+  /** Returns this file with the servers and the staking account of an operator that may apply. */
+  DevnetFile withStranger(Operator operator, String stakingKey) {
+    DevnetFile grown = withOperator(operators.size() + 1, operator);
+    return new DevnetFile(
+        chain,
+        encryptionKey,
+        client,
+        grown.operators,
+        grown.memoryMib,
+        findIncentives().orElseThrow().withStaker(stakingKey),
+        replicas,
+        apps);
   }
 
   DevnetFile withIncentives(Incentives other) {

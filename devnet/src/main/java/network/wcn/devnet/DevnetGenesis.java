@@ -66,7 +66,7 @@ final class DevnetGenesis {
             SettingsCodec.encode(NetworkSettings.DEFAULTS).maxOperatorDataBytes()));
   }
 
-  private static NodeEndpoint endpoint(DevnetFile.Server node) {
+  static NodeEndpoint endpoint(DevnetFile.Server node) {
     return new NodeEndpoint(
         PeerId.parse(node.peerId()),
         Ipv4Address.parse(node.address()),

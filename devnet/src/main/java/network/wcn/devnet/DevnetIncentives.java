@@ -40,7 +40,7 @@ import network.wcn.wire.identity.SecretKey;
  */
 final class DevnetIncentives {
   private static final RewardParameters PARAMETERS = RewardParameters.paying(Tokens.wei(1_000));
-  private static final BigInteger OPERATOR_TOKENS = Tokens.wei(1_000_000);
+  static final BigInteger OPERATOR_TOKENS = Tokens.wei(1_000_000);
   private static final BigInteger LOCKED_TOKENS = Tokens.wei(250_000);
   private static final int LOCK_WEEKS = 104;
   private static final BigInteger FUNDS = Tokens.wei(10_000_000);
@@ -59,16 +59,17 @@ final class DevnetIncentives {
    * @param isNew whether its cluster is still to be deployed, and so can list the oracle as a
    *     client
    */
-  static DevnetFile.Incentives draw(DevnetFile file, boolean isNew) {
+  static DevnetFile.Incentives draw(DevnetFile file, boolean isNew, boolean isOpen) {
     return new DevnetFile.Incentives(
         null,
         "http://127.0.0.1:" + (file.chain().port() + 1),
         newKey(),
         isNew ? SecretKey.random().secretText() : null,
-        Stream.generate(DevnetIncentives::newKey).limit(file.operators().size()).toList());
+        Stream.generate(DevnetIncentives::newKey).limit(file.operators().size()).toList(),
+        isOpen ? newKey() : null);
   }
 
-  private static String newKey() {
+  static String newKey() {
     byte[] key = new byte[32];
     new SecureRandom().nextBytes(key);
     return Bytes.wrap(key).toHex();
@@ -82,13 +83,15 @@ final class DevnetIncentives {
     DevnetFile file = network.read();
     DevnetFile.Incentives incentives = file.findIncentives().orElseThrow();
     OperatorId oracle = account(incentives.oraclePrivateKey());
+    // An open network is set up with a key that is kept nowhere.
+    String adminKey = file.hasNoOwner() ? newKey() : file.chain().ownerPrivateKey();
     Anvil.fund(
         file.chain().port(),
         Stream.concat(
-                Stream.of(oracle),
+                Stream.of(oracle, account(adminKey)),
                 incentives.stakingPrivateKeys().stream().map(DevnetIncentives::account))
             .toList());
-    try (EvmConnection chain = connect(file, file.chain().ownerPrivateKey())) {
+    try (EvmConnection chain = connect(file, adminKey)) {
       var deployment =
           new IncentiveDeployment(chain, chain.account().orElseThrow(), (_, _, _) -> {});
       OperatorId rewards =
@@ -107,8 +110,13 @@ final class DevnetIncentives {
               file.operators().get(i));
         }
       }
-      Anvil.moveTo(file.chain().port(), Epoch.at(owner.now()).end());
-      fundStakers(owner);
+      if (file.hasNoOwner()) {
+        new DevnetOpening(file, chain, owner).open(adminKey);
+      }
+      new DevnetClock(file).moveTo(Epoch.at(owner.now()).end());
+      try (EvmConnection holder = connect(file, file.chain().ownerPrivateKey())) {
+        fundStakers(EvmIncentiveContracts.ofRewards(holder, rewards));
+      }
       network.update(current -> current.withIncentives(incentives.deployedAt(rewards)));
     }
   }
@@ -156,7 +164,8 @@ final class DevnetIncentives {
     try (EvmConnection chain = connect(file, file.chain().ownerPrivateKey())) {
       IncentiveContracts owner = EvmIncentiveContracts.ofRewards(chain, rewards);
       Epoch epoch = Epoch.at(owner.now());
-      Anvil.moveTo(file.chain().port(), epoch.end());
+      DevnetClock clock = new DevnetClock(file);
+      clock.moveTo(epoch.end());
       fundStakers(owner);
       progress.accept("Epoch " + epoch + " has ended; waiting for the oracle's report...");
       Deadline deadline = Deadline.after(Ticker.system(), REPORT_TIMEOUT);
@@ -167,7 +176,7 @@ final class DevnetIncentives {
         }
         CommandShell.pause(POLL_INTERVAL);
       }
-      Anvil.moveTo(file.chain().port(), owner.performance().orElseThrow().claimableAt(epoch));
+      clock.moveTo(owner.performance().orElseThrow().claimableAt(epoch));
       return epoch;
     }
   }
@@ -180,17 +189,17 @@ final class DevnetIncentives {
         new IncentiveCall.InjectReward(Epoch.at(owner.now()), amount));
   }
 
-  private static void send(IncentiveContracts contracts, IncentiveCall... calls) {
+  static void send(IncentiveContracts contracts, IncentiveCall... calls) {
     for (IncentiveCall call : calls) {
       CallReceipt _ = contracts.submit(call);
     }
   }
 
-  private static OperatorId account(String privateKey) {
+  static OperatorId account(String privateKey) {
     return ChainSigner.of(privateKey).account();
   }
 
-  private static EvmConnection connect(DevnetFile file, String privateKey) {
+  static EvmConnection connect(DevnetFile file, String privateKey) {
     var settings =
         EvmSettings.of(
             List.of(URI.create(file.chain().rpcProviderUrl())),

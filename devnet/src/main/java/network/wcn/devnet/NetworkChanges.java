@@ -69,6 +69,10 @@ public final class NetworkChanges {
 
   /** Nodes begin a migration at the time of its block, which may be weeks ahead with rewards. */
   private void requireChainOnTime() {
+    if (file().hasNoOwner()) {
+      throw new CommandException(
+          "an open network has no owner who could do this: see wcn devnet stranger, and wcn operator leave");
+    }
     if (file().findIncentives().isPresent()) {
       throw new CommandException(
           "the chain of a network with --incentives is ahead of the clock, so no migration would begin; use another --dir");

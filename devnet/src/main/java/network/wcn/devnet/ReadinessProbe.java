@@ -14,8 +14,12 @@ import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the servers of a devnet whether they are ready, and waits until they are. */
 final class ReadinessProbe {
@@ -31,6 +35,7 @@ final class ReadinessProbe {
   private final Ticker ticker = Ticker.system();
   private final DevnetFile file;
   private final ReferenceServers reference;
+  private @Nullable ContractView cluster;
 
   ReadinessProbe(NetworkDirectory network) {
     this.file = network.read();
@@ -48,10 +53,28 @@ final class ReadinessProbe {
       return Anvil.hasContract(file.chain().port(), contract) ? READY : "it has no contract";
     }
     // The reference has no health check. It serves its metrics once it has started.
-    String path = reference.programOf(name) == Program.REFERENCE ? "/metrics" : "/health/ready";
+    boolean hasCheck = reference.programOf(name) != Program.REFERENCE && !isStranger(name);
+    String path = hasCheck ? "/health/ready" : "/metrics";
     return Devnet.page(file.find(name).server().metricsPort(), path)
         .map(reply -> reply.isOk() ? READY : reply.status() + " " + reply.body().toUtf8().strip())
         .orElse(SILENT);
+  }
+
+  /** A node that an open network does not list runs, but is not ready before it is admitted. */
+  private boolean isStranger(ServerName name) {
+    if (!file.hasNoOwner() || name.role() != ServerName.Role.NODE) {
+      return false;
+    }
+    if (cluster == null) {
+      try (ClusterContract contract = new DevnetChain(file).asOwner()) {
+        cluster = contract.view();
+      } catch (ChainException _) {
+        return false;
+      }
+    }
+    return cluster
+        .slotOf(OperatorId.parse(file.operators().get(name.operator() - 1).id()))
+        .isEmpty();
   }
 
   /**

@@ -1,0 +1,51 @@
+package network.wcn.devnet;
+
+import network.wcn.anvil.Anvil;
+import network.wcn.port.time.WallClock;
+
+/**
+ * Moves the time of a devnet's chain ahead. In an open network it also lets the cluster's contract
+ * know by how much ({@code DevnetCluster.sol}), so that migrations begin by the nodes' clock.
+ */
+final class DevnetClock {
+  /** Keccak-256 of {@code wcn.devnet.secondsAhead}. */
+  private static final String SECONDS_AHEAD_SLOT =
+      "0x8336a7eafb9fb2f3f5470829f97f7a63867e87d8506c150caf6e33e3d5881c40";
+
+  private final DevnetFile file;
+  private final int port;
+
+  DevnetClock(DevnetFile file) {
+    this.file = file;
+    this.port = file.chain().port();
+  }
+
+  /** Mines a block and returns its time. */
+  long now() {
+    return Anvil.mine(port);
+  }
+
+  void moveTo(long time) {
+    // No transaction may see one of the two changes without the other.
+    String _ = Anvil.call(port, "evm_setAutomine", "false");
+    try {
+      noteLead(time);
+      Anvil.moveTo(port, time);
+    } finally {
+      String _ = Anvil.call(port, "evm_setAutomine", "true");
+    }
+  }
+
+  /** Stores how far the chain is ahead, if its time is {@code chainTime} now. */
+  void noteLead(long chainTime) {
+    if (file.hasNoOwner()) {
+      long lead = Math.max(0, chainTime - WallClock.system().unixSeconds());
+      String _ =
+          Anvil.call(
+              port,
+              "anvil_setStorageAt",
+              "\"%s\",\"%s\",\"0x%064x\""
+                  .formatted(file.chain().contractAddress(), SECONDS_AHEAD_SLOT, lead));
+    }
+  }
+}

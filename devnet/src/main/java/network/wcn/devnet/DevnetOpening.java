@@ -1,0 +1,99 @@
+package network.wcn.devnet;
+
+import static network.wcn.devnet.DevnetIncentives.account;
+import static network.wcn.devnet.DevnetIncentives.send;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.incentive.Handover;
+import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.anvil.Anvil;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AdmissionRules;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.PenaltyRules;
+import network.wcn.domain.incentive.Role;
+import network.wcn.domain.incentive.VotingRules;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.OpenNetworkReader;
+import network.wcn.wire.onchain.SettingsCodec;
+
+/**
+ * Opens a new devnet, as {@code wcn admin open} does. The former owner's account is left with the
+ * test tokens, and may pay them in for stakers.
+ */
+final class DevnetOpening {
+  /** Oracles have to watch a probation in real time; all other periods can be skipped. */
+  private static final AdmissionRules ADMISSION =
+      new AdmissionRules(
+          Duration.ofMinutes(1),
+          AdmissionRules.DEFAULTS.deadline(),
+          3,
+          AdmissionRules.DEFAULTS.minScoreBps());
+
+  private static final PenaltyRules PENALTIES = new PenaltyRules(10, 500, 1);
+
+  private final DevnetFile file;
+  private final EvmConnection chain;
+  private final IncentiveContracts contracts;
+
+  /**
+   * @param chain with the key of the contracts' admin
+   */
+  DevnetOpening(DevnetFile file, EvmConnection chain, IncentiveContracts contracts) {
+    this.file = file;
+    this.chain = chain;
+    this.contracts = contracts;
+  }
+
+  void open(String adminKey) {
+    OperatorId admin = account(adminKey);
+    OperatorId holder = account(file.chain().ownerPrivateKey());
+    OperatorId cluster = OperatorId.parse(file.chain().contractAddress());
+    OperatorId guardian =
+        account(Objects.requireNonNull(file.findIncentives().orElseThrow().guardianPrivateKey()));
+    Anvil.fund(file.chain().port(), List.of(guardian));
+    var deployment = new IncentiveDeployment(chain, admin, (_, _, _) -> {});
+    OperatorId admission =
+        deployment.deployOpen(contracts, cluster, guardian, ADMISSION, VotingRules.DEFAULTS);
+    send(
+        contracts,
+        new IncentiveCall.SchedulePenaltyRules(PENALTIES),
+        new IncentiveCall.Transfer(holder, contracts.staking().balance(admin)),
+        new IncentiveCall.SetRole(IncentiveContract.DISTRIBUTOR, Role.REWARD_MANAGER, holder, true),
+        new OpenCall.SetAdmission(admission));
+    takeCluster(adminKey);
+    deployment.useDevnetCode(cluster);
+    OpenNetworkReader _ = contracts.open().orElseThrow();
+    send(
+        contracts,
+        new Handover(chain, contracts, admin)
+            .remainingCalls(guardian)
+            .toArray(IncentiveCall[]::new));
+  }
+
+  private void takeCluster(String adminKey) {
+    DevnetChain cluster = new DevnetChain(file);
+    try (ClusterContract former = cluster.asOwner();
+        ClusterContract next = cluster.as(adminKey)) {
+      if (!former.view().owner().equals(former.signer().orElseThrow())) {
+        throw new CommandException(
+            "the first start of this network was interrupted: delete its directory");
+      }
+      ContractSettings settings = former.view().settings();
+      NetworkSettings verified = SettingsCodec.decode(settings).withVerifiedNamespaces(true);
+      former.submit(new ContractCall.UpdateSettings(SettingsCodec.update(settings, verified)));
+      former.submit(new ContractCall.TransferOwnership(account(adminKey)));
+      next.submit(new ContractCall.AcceptOwnership());
+    }
+  }
+}

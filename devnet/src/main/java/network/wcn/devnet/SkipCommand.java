@@ -1,0 +1,42 @@
+package network.wcn.devnet;
+
+import java.time.Duration;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.cli.contract.DurationText;
+import network.wcn.domain.incentive.UtcTime;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn devnet skip}: lets time pass on the chain of a devnet with rewards. */
+@Command(name = "skip", description = "Moves the chain's time ahead, past a vote or a deadline.")
+final class SkipCommand implements Runnable {
+  private static final Duration MAX = Duration.ofDays(3_650);
+
+  @Mixin private DevnetCommand.Place place = new DevnetCommand.Place();
+
+  @Parameters(
+      paramLabel = "TIME",
+      converter = DurationText.Period.class,
+      description = "Like 90m or 2d.")
+  private Duration period = Duration.ZERO;
+
+  @Override
+  public void run() {
+    if (period.isZero() || period.compareTo(MAX) > 0) {
+      throw place.wrongUsage("TIME is 1s to 3650d");
+    }
+    Devnet devnet = place.devnet();
+    DevnetFile file = devnet.network().read();
+    if (file.findIncentives().isEmpty() || !devnet.isRunning(ServerName.CHAIN)) {
+      throw new CommandException(
+          "this needs a running network that was started with --open or --incentives");
+    }
+    DevnetClock clock = new DevnetClock(file);
+    long time = clock.now() + period.toSeconds();
+    clock.moveTo(time);
+    place.answer(
+        "The chain's time is " + UtcTime.text(time) + ".", new JsonObject().put("time", time));
+  }
+}
