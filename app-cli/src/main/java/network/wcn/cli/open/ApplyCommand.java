@@ -83,7 +83,7 @@ public final class ApplyCommand implements Runnable {
       names = "--secret-key-file",
       required = true,
       paramLabel = "FILE",
-      description = "Holds the operator's network key: a node's SECRET_KEY, or a separate one.")
+      description = "Holds the operator's network key: best the nodes' SECRET_KEY.")
   private Path keyFile = Path.of("");
 
   @Override
@@ -139,7 +139,7 @@ public final class ApplyCommand implements Runnable {
                     key.sign(session.performance().digest(registration)),
                     account.signDigest(consent),
                     registration.deadline()));
-    requireNoObjection(roster, operator);
+    requireNoObjection(roster, operator, registration.key());
     requireNodes(roster);
     if (session.chain().balance(operator.id()).signum() == 0) {
       throw FeeCheck.tooLittleEther(
@@ -155,13 +155,13 @@ public final class ApplyCommand implements Runnable {
             .put("probation_end", probationEnd));
   }
 
-  private void requireNoObjection(Roster roster, NodeOperator operator) {
+  private void requireNoObjection(Roster roster, NodeOperator operator, NetworkKey key) {
     var data = new OnChainData(change.clusterKey().orElseThrow());
     Function<List<Standing>, List<ClusterOperator>> read =
         some -> some.stream().map(each -> data.operator(each.operator())).toList();
     Optional<String> objection =
         Probation.objection(
-            operator, read.apply(roster.members()), read.apply(roster.candidates()));
+            operator, key, read.apply(roster.members()), read.apply(roster.candidates()));
     if (objection.isPresent()) {
       throw new CommandException("no oracle would vouch for this operator: " + objection.get());
     }

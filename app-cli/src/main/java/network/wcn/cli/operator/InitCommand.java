@@ -104,7 +104,7 @@ final class InitCommand implements Runnable {
     files.put("keys/node", node.secretText() + "\n");
     files.put("keys/account", account + "\n");
     files.put("db.env", databaseSettings(database, node).secretText());
-    files.put("node.env", nodeSettings(database, node, operator.labels()).secretText());
+    files.put("node.env", nodeSettings(database, node, operator).secretText());
     files.put("node-1.env", new SettingsText().ports(FIRST_NODE).account(account).secretText());
     files.put("node-2.env", new SettingsText().ports(SECOND_NODE).secretText());
     files.put("onboarding.txt", text + "\n");
@@ -131,15 +131,17 @@ final class InitCommand implements Runnable {
         .put("DUMP_DIR", "/var/lib/wcn-db/backups");
   }
 
-  private SettingsText nodeSettings(SecretKey database, SecretKey node, Labels own) {
+  private SettingsText nodeSettings(SecretKey database, SecretKey node, NodeOperator own) {
     return SettingsText.node(node, address.toString(), database.peerId(), DATABASE)
         .network(
             contract, secret(clusterKey, "--encryption-key", KEY_VARIABLE, SettingType.CLUSTER_KEY))
         .put(
             PROVIDER_VARIABLE,
             secret(provider, "--rpc-provider-url", PROVIDER_VARIABLE, SettingType.PROVIDER_URL))
-        .put("REGION", own.region())
-        .put("ORGANIZATION", own.organization());
+        // Else another operator could claim a node by listing it first.
+        .put("OPERATOR_ADDRESS", own.id().toString())
+        .put("REGION", own.labels().region())
+        .put("ORGANIZATION", own.labels().organization());
   }
 
   private <T> T secret(

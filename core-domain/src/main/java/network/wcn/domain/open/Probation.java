@@ -42,18 +42,20 @@ public record Probation(int rounds, int reachable) {
   /**
    * Returns why nobody should call a candidate's nodes, or vouch for them.
    *
+   * @param ownKey its network key. A node with that key is the candidate's whoever lists it, so
+   *     that no member can keep candidates out by listing their nodes
    * @param members those of the network
    * @param earlier the candidates that applied before it
    */
   public static Optional<String> objection(
-      ClusterOperator candidate, List<ClusterOperator> members, List<ClusterOperator> earlier) {
+      ClusterOperator candidate, NetworkKey ownKey, List<ClusterOperator> members, List<ClusterOperator> earlier) {
     if (Set.copyOf(candidate.nodes()).size() < MIN_NODES) {
       return Optional.of("its data does not list two nodes");
     }
     Set<PeerId> taken =
         nodes(members, earlier).map(NodeEndpoint::peerId).collect(Collectors.toSet());
     for (NodeEndpoint node : candidate.nodes()) {
-      if (taken.contains(node.peerId())) {
+      if (taken.contains(node.peerId()) && !node.peerId().equals(PeerId.ofEd25519(ownKey.bytes()))) {
         return Optional.of("another operator lists the node " + node.peerId());
       }
       if (!isCallable(node.address(), members)) {

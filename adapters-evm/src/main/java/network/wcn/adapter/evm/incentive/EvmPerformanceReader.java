@@ -27,6 +27,10 @@ import network.wcn.port.incentive.PerformanceReader;
 /** Reads the registry, the performance manager and the rewards contract. */
 final class EvmPerformanceReader implements PerformanceReader {
   private static final int OPERATORS_PER_PAGE = 256;
+
+  /** Each reads the weights of all backers, and providers limit the gas of a call. */
+  private static final int BACKED_EPOCHS_PER_PAGE = 13;
+
   private static final String OPERATORS = "((address,uint256,uint256,address,uint256,bytes32)[])";
   private static final String CLAIMS =
       "((uint256,uint256,bool,uint256,uint16," + CallAbi.PARAMETERS + ")[])";
@@ -137,9 +141,11 @@ final class EvmPerformanceReader implements PerformanceReader {
   @Override
   public List<Claim> claims(OperatorId account, Epoch first, Epoch end) {
     List<Claim> claims = new ArrayList<>();
-    for (long number = first.number(); number < end.number(); number += Claim.MAX_EPOCHS_PER_CALL) {
+    boolean isOpen = contracts.addresses().containsKey(IncentiveContract.ADMISSION);
+    int page = isOpen ? BACKED_EPOCHS_PER_PAGE : Claim.MAX_EPOCHS_PER_CALL;
+    for (long number = first.number(); number < end.number(); number += page) {
       Epoch from = new Epoch(number);
-      long count = Math.min(Claim.MAX_EPOCHS_PER_CALL, end.number() - number);
+      long count = Math.min(page, end.number() - number);
       claims.addAll(
           rewards.read(
               CLAIMS,

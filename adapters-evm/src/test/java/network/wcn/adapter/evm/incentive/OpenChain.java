@@ -147,8 +147,9 @@ final class OpenChain implements AutoCloseable {
       chain.send(owner(party), application(party));
     }
     skip(RULES.probation());
+    Roster roster = network.roster();
     for (int party : parties) {
-      chain.send(ORACLE, new OpenCall.Vouch(operator(party), standing(party).id()));
+      chain.send(ORACLE, new OpenCall.Vouch(operator(party), roster.find(operator(party)).orElseThrow().id()));
     }
   }
 
@@ -171,6 +172,12 @@ final class OpenChain implements AutoCloseable {
     operators(view, view.migration().pulling()).stream()
         .filter(finishes)
         .forEach(operator -> assertThat(chain.attempt(operator, cluster, call)).isEmpty());
+  }
+
+  /** Clears the mask of those that copy in the cluster's storage, which spares 256 transactions. */
+  void finishAtOnce() {
+    // Before it lie the settings, 256 slots of two words, two fields, two keyspaces and one word.
+    chain.rpc("anvil_setStorageAt", cluster.toString(), "0x" + Integer.toHexString(2 + 512 + 2 + 4 + 1), "0x" + "0".repeat(64));
   }
 
   /** Takes the maintenance permit if it is free, or gives it back if this operator has it. */

@@ -153,6 +153,35 @@ class OpenNetworkContractsIT {
         .isEqualTo(Roster.MAX_DATA_BYTES);
   }
 
+  /** {@link IncentiveChain} fails a call that needs more gas than a transaction may have. */
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void everyStepFitsATransactionWithAFullQueueAndWithAFullCluster() {
+    var rules = new AdmissionRules(OpenChain.RULES.probation(), Duration.ofHours(1), 16, 0);
+    chain.send(open.timelock, new OpenCall.SetAdmissionRules(rules));
+    open.qualify(IntStream.range(FOUNDERS, SlotMask.SLOTS).toArray());
+    long most = 0;
+    for (int party = FOUNDERS; party < SlotMask.SLOTS; party++) {
+      open.skip(Duration.ofDays(1));
+      most = Math.max(most, gasOfAdvance());
+      if (party == SlotMask.SLOTS - 1) {
+        open.complete(operator(party)::equals);
+        open.skip(rules.deadline());
+      } else {
+        open.finishAtOnce();
+      }
+      most = Math.max(most, gasOfAdvance());
+    }
+
+    System.out.println("Most gas of a step: " + most);
+    assertThat(open.network.roster().members()).hasSize(SlotMask.SLOTS - 1);
+  }
+
+  private static long gasOfAdvance() {
+    assertThat(open.advance()).isEmpty();
+    return chain.lastGasUsed();
+  }
+
   @Test
   void dustCannotKeepARealBackerOutAndAClaimPaysAllOfThem() {
     chain.send(owner(0), new OpenCall.SetCommission(1_000));

@@ -65,13 +65,13 @@ final class Examiner {
   }
 
   /** Calls the nodes of all candidates once. */
-  void examine(Roster roster) {
+  void examine(Roster roster, OperatorRegistry registry) {
     Set<Long> present = roster.candidates().stream().map(Standing::id).collect(Collectors.toSet());
     probations.keySet().retainAll(present);
     vouched.retainAll(present);
     reported.retainAll(present);
     List<ClusterOperator> members = roster.members().stream().map(this::read).toList();
-    List<Standing> watched = watched(roster, members);
+    List<Standing> watched = watched(roster, registry, members);
     List<Boolean> answers =
         watched.stream()
             .gather(
@@ -90,11 +90,11 @@ final class Examiner {
     return data.operator(operator.operator());
   }
 
-  private List<Standing> watched(Roster roster, List<ClusterOperator> members) {
+  private List<Standing> watched(Roster roster, OperatorRegistry registry, List<ClusterOperator> members) {
     List<Standing> watched = new ArrayList<>();
     List<ClusterOperator> earlier = new ArrayList<>();
     for (Standing candidate : roster.candidates()) {
-      Optional<String> objection = Probation.objection(read(candidate), members, earlier);
+      Optional<String> objection = registry.withId(candidate.id()).map(own -> Probation.objection(read(candidate), own.key(), members, earlier)).orElse(Optional.of("it is not registered"));
       if (objection.isEmpty() && !vouched.contains(candidate.id())) {
         watched.add(candidate);
       } else if (objection.isPresent() && reported.add(candidate.id())) {

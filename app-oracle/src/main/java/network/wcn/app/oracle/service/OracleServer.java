@@ -201,7 +201,7 @@ public final class OracleServer {
         lifecycle,
         "examiner",
         () -> {
-          contracts.open().map(OpenNetworkReader::roster).ifPresent(examiner::examine);
+          contracts.open().map(OpenNetworkReader::roster).ifPresent(roster -> examiner.examine(roster, contracts.performance().orElseThrow().registry()));
           return untilNextUnit();
         });
   }

@@ -44,6 +44,7 @@ class ExaminerTest {
   private static final long PROBATION_END = APPLIED_AT + 60;
   private static final Standing CANDIDATE = standing(7, APPLIED_AT, node(70), node(71));
 
+  private Standing member = standing(1, 0, node(10), node(11));
   private final List<IncentiveCall> sent = new ArrayList<>();
   private final Set<NodeEndpoint> called = ConcurrentHashMap.newKeySet();
   private volatile Function<NodeEndpoint, Optional<OperatorId>> answers =
@@ -88,6 +89,12 @@ class ExaminerTest {
         List.of());
   }
 
+  /** Operator 7 has the key of node 70 as its network key, and so on. */
+  private static RegisteredOperator registered(int id) {
+    var key = new NetworkKey(node(10 * id).peerId().publicKey().orElseThrow());
+    return new RegisteredOperator(id, TestCluster.operator(id), TestCluster.operator(id), key, 0, 1, 0);
+  }
+
   private void rounds(int count, long now, Standing... candidates) {
     var roster =
         new Roster(
@@ -95,13 +102,15 @@ class ExaminerTest {
             TestCluster.view().contract(),
             RULES,
             new Progress(0, 0, 0, new Epoch(0), 0),
-            List.of(standing(1, 0, node(10), node(11))),
+            List.of(member),
             List.of(candidates),
             BigInteger.ONE,
             OracleQuorum.ONE,
             false);
+    var registry =
+        new OperatorRegistry(IntStream.range(1, 10).mapToObj(ExaminerTest::registered).toList(), Set.of());
     for (int i = 0; i < count; i++) {
-      examiner.examine(roster);
+      examiner.examine(roster, registry);
     }
   }
 
@@ -163,6 +172,15 @@ class ExaminerTest {
     Standing ofCandidate = standing(9, APPLIED_AT, node(70), node(71));
 
     rounds(5, PROBATION_END, CANDIDATE, ofMember, ofCandidate);
+
+    assertVouchedForTheCandidate();
+  }
+
+  @Test
+  void aMemberCannotKeepACandidateOutByListingTheNodeThatSignedItsApplication() {
+    member = standing(1, 0, node(10), node(11), node(70));
+
+    rounds(5, PROBATION_END, CANDIDATE);
 
     assertVouchedForTheCandidate();
   }
