@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
@@ -48,14 +49,18 @@ public record Probation(int rounds, int reachable) {
    * @param earlier the candidates that applied before it
    */
   public static Optional<String> objection(
-      ClusterOperator candidate, NetworkKey ownKey, List<ClusterOperator> members, List<ClusterOperator> earlier) {
+      ClusterOperator candidate,
+      NetworkKey ownKey,
+      List<ClusterOperator> members,
+      List<ClusterOperator> earlier) {
     if (Set.copyOf(candidate.nodes()).size() < MIN_NODES) {
       return Optional.of("its data does not list two nodes");
     }
     Set<PeerId> taken =
         nodes(members, earlier).map(NodeEndpoint::peerId).collect(Collectors.toSet());
     for (NodeEndpoint node : candidate.nodes()) {
-      if (taken.contains(node.peerId()) && !node.peerId().equals(PeerId.ofEd25519(ownKey.bytes()))) {
+      if (taken.contains(node.peerId())
+          && !node.peerId().equals(PeerId.ofEd25519(ownKey.bytes()))) {
         return Optional.of("another operator lists the node " + node.peerId());
       }
       if (!isCallable(node.address(), members)) {

@@ -36,6 +36,7 @@ import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
 import network.wcn.port.incentive.OpenNetworkReader;
 
@@ -149,7 +150,9 @@ final class OpenChain implements AutoCloseable {
     skip(RULES.probation());
     Roster roster = network.roster();
     for (int party : parties) {
-      chain.send(ORACLE, new OpenCall.Vouch(operator(party), roster.find(operator(party)).orElseThrow().id()));
+      chain.send(
+          ORACLE,
+          new OpenCall.Vouch(operator(party), roster.find(operator(party)).orElseThrow().id()));
     }
   }
 
@@ -177,7 +180,11 @@ final class OpenChain implements AutoCloseable {
   /** Clears the mask of those that copy in the cluster's storage, which spares 256 transactions. */
   void finishAtOnce() {
     // Before it lie the settings, 256 slots of two words, two fields, two keyspaces and one word.
-    chain.rpc("anvil_setStorageAt", cluster.toString(), "0x" + Integer.toHexString(2 + 512 + 2 + 4 + 1), "0x" + "0".repeat(64));
+    chain.rpc(
+        "anvil_setStorageAt",
+        cluster.toString(),
+        "0x" + Integer.toHexString(2 + 512 + 2 + 4 + 1),
+        "0x" + "0".repeat(64));
   }
 
   /** Takes the maintenance permit if it is free, or gives it back if this operator has it. */

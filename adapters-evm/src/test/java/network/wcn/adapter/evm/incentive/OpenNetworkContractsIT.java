@@ -2,6 +2,7 @@ package network.wcn.adapter.evm.incentive;
 
 import static network.wcn.adapter.evm.incentive.IncentiveChain.ADMIN;
 import static network.wcn.adapter.evm.incentive.IncentiveChain.ORACLE;
+import static network.wcn.adapter.evm.incentive.OpenChain.FOUNDERS;
 import static network.wcn.adapter.evm.incentive.OpenChain.GUARDIAN;
 import static network.wcn.adapter.evm.incentive.OpenChain.operator;
 import static network.wcn.adapter.evm.incentive.OpenChain.owner;
@@ -31,6 +32,7 @@ import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.open.Backing;
 import network.wcn.domain.open.Exit;
 import network.wcn.domain.open.Proposal;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The contracts of an open network: by seeded histories, and by examples of what those miss. */
 class OpenNetworkContractsIT {

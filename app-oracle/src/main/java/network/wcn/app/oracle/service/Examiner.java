@@ -14,6 +14,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.NodeEndpoint;
@@ -90,11 +91,16 @@ final class Examiner {
     return data.operator(operator.operator());
   }
 
-  private List<Standing> watched(Roster roster, OperatorRegistry registry, List<ClusterOperator> members) {
+  private List<Standing> watched(
+      Roster roster, OperatorRegistry registry, List<ClusterOperator> members) {
     List<Standing> watched = new ArrayList<>();
     List<ClusterOperator> earlier = new ArrayList<>();
     for (Standing candidate : roster.candidates()) {
-      Optional<String> objection = registry.withId(candidate.id()).map(own -> Probation.objection(read(candidate), own.key(), members, earlier)).orElse(Optional.of("it is not registered"));
+      Optional<String> objection =
+          registry
+              .withId(candidate.id())
+              .map(own -> Probation.objection(read(candidate), own.key(), members, earlier))
+              .orElse(Optional.of("it is not registered"));
       if (objection.isEmpty() && !vouched.contains(candidate.id())) {
         watched.add(candidate);
       } else if (objection.isPresent() && reported.add(candidate.id())) {

@@ -201,7 +201,11 @@ public final class OracleServer {
         lifecycle,
         "examiner",
         () -> {
-          contracts.open().map(OpenNetworkReader::roster).ifPresent(roster -> examiner.examine(roster, contracts.performance().orElseThrow().registry()));
+          contracts
+              .open()
+              .map(OpenNetworkReader::roster)
+              .ifPresent(roster ->
+                  examiner.examine(roster, contracts.performance().orElseThrow().registry()));
           return untilNextUnit();
         });
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
@@ -17,8 +18,11 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
@@ -92,7 +96,8 @@ class ExaminerTest {
   /** Operator 7 has the key of node 70 as its network key, and so on. */
   private static RegisteredOperator registered(int id) {
     var key = new NetworkKey(node(10 * id).peerId().publicKey().orElseThrow());
-    return new RegisteredOperator(id, TestCluster.operator(id), TestCluster.operator(id), key, 0, 1, 0);
+    return new RegisteredOperator(
+        id, TestCluster.operator(id), TestCluster.operator(id), key, 0, 1, 0);
   }
 
   private void rounds(int count, long now, Standing... candidates) {
@@ -108,7 +113,8 @@ class ExaminerTest {
             OracleQuorum.ONE,
             false);
     var registry =
-        new OperatorRegistry(IntStream.range(1, 10).mapToObj(ExaminerTest::registered).toList(), Set.of());
+        new OperatorRegistry(
+            IntStream.range(1, 10).mapToObj(ExaminerTest::registered).toList(), Set.of());
     for (int i = 0; i < count; i++) {
       examiner.examine(roster, registry);
     }
