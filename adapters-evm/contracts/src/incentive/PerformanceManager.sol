@@ -39,8 +39,7 @@ struct Report {
 /// A report waits a day before it pays, and a guardian may void it meanwhile. A voided epoch pays nothing until the
 /// oracle sends another revision, which it may do at any time, and which waits a day again.
 ///
-/// Failed audits lower the scores of a report, and the same day is the time to contest that. Other contracts may ask
-/// `isSuspended` and `isAttested`.
+/// Failed audits lower the scores of a report, and the same day is the time to contest that.
 contract PerformanceManager is Governed {
     using Checkpoints for Checkpoints.Trace208;
 
@@ -296,12 +295,6 @@ contract PerformanceManager is Governed {
 
     function requiredOracles() public view returns (uint8) {
         return oracleQuorum == 0 ? 1 : oracleQuorum;
-    }
-
-    /// Whether enough oracles have signed a statement, which is the EIP-712 hash of a struct. The caller has to see to
-    /// it that a statement cannot be used twice.
-    function isAttested(bytes32 statement, bytes[] calldata signatures) external view returns (bool) {
-        return _countOracles(statement, signatures, address(0)) >= requiredOracles();
     }
 
     function hashOf(Report calldata report) public pure returns (bytes32) {

@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
-import network.wcn.adapter.evm.EvmClusterContract;
 import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.adapter.evm.incentive.Governance;
-import network.wcn.adapter.evm.incentive.Handover;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
@@ -19,6 +17,7 @@ import network.wcn.cli.contract.FeeCheck;
 import network.wcn.cli.incentive.IncentiveOptions;
 import network.wcn.cli.incentive.IncentiveSession;
 import network.wcn.cli.incentive.Transactions;
+import network.wcn.cli.wiring.IncentiveAccess;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
@@ -126,7 +125,7 @@ public final class OpenCommand implements Runnable {
   }
 
   private List<IncentiveCall> remainingCalls(IncentiveSession session) {
-    return new Handover(session.chain(), session.contracts(), session.account())
+    return IncentiveAccess.handover(session.chain(), session.contracts(), session.account())
         .remainingCalls(guardian);
   }
 
@@ -149,7 +148,7 @@ public final class OpenCommand implements Runnable {
   }
 
   private static ContractView readyCluster(IncentiveSession session, OperatorId address) {
-    ContractView cluster = EvmClusterContract.viewAt(session.chain(), address);
+    ContractView cluster = IncentiveAccess.clusterView(session.chain(), address);
     List<String> obstacles = Opening.obstacles(cluster, session.performance().registry());
     if (!obstacles.isEmpty()) {
       throw new CommandException("the cluster cannot be opened: " + String.join("; ", obstacles));

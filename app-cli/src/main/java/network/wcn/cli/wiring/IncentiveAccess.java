@@ -1,8 +1,11 @@
 package network.wcn.cli.wiring;
 
+import network.wcn.adapter.evm.EvmClusterContract;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
+import network.wcn.adapter.evm.incentive.Handover;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.port.incentive.IncentiveContracts;
 
 /** Finds the contracts of stake and rewards on a chain. */
@@ -12,6 +15,16 @@ public final class IncentiveAccess {
   /** Returns all contracts, which that of performance rewards names. */
   public static IncentiveContracts ofRewards(EvmConnection chain, OperatorId rewards) {
     return EvmIncentiveContracts.ofRewards(chain, rewards);
+  }
+
+  /** Reads the view of the cluster that belongs to them. */
+  public static ContractView clusterView(EvmConnection chain, OperatorId cluster) {
+    return EvmClusterContract.viewAt(chain, cluster);
+  }
+
+  public static Handover handover(
+      EvmConnection chain, IncentiveContracts contracts, OperatorId owner) {
+    return new Handover(chain, contracts, owner);
   }
 
   /** Returns those of staking alone, which the distributor names. */

@@ -6,9 +6,9 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.OperatorAccount;
 import network.wcn.domain.incentive.OwnWord;
-import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.RegistryMessage;
 
 /** The hashes that the contracts compute too: of reports, and of what is signed for them. */
@@ -71,21 +71,17 @@ final class Digests {
 
   /** Returns what oracles sign for a revision of a report. */
   static Bytes of(AuditedReport report, long revision, long chainId, OperatorId manager) {
-    return ofStatement(
+    return typed(
+        "WCN Oracles",
+        chainId,
+        manager,
         Abi.keccak(
             Abi.encode(
                 "(bytes32,bytes32,bytes32,uint32)",
                 hash(REPORT),
                 of(report),
                 ofAccounts(report),
-                revision)),
-        chainId,
-        manager);
-  }
-
-  /** Returns what oracles sign for any statement, which is the hash of a typed struct. */
-  static Bytes ofStatement(Bytes statement, long chainId, OperatorId manager) {
-    return typed("WCN Oracles", chainId, manager, statement);
+                revision)));
   }
 
   static Bytes of(RegistryMessage message, long chainId, OperatorId registry) {

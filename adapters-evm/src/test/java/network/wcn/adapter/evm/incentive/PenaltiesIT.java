@@ -9,8 +9,6 @@ import com.esaulpaugh.headlong.abi.Tuple;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveError;
@@ -50,37 +48,6 @@ class PenaltiesIT {
             "NO_PENALTY",
             "NO_GROUND_FOR_SUSPENSION",
             "EPOCH_FINALIZED");
-  }
-
-  @Test
-  void anotherContractCanAskWhetherEnoughOraclesSignedItsStatement() {
-    chain.reset();
-    ChainSigner first = ChainSigner.of("01".repeat(32));
-    ChainSigner second = ChainSigner.of("02".repeat(32));
-    for (ChainSigner oracle : List.of(first, second)) {
-      chain.send(
-          ADMIN,
-          new IncentiveCall.SetRole(PERFORMANCE_MANAGER, Role.ORACLE, oracle.account(), true));
-    }
-    chain.send(ADMIN, new IncentiveCall.SetOracleQuorum(new OracleQuorum(2)));
-    Bytes statement = Abi.keccak(Bytes.utf8("a candidate was reachable"));
-
-    assertThat(isAttested(statement, first, second)).isTrue();
-    assertThat(isAttested(statement, first, first)).isFalse();
-    assertThat(isAttested(statement, first, IncentiveChain.ADMIN_KEY)).isFalse();
-  }
-
-  private static boolean isAttested(Bytes statement, ChainSigner... signers) {
-    Bytes digest =
-        Digests.ofStatement(
-            statement, chain.contracts.chainId(), chain.address(PERFORMANCE_MANAGER));
-    byte[][] signatures =
-        Stream.of(signers)
-            .map(signer -> signer.signDigest(digest).toArray())
-            .toArray(byte[][]::new);
-    return chain
-        .reader(PERFORMANCE_MANAGER)
-        .flag("isAttested(bytes32,bytes[])", statement, signatures);
   }
 
   @Test
