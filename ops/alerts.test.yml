@@ -258,3 +258,36 @@ tests:
           - exp_labels: {instance: m, server: voter}
             exp_annotations:
               summary: "m has no majority behind it. While all voters say so, the view cannot change. See wcn voter doctor."
+
+  - name: one machine of a private network may fail, and two may not
+    interval: 1m
+    input_series:
+      - {series: 'up{job="wcn",instance="a"}', values: "1x90"}
+      - {series: 'wcn_ready{job="wcn",instance="a"}', values: "1x90"}
+      - {series: 'wcn_db_version{instance="a",server="db"}', values: "1x90"}
+      - {series: 'wcn_node_version{instance="a",server="node"}', values: "1x90"}
+      - {series: 'wcn_node_replicas{instance="a",server="node"}', values: "3x90"}
+      - {series: 'up{job="wcn",instance="b"}', values: "1x90"}
+      - {series: 'wcn_ready{job="wcn",instance="b"}', values: "1x9 0x80"}
+      - {series: 'wcn_db_version{instance="b",server="db"}', values: "1x90"}
+      - {series: 'wcn_node_version{instance="b",server="node"}', values: "1x90"}
+      - {series: 'wcn_node_replicas{instance="b",server="node"}', values: "3x90"}
+      - {series: 'up{job="wcn",instance="c"}', values: "1x59 0x30"}
+      - {series: 'wcn_ready{job="wcn",instance="c"}', values: "1x59 stale"}
+      - {series: 'wcn_db_version{instance="c",server="db"}', values: "1x59 stale"}
+      - {series: 'wcn_node_version{instance="c",server="node"}', values: "1x59 stale"}
+      - {series: 'wcn_node_replicas{instance="c",server="node"}', values: "3x59 stale"}
+    alert_rule_test:
+      - {alertname: WcnOperatorDown, eval_time: 50m}
+      - {alertname: WcnTooManyMachinesDown, eval_time: 50m}
+      - alertname: WcnServerNotReady
+        eval_time: 50m
+        exp_alerts:
+          - exp_labels: {job: wcn, instance: b}
+            exp_annotations:
+              summary: b is not ready. Its /health/ready and log say why.
+      - alertname: WcnTooManyMachinesDown
+        eval_time: 62m
+        exp_alerts:
+          - exp_annotations:
+              summary: 2 of the machines are not ready, so some or all records have no quorum. See wcn network status.

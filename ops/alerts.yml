@@ -1,5 +1,5 @@
-# Prometheus rules for one operator: scrape the metrics ports of its database and nodes with the label
-# job="wcn". Alertmanager sends the alerts to mail, chat or a webhook.
+# Prometheus rules for one operator, or for all machines of a private network: scrape the metrics ports of
+# the servers with the label job="wcn". Alertmanager sends the alerts to mail, chat or a webhook.
 groups:
   - name: wcn
     rules:
@@ -9,9 +9,11 @@ groups:
         expr: >
           count(last_over_time(wcn_raft_members[7d]))
           unless count(last_over_time(wcn_db_version[7d]) or last_over_time(wcn_node_version[7d]))
+      # Machines of wcn server have the label "server". Together they count as up while one of them is ready.
       - record: wcn:up
         expr: >
-          min(wcn_ready and on (instance) wcn_db_version) * max(wcn_ready and on (instance) wcn_node_version)
+          min(wcn_ready and on (instance) wcn_db_version{server=""}) * max(wcn_ready and on (instance) wcn_node_version{server=""})
+          or max(wcn_ready and on (instance) wcn_db_version{server="db"})
           or (vector(0) unless wcn:only_voters)
       - record: wcn:uptime:1h
         expr: avg_over_time(wcn:up[1h])
@@ -30,6 +32,13 @@ groups:
         for: 15m
         annotations:
           summary: "{{ $labels.instance }} is not ready. Its /health/ready and log say why."
+      - alert: WcnTooManyMachinesDown
+        expr: >
+          count((wcn_ready == 0 or up{job="wcn"} == 0) and on (instance) last_over_time(wcn_db_version{server="db"}[7d]))
+          > (max(wcn_node_replicas) or vector(0)) / 2
+        for: 2m
+        annotations:
+          summary: "{{ $value }} of the machines are not ready, so some or all records have no quorum. See wcn network status."
       - alert: WcnUptimeLow
         expr: wcn:uptime:1d < 0.99 unless wcn:only_voters
         for: 1h
