@@ -8,13 +8,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import network.wcn.app.base.input.FileReaders;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.ops.DumpName;
 import network.wcn.domain.ops.DumpProblem;
@@ -54,7 +54,7 @@ public final class DumpDirectory {
       Files.createDirectories(absolute);
       DumpDirectory dumps = new DumpDirectory(absolute);
       boolean _ = dumps.takesFiles();
-      if (Files.getPosixFilePermissions(absolute).contains(PosixFilePermission.OTHERS_READ)) {
+      if (FileReaders.areEveryone(absolute)) {
         log.atWarn()
             .addKeyValue("directory", absolute)
             .log("Everyone on this machine can read the dump directory");
