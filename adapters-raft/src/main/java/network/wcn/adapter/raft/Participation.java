@@ -72,6 +72,11 @@ final class Participation implements AutoCloseable {
     return isDiskStalled ? STALLED : standing;
   }
 
+  /** Returns whether this voter has yet to give its group the network of its genesis. */
+  boolean isFounding() {
+    return directory.candidacy().isPresent();
+  }
+
   /** A leader commits nothing that it has not stored itself, so another one has to take over. */
   void setDiskStalled(boolean isStalled) {
     isDiskStalled = isStalled;
@@ -135,7 +140,7 @@ final class Participation implements AutoCloseable {
 
   /** For a replica with a majority: gives the group its network if that is still to be done. */
   void finishFounding(Replica running) throws IOException {
-    Optional<FirstView> first = config.firstView().filter(_ -> directory.candidacy().isPresent());
+    Optional<FirstView> first = config.firstView().filter(_ -> isFounding());
     if (first.isPresent() && running.applied().state().isEmpty()) {
       long now = WallClock.system().unixSeconds();
       if (running.append(new LedgerStateMachine.Entry(now, first.get().foundingCommand(now)))

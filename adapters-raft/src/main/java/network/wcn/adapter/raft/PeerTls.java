@@ -28,6 +28,9 @@ final class PeerTls extends X509ExtendedTrustManager {
   /** Each socket has to be limited to it: a context of this version offers TLS 1.2 as well. */
   static final String PROTOCOL = "TLSv1.3";
 
+  /** A part of the message when the other side has a key that is not trusted. */
+  static final String UNKNOWN_KEY = "is not that of a known voter";
+
   private final Predicate<PeerId> isTrusted;
 
   PeerTls(Predicate<PeerId> isTrusted) {
@@ -71,7 +74,7 @@ final class PeerTls extends X509ExtendedTrustManager {
       throw new CertificateException(e.getMessage(), e);
     }
     if (!isTrusted.test(peer)) {
-      throw new CertificateException("the peer ID " + peer + " is not that of a known voter");
+      throw new CertificateException("the peer ID " + peer + " " + UNKNOWN_KEY);
     }
   }
 

@@ -48,7 +48,10 @@ public record VoterHealth(VoterAddress address, Optional<VoterStatus> status, St
       return Optional.empty();
     }
     if (status.isEmpty()) {
-      return Optional.of("no answer (" + failure + "); start it, or open its port");
+      return Optional.of(
+          failure.contains(PeerTls.UNKNOWN_KEY)
+              ? "a voter with another key answers there; start it with the settings that were made for it"
+              : "no answer (" + failure + "); start it, or open its port");
     }
     String reason = status.get().standing().reason();
     return Optional.of(

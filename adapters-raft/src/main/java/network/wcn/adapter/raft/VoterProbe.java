@@ -29,7 +29,10 @@ public final class VoterProbe {
             .<Callable<VoterStatus>>map(voter -> () -> VoterLink.statusOf(voter))
             .toList();
     // It is not closed, which would wait: the look-up of a name cannot be interrupted.
-    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    // Virtual threads that initialise the classes of TLS together can block all carriers for good.
+    ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().name("voter-probe").daemon().factory());
     try {
       List<Future<VoterStatus>> answers =
           threads.invokeAll(questions, timeout.toMillis(), TimeUnit.MILLISECONDS);

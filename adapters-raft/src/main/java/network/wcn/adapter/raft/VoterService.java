@@ -25,6 +25,7 @@ final class VoterService {
   private static final Duration LONG_POLL = Duration.ofSeconds(2);
 
   private static final Reply NO_MAJORITY = new Reply.Unavailable("it has no majority");
+  private static final Reply FOUNDING = new Reply.Unavailable("it is founding the network");
 
   /** Shorter than a client waits for the answer to its command. */
   private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(3);
@@ -64,11 +65,13 @@ final class VoterService {
     };
   }
 
-  private static Reply read(Replica log, Request.Read read) {
+  private Reply read(Replica log, Request.Read read) {
+    // Asked before the state is read: the founding ends after the network is there.
+    boolean isFounding = voter.isFounding();
     read.after().ifPresent(known -> awaitOtherVersion(log.applied(), known));
     LedgerStateMachine.Applied applied = log.applied();
     if (applied.state().isEmpty()) {
-      return new Reply.NoNetwork();
+      return isFounding ? FOUNDING : new Reply.NoNetwork();
     }
     GroupState state = applied.state().get();
     BigInteger after = read.after().orElse(state.version());

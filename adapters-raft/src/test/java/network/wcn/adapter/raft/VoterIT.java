@@ -57,6 +57,8 @@ class VoterIT {
       assertSays(
           "is not that of a known voter",
           assertThrows(ChainException.class, () -> VoterLink.statusOf(expected)));
+      String advice = VoterProbe.ask(List.of(expected)).getFirst().problem().orElseThrow();
+      assertTrue(advice.startsWith("a voter with another key"), advice);
     }
   }
 

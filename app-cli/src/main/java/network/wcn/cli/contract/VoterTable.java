@@ -117,13 +117,15 @@ public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) 
   /** Returns what to do, the most urgent first. */
   public List<String> advice() {
     List<String> advice = new ArrayList<>(hasMajority() ? List.of() : List.of(NO_MAJORITY));
-    for (VoterHealth voter : voters) {
-      voter
-          .problem()
-          .ifPresent(
-              problem -> advice.add("voter " + voter.address().hostAndPort() + ": " + problem));
-    }
+    voters.forEach(voter -> adviceFor(voter).ifPresent(advice::add));
     return advice;
+  }
+
+  /** Returns what to do about one voter, unless it is healthy. */
+  public static Optional<String> adviceFor(VoterHealth voter) {
+    return voter
+        .problem()
+        .map(problem -> "voter " + voter.address().hostAndPort() + ": " + problem);
   }
 
   /** Returns the table and the advice, after an empty line. */

@@ -1,0 +1,64 @@
+package network.wcn.adapter.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.membership.Ledger;
+import network.wcn.domain.membership.LedgerOutcome;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.tck.cluster.TestAccount;
+import network.wcn.tck.process.TestPorts;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.postcard.PostcardWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Takes the steps of a voter with a genesis one by one. */
+@Timeout(60)
+class FoundingAnswerIT {
+  @Test
+  void aVoterThatIsFoundingDoesNotSayThatThereIsNoNetwork(@TempDir Path home) throws IOException {
+    VoterConfig config = withGenesis(home);
+    RatisSetup setup = new RatisSetup(config, PeerTls.keyManager(config.key()), _ -> true);
+    Bytes read = PostcardWriter.encode(Request.Read.VERSION::write);
+    try (VoterDirectory directory = VoterDirectory.open(config);
+        Participation voter = new Participation(config, directory, setup)) {
+      VoterService service = new VoterService(config.founder(), voter, Metrics.none());
+      voter.tryToStart(List.of());
+      Replica replica = voter.replica().orElseThrow();
+      LocalVoters.await(replica::catchUp);
+
+      assertEquals(new Reply.Unavailable("it is founding the network"), service.answer(read));
+      LocalVoters.await(() -> finishesFounding(voter, replica));
+      assertInstanceOf(Reply.State.class, service.answer(read));
+    }
+  }
+
+  private static boolean finishesFounding(Participation voter, Replica replica) {
+    try {
+      voter.finishFounding(replica);
+      return true;
+    } catch (IOException _) {
+      return false; // A new leader takes no command at first.
+    }
+  }
+
+  private static VoterConfig withGenesis(Path home) {
+    SecretKey key = SecretKey.random();
+    Ledger first = ((LedgerOutcome.Changed) Ledger.initialize(SingleVoter.GENESIS)).next();
+    return new VoterConfig(
+        key,
+        home,
+        List.of(new VoterAddress(key.peerId(), "127.0.0.1", TestPorts.reserve(2))),
+        TestAccount.OWNER.id(),
+        Optional.of(InetAddress.getLoopbackAddress()),
+        Optional.of(new FirstView(new ViewBackup(SingleVoter.NETWORK, first.view()))));
+  }
+}
