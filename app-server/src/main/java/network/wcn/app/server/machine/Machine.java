@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.RaftClusterContract;
+import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -54,6 +55,7 @@ public final class Machine {
    * until {@code lifecycle} has ended.
    *
    * @throws StartException if a directory or a port cannot be used
+   * @throws ConfigurationException if the folder runs on another machine already
    */
   public void start(Lifecycle lifecycle, Readiness readiness) {
     createDataDirectory();
@@ -67,6 +69,7 @@ public final class Machine {
     lifecycle.onClose("node's transport", nodeAdapters.transports().get());
     ClusterContract contract = nodeAdapters.contracts().get();
     lifecycle.onClose("contract", contract);
+    TwinGuard.check(settings, nodeAdapters);
 
     voter.ifPresent(supervisor -> lifecycle.onClose("voter", supervisor));
     lifecycle.onClose("database", database.lifecycle::shutDown);
