@@ -3,50 +3,40 @@ package network.wcn.app.network;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
 import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Gatherers;
-import network.wcn.app.base.http.HttpPage;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What a machine says about itself on its HTTP port.
  *
  * @param ready its page {@code /health/ready}; missing if it does not answer
- * @param status its page {@code /status}
+ * @param status its page {@code /status}, likewise
  */
 record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-
   /** Asks all machines at once. */
   static List<MachineHealth> of(List<Machine> machines) {
-    return atOnce(machines, MachineHealth::of);
+    return of(machines, PageReader.DEFAULT);
+  }
+
+  static List<MachineHealth> of(List<Machine> machines, PageReader pages) {
+    List<CompletableFuture<MachineHealth>> answers =
+        machines.stream().map(machine -> ask(machine, pages)).toList();
+    return answers.stream().map(CompletableFuture::join).toList();
   }
 
   static MachineHealth of(Machine machine) {
-    JsonNode ready = page(machine, "/health/ready");
-    return new MachineHealth(
-        machine, ready, ready.isMissingNode() ? ready : page(machine, "/status"));
+    return of(List.of(machine)).getFirst();
   }
 
-  static <T> List<T> atOnce(List<Machine> machines, Function<Machine, T> question) {
-    return machines.stream()
-        .gather(Gatherers.mapConcurrent(Math.max(1, machines.size()), question))
-        .toList();
-  }
-
-  /** Returns a page of a machine, or a missing one if it does not answer with JSON. */
-  static JsonNode page(Machine machine, String path) {
-    try {
-      return MAPPER.readTree(HttpPage.get(machine.page(path)).body().toUtf8());
-    } catch (IOException _) {
-      return MissingNode.getInstance();
-    }
+  private static CompletableFuture<MachineHealth> ask(Machine machine, PageReader pages) {
+    CompletableFuture<JsonNode> ready = pages.read(machine, "/health/ready");
+    return ready.thenCombine(
+        pages.readAfter(ready, machine, "/status"),
+        (first, second) -> new MachineHealth(machine, first, second));
   }
 
   boolean answers() {
@@ -54,13 +44,20 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
   }
 
   /**
-   * Returns why the first of these machines does not serve all its data from a view of that
-   * version.
+   * Returns the problems of these machines; first of the silent ones, for which others may wait.
    */
-  static Optional<String> firstNotReady(List<Machine> machines, BigInteger version) {
-    return of(machines).stream()
-        .flatMap(health -> health.namedProblem().or(() -> health.lag(version)).stream())
-        .findFirst();
+  static List<String> problems(List<MachineHealth> machines) {
+    return machines.stream()
+        .sorted(Comparator.comparing(MachineHealth::answers))
+        .flatMap(health -> health.namedProblem().stream())
+        .toList();
+  }
+
+  /** Returns why one of these machines does not serve all its data from a view of that version. */
+  static Optional<String> firstNotReady(List<MachineHealth> machines, BigInteger version) {
+    return problems(machines).stream()
+        .findFirst()
+        .or(() -> machines.stream().flatMap(health -> health.lag(version).stream()).findFirst());
   }
 
   private Optional<String> lag(BigInteger version) {
@@ -86,6 +83,9 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
           "not ready: "
               + ready.path("reasons").valueStream().map(JsonNode::asText).collect(joining(", "))
               + lack);
+    }
+    if (status.isMissingNode()) {
+      return Optional.of("answers too slowly");
     }
     if (ready.has("contract") || !status.has("node")) {
       return Optional.of("not in the network");

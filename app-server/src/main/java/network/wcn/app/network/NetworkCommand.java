@@ -31,7 +31,7 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
   @Command(
       name = "status",
       description = {
-        "Shows all machines, and what needs attention.",
+        "Shows all machines, and what needs attention. It waits at most 20 s for their answers.",
         "Exit status 1 unless every machine and voter is ready."
       })
   int status(
@@ -42,7 +42,8 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
     if (isAwaited) {
       Waiting.until(options, () -> NetworkStatus.pending(plan));
     }
-    NetworkStatus status = options.during("Asking the machines", () -> NetworkStatus.ask(plan));
+    NetworkStatus status =
+        options.during("Asking the machines", () -> NetworkStatus.ask(plan, PageReader.DEFAULT));
     options.answer(String.join("\n", status.lines()), status.json());
     return status.isHealthy() ? ExitStatus.DONE : ExitStatus.FAILED;
   }

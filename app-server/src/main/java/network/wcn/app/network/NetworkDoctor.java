@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.cli.contract.VoterTable;
@@ -33,10 +34,14 @@ final class NetworkDoctor {
    * @param unixSeconds the time here when {@code toVoters} came
    */
   private record Report(Machine machine, JsonNode toNodes, JsonNode toVoters, long unixSeconds) {
-    static Report ask(Machine machine) {
-      JsonNode toNodes = MachineHealth.page(machine, "/status/paths");
-      JsonNode toVoters = MachineHealth.page(machine, "/status/voter-paths");
-      return new Report(machine, toNodes, toVoters, WallClock.system().unixSeconds());
+    static CompletableFuture<Report> ask(Machine machine) {
+      CompletableFuture<JsonNode> toNodes = PageReader.DEFAULT.read(machine, "/status/paths");
+      return PageReader.DEFAULT
+          .read(machine, "/status/voter-paths")
+          .thenCompose(toVoters -> {
+            long now = WallClock.system().unixSeconds();
+            return toNodes.thenApply(page -> new Report(machine, page, toVoters, now));
+          });
     }
 
     /** Returns whether the port is open; nothing if the machine has not tried it. */
@@ -61,9 +66,13 @@ final class NetworkDoctor {
     List<MachineHealth> machines = MachineHealth.of(plan.machines());
     machines.forEach(doctor::machine);
     doctor.voters();
-    List<Machine> answering =
-        machines.stream().filter(MachineHealth::answers).map(MachineHealth::machine).toList();
-    MachineHealth.atOnce(answering, Report::ask).forEach(doctor::report);
+    List<CompletableFuture<Report>> reports =
+        machines.stream()
+            .filter(MachineHealth::answers)
+            .map(MachineHealth::machine)
+            .map(Report::ask)
+            .toList();
+    reports.forEach(report -> doctor.report(report.join()));
     return doctor.checkup;
   }
 
@@ -81,11 +90,8 @@ final class NetworkDoctor {
     VoterTable voters = VoterTable.ask(plan.voters());
     voters.requireNetwork(plan.address());
     int count = voters.members().size();
-    checkup.require(
-        "voters",
-        voters.advice().isEmpty(),
-        count + " members",
-        String.join("; ", voters.advice()));
+    List<String> problems = new VoterProblems(plan, voters).list();
+    checkup.require("voters", problems.isEmpty(), count + " members", String.join("; ", problems));
     checkup.recommend(
         "number of voters",
         count % 2 == 1,

@@ -93,6 +93,14 @@ record NetworkPlan(
     return machines.stream().filter(Machine::isVoter).map(Machine::voter).toList();
   }
 
+  /** Returns the machines that shall vote, and are not among these {@code members}. */
+  List<Machine> votersOutside(List<VoterAddress> members) {
+    List<PeerId> peers = VoterAddress.peers(members);
+    return machines.stream()
+        .filter(machine -> machine.isVoter() && !peers.contains(machine.voter().peer()))
+        .toList();
+  }
+
   /** Returns the base port of a new machine unless the owner names one. */
   int usualBasePort() {
     return machines.stream().mapToInt(Machine::basePort).min().orElseThrow();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterStatus;
@@ -22,33 +23,42 @@ import network.wcn.cli.contract.VoterTable;
  */
 record NetworkStatus(
     NetworkPlan plan, List<MachineHealth> machines, VoterTable voters, JsonNode cluster) {
-  static NetworkStatus ask(NetworkPlan plan) {
-    List<MachineHealth> machines = MachineHealth.of(plan.machines());
+  /**
+   * Asks machines and voters. Takes at most twice the limit of {@code pages}, or two voters'
+   * probes.
+   */
+  static NetworkStatus ask(NetworkPlan plan, PageReader pages) {
+    CompletableFuture<VoterTable> askedVoters =
+        CompletableFuture.supplyAsync(() -> VoterTable.ask(plan.voters()), PageReader.THREADS);
+    List<MachineHealth> machines = MachineHealth.of(plan.machines(), pages);
     JsonNode cluster =
         machines.stream()
             .filter(health -> health.status().has("operator"))
             .findFirst()
-            .map(health -> MachineHealth.page(health.machine(), "/status/cluster"))
+            .map(health -> pages.read(health.machine(), "/status/cluster").join())
             .orElse(MissingNode.getInstance());
-    VoterTable voters = VoterTable.ask(plan.voters());
+    VoterTable voters = askedVoters.join();
     voters.requireNetwork(plan.address());
     return new NetworkStatus(plan, machines, voters, cluster);
   }
 
   /** Returns what keeps a machine or a voter from serving, the most urgent first. */
   private List<String> problems() {
-    List<String> problems = new ArrayList<>();
-    machines.forEach(health -> health.namedProblem().ifPresent(problems::add));
-    problems.addAll(voters.advice());
-    return problems;
+    VoterProblems ofVoters = new VoterProblems(plan, voters);
+    return ofVoters.lacksNetwork()
+        ? ofVoters.list()
+        : Stream.concat(MachineHealth.problems(machines).stream(), ofVoters.list().stream())
+            .toList();
   }
 
   /** Returns something to wait for until all machines and voters are ready, and up to date. */
   static Optional<String> pending(NetworkPlan plan) {
     VoterTable voters = VoterTable.ask(plan.voters());
+    voters.requireNetwork(plan.address());
     BigInteger version = voters.group().map(VoterStatus::version).orElse(BigInteger.ZERO);
-    return MachineHealth.firstNotReady(plan.machines(), version)
-        .or(() -> voters.advice().stream().findFirst());
+    List<MachineHealth> machines = MachineHealth.of(plan.machines());
+    return new NetworkStatus(plan, machines, voters, MissingNode.getInstance())
+        .problems().stream().findFirst().or(() -> MachineHealth.firstNotReady(machines, version));
   }
 
   boolean isHealthy() {

@@ -60,7 +60,7 @@ final class RemoveCommand implements Callable<Integer> {
     List<Machine> removed = plan.inStage(Stage.REMOVING);
     removed.forEach(network::remove);
     directory.save(plan.withFinished(Stage.REMOVING));
-    return "The network has %d machines, %d replicas and %d voters. Stop %s, and delete its folder there and in %s."
+    return "The network has %d machines, %d replicas and %d voters. Stop %s, and delete the files there and in %s."
         .formatted(
             plan.staying().size(),
             count,

@@ -32,7 +32,7 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
   /** Waits until these machines serve all their data, and know the present view. */
   void awaitReady(List<Machine> machines) {
     BigInteger version = network.view().version();
-    options.await(() -> MachineHealth.firstNotReady(machines, version));
+    options.await(() -> MachineHealth.firstNotReady(MachineHealth.of(machines), version));
   }
 
   /** Returns the change of the voters; its first step is made at once. */

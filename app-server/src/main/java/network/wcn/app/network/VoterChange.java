@@ -7,6 +7,7 @@ import java.util.Optional;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.cli.contract.VoterTable;
+import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.group.VoterRules;
 import network.wcn.domain.identity.PeerId;
 
@@ -34,10 +35,7 @@ final class VoterChange {
     }
     List<PeerId> members = VoterAddress.peers(table.members());
     List<PeerId> healthy = VoterHealth.healthy(table.voters());
-    List<Machine> missing =
-        plan.machines().stream()
-            .filter(machine -> machine.isVoter() && !members.contains(machine.voter().peer()))
-            .toList();
+    List<Machine> missing = plan.votersOutside(table.members());
     Optional<PeerId> leaving =
         members.stream()
             .filter(this::isSurplus)
@@ -71,8 +69,11 @@ final class VoterChange {
   }
 
   private String absence(Machine machine) {
-    return machine.host()
-        + " does not vote yet; if it was started without voter.env: "
-        + instructions.startVoter(machine);
+    VoterHealth voter = GroupAccess.health(List.of(machine.voter())).getFirst();
+    return voter.status().isPresent()
+        ? "the voter of " + machine.host() + " is joining the others"
+        : machine.host()
+            + " does not vote yet; if it was started without voter.env: "
+            + instructions.startVoter(machine);
   }
 }

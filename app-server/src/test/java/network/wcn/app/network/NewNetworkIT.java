@@ -1,13 +1,27 @@
 package network.wcn.app.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.environment.ConfigurationException;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.server.machine.MachineFolder;
+import network.wcn.app.server.machine.MachineSettings;
+import network.wcn.app.server.wiring.MachineComponent;
 import network.wcn.client.WcnClient;
+import network.wcn.port.time.Ticker;
+import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,18 +34,51 @@ import org.junit.jupiter.api.io.TempDir;
 class NewNetworkIT {
   @TempDir private static Path directory;
   private static LocalMachines machines;
+  private static String statusWithoutSecond;
 
   @BeforeAll
   @Timeout(300)
   static void start() {
-    machines = new LocalMachines(directory, 23_700);
-    machines.start(3, 1, 2);
+    machines = new LocalMachines(directory, TestPorts.reserve(TestPorts.MAX_COUNT));
+    machines.start(3, 1);
+    do {
+      CommandShell.pause(Duration.ofMillis(200));
+      statusWithoutSecond = machines.network("status").out();
+    } while (!statusWithoutSecond.contains("it waits for 127.0.0.2\n"));
+    machines.start(2);
     String _ = machines.network("status --wait").done();
   }
 
   @AfterAll
   static void stop() {
     machines.close();
+  }
+
+  @Test
+  void aNetworkThatWaitsForItsFoundingGetsNoAdviceToRestore() {
+    assertFalse(statusWithoutSecond.contains("restore"), statusWithoutSecond);
+  }
+
+  @Test
+  void aCopyOfTheFolderOfARunningMachineDoesNotStart(@TempDir Path copy) throws IOException {
+    for (String file : List.of("db.env", "node.env")) {
+      Files.copy(directory.resolve("127.0.0.1").resolve(file), copy.resolve(file));
+    }
+    MachineSettings settings =
+        MachineSettings.from(
+            new MachineFolder(
+                copy, Map.of("METRICS_SERVER_PORT", String.valueOf(TestPorts.reserve(1)))));
+    Readiness readiness = new Readiness();
+    Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
+
+    ConfigurationException refusal =
+        assertThrows(
+            ConfigurationException.class,
+            () -> MachineComponent.of(settings).machine().start(lifecycle, readiness));
+    lifecycle.shutDown();
+
+    assertEquals(
+        "is the folder of 127.0.0.1, which runs already", refusal.problems().getFirst().given());
   }
 
   @Test

@@ -1,0 +1,70 @@
+package network.wcn.app.network;
+
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterHealth;
+import network.wcn.adapter.raft.VoterStatus;
+import network.wcn.cli.contract.VoterTable;
+
+/** Says what keeps the voters from being those of a plan, and healthy. */
+record VoterProblems(NetworkPlan plan, VoterTable table) {
+  /** Returns whether no machine can be ready, because the voters have no network yet. */
+  boolean lacksNetwork() {
+    return isFounding() || awaitsImport();
+  }
+
+  private boolean isFounding() {
+    List<VoterStatus> answers =
+        table.voters().stream().flatMap(voter -> voter.status().stream()).toList();
+    return !table.hasMajority()
+        && !answers.isEmpty()
+        && answers.stream().allMatch(status -> status.candidacy().isPresent());
+  }
+
+  private boolean awaitsImport() {
+    return table
+        .group()
+        .filter(group -> group.network().isEmpty() && group.candidacy().isEmpty())
+        .isPresent();
+  }
+
+  /** Returns the problems, the most urgent first. */
+  List<String> list() {
+    if (isFounding()) {
+      return ofFounding();
+    }
+    if (awaitsImport()) {
+      return List.of(
+          "the voters have no network; run wcn admin import (docs/server.md, Restore the voters)");
+    }
+    return Stream.concat(table.advice().stream(), outside()).toList();
+  }
+
+  /** The advice to restore the voters would be wrong here. */
+  private List<String> ofFounding() {
+    List<VoterHealth> silent =
+        table.voters().stream().filter(voter -> voter.status().isEmpty()).toList();
+    if (silent.isEmpty()) {
+      return table.voters().stream()
+          .flatMap(voter -> VoterTable.adviceFor(voter).stream())
+          .toList();
+    }
+    List<VoterAddress> addresses = silent.stream().map(VoterHealth::address).toList();
+    List<Machine> awaited =
+        plan.machines().stream().filter(machine -> addresses.contains(machine.voter())).toList();
+    return Stream.concat(
+            Stream.of(
+                "the network is founded when all of its first voters run; it waits for "
+                    + NetworkPlan.hosts(awaited)),
+            silent.stream().flatMap(voter -> VoterTable.adviceFor(voter).stream()))
+        .toList();
+  }
+
+  private Stream<String> outside() {
+    return table.hasMajority()
+        ? plan.votersOutside(table.members()).stream()
+            .map(machine -> machine.host() + ": its voter is no member of the group yet")
+        : Stream.empty();
+  }
+}
