@@ -17,6 +17,10 @@ import network.wcn.wire.identity.SecretKey;
  */
 public final class SettingsText {
   private static final Pattern PLAIN = Pattern.compile("[\\w.,:/@+=-]+");
+
+  /** To the end of its line; it goes on inside quotes, and after a backslash. */
+  private static final String OLD_VALUE = "\\h*(\"[^\"=]*\"|'[^'=]*')?([^#\\n]*\\\\\\n)*.*\\n";
+
   private static final int SHUTDOWN_GRACE_SECONDS = 10;
 
   private final Map<String, String> values = new LinkedHashMap<>();
@@ -88,7 +92,8 @@ public final class SettingsText {
               ? ""
               : setting.getKey() + "=" + quoted(setting.getValue()) + "\n";
       Matcher old =
-          Pattern.compile("(?mi)^\\h*(export\\h+|-\\h+)?" + setting.getKey() + "\\h*[=:].*\\n")
+          Pattern.compile(
+                  "(?mi)^\\h*(export\\h+|-\\h+)?" + setting.getKey() + "\\h*[=:]" + OLD_VALUE)
               .matcher(text);
       text = old.find() ? old.replaceAll(Matcher.quoteReplacement(line)) : text + line;
     }
