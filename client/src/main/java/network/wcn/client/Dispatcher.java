@@ -1,21 +1,16 @@
 package network.wcn.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.client.OperationException.Kind;
 import network.wcn.domain.Bytes;
@@ -47,7 +42,6 @@ import network.wcn.wire.storage.StorageCodec;
  * see to that.
  */
 final class Dispatcher implements AutoCloseable {
-  private static final Logger LOG = System.getLogger(Dispatcher.class.getName());
   private static final long TIMER_STEP_NANOS = 20_000_000L;
 
   /** For one attempt: another namespace's token may displace its own before the node has it. */
@@ -59,6 +53,7 @@ final class Dispatcher implements AutoCloseable {
   private final Optional<DirectCalls> direct;
   private final WriteClock clock;
   private final Ticker ticker;
+  private final ClientListeners listeners;
   private final Object lock = new Object();
 
   @GuardedBy("lock")
@@ -66,8 +61,6 @@ final class Dispatcher implements AutoCloseable {
 
   private final Set<PendingOperation> inFlight = ConcurrentHashMap.newKeySet();
   private final AtomicInteger inFlightCount = new AtomicInteger();
-  private final List<ClientListener> listeners = new CopyOnWriteArrayList<>();
-  private final AtomicBoolean hasListenerThrown = new AtomicBoolean();
   private final LongAdder directCount = new LongAdder();
   private final LongAdder fallbackCount = new LongAdder();
   private final LongAdder coordinatorCount = new LongAdder();
@@ -89,6 +82,7 @@ final class Dispatcher implements AutoCloseable {
     this.direct = direct;
     this.clock = clock;
     this.ticker = ticker;
+    this.listeners = new ClientListeners(ticker);
     this.timer = Thread.ofPlatform().name("wcn-client-timer").daemon().unstarted(this::runTimer);
   }
 
@@ -104,8 +98,8 @@ final class Dispatcher implements AutoCloseable {
     nodes = nodesByOperator.stream().flatMap(List::stream).toList();
   }
 
-  void addListener(ClientListener listener) {
-    listeners.add(listener);
+  ClientListeners listeners() {
+    return listeners;
   }
 
   int inFlightCount() {
@@ -144,7 +138,7 @@ final class Dispatcher implements AutoCloseable {
 
   /** Begins {@code operation}; the future fails with {@link OperationException}. */
   CompletableFuture<Answer> submit(Operation operation, Optional<SecretKey> namespaceKey) {
-    return observed(operation, () -> begin(operation, namespaceKey));
+    return listeners.observed(operation, () -> begin(operation, namespaceKey));
   }
 
   /**
@@ -155,36 +149,6 @@ final class Dispatcher implements AutoCloseable {
   OperationRunner runnerOf(Optional<SecretKey> namespaceKey) {
     return new OperationRunner(
         operation -> submit(operation, namespaceKey), settings.maxConcurrentOperations());
-  }
-
-  /** Calls {@code begin}, and reports the end of {@code operation} to the listeners. */
-  CompletableFuture<Answer> observed(
-      Operation operation, Supplier<CompletableFuture<Answer>> begin) {
-    if (listeners.isEmpty()) {
-      return begin.get();
-    }
-    long startNanos = ticker.nanos();
-    return begin
-        .get()
-        .whenComplete((_, error) -> {
-          Duration took = Duration.ofNanos(ticker.nanos() - startNanos);
-          Optional<Kind> failure =
-              error instanceof OperationException e ? Optional.of(e.kind()) : Optional.empty();
-          notifyListeners(listener -> listener.completed(operation, took, failure));
-        });
-  }
-
-  private void notifyListeners(Consumer<ClientListener> event) {
-    for (ClientListener listener : listeners) {
-      try {
-        event.accept(listener);
-      } catch (RuntimeException e) {
-        if (!hasListenerThrown.getAndSet(true)) {
-          LOG.log(
-              Level.WARNING, "Recording a client's metrics failed; this is logged only once.", e);
-        }
-      }
-    }
   }
 
   private CompletableFuture<Answer> begin(Operation operation, Optional<SecretKey> namespaceKey) {
@@ -219,8 +183,8 @@ final class Dispatcher implements AutoCloseable {
     Operation operation = pending.operation();
     ClientCall<ClientNode> call = pending.call();
     Optional<DirectCalls.Running> own =
-        direct.flatMap(
-            calls -> calls.plan(operation, new Deadline(call.deadlineNanos()), this::attempted));
+        direct.flatMap(calls ->
+            calls.plan(operation, new Deadline(call.deadlineNanos()), listeners::attempted));
     if (own.isEmpty()) {
       coordinatorCount.increment();
       feed(pending, () -> call.start(operation, now));
@@ -235,11 +199,6 @@ final class Dispatcher implements AutoCloseable {
     boolean isAnswer = response instanceof StorageResponse.Succeeded && !call.isSettled();
     (isAnswer ? directCount : fallbackCount).increment();
     return call.directEnded(response, ticker.nanos());
-  }
-
-  void attempted(
-      ClientNode node, Operation operation, Duration took, Optional<AttemptFailure> failure) {
-    notifyListeners(listener -> listener.attempted(node, operation, took, failure));
   }
 
   static AttemptFailure failureOf(LinkException fault) {
@@ -409,7 +368,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void report(long now, Optional<AttemptFailure> failure) {
-      attempted(node, pending.operation(), Duration.ofNanos(now - sentNanos), failure);
+      listeners.attempted(node, pending.operation(), Duration.ofNanos(now - sentNanos), failure);
     }
   }
 }

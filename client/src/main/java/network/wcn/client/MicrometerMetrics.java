@@ -70,7 +70,7 @@ public final class MicrometerMetrics implements MeterBinder {
         .description("Direct calls that were sent through another operator's node")
         .tags(tags)
         .register(registry);
-    client.dispatcher().addListener(new Timers(registry, tags));
+    client.dispatcher().listeners().add(new Timers(registry, tags));
   }
 
   private void countRoute(

@@ -80,7 +80,7 @@ final class VerifiedCalls implements AutoCloseable {
   /** Returns what carries out the operations in the namespace of {@code owner}. */
   OperationRunner runnerOf(NamespaceOwner owner) {
     return new OperationRunner(
-        operation -> dispatcher.observed(operation, () -> begin(operation, owner)),
+        operation -> dispatcher.listeners().observed(operation, () -> begin(operation, owner)),
         settings.maxConcurrentOperations());
   }
 
@@ -224,7 +224,7 @@ final class VerifiedCalls implements AutoCloseable {
                   slot,
                   request,
                   deadline,
-                  dispatcher::attempted,
+                  dispatcher.listeners()::attempted,
                   reply -> feedFromCallback(running -> running.onReply(call, reply)));
           case CoordinatorEffect.WakeAfter(_, Duration delay) ->
               network.after(delay, () -> feedFromCallback(VerifiedCoordination::onWake));

@@ -62,7 +62,7 @@ public final class WcnClient implements AutoCloseable {
     this.direct = contractData.filter(_ -> settings.makesDirectCalls()).map(this::newDirectCalls);
     this.dispatcher = new Dispatcher(settings, links, privateNamespaces, direct, clock, ticker);
     this.observerQueue = settings.observer().map(ObserverQueue::new);
-    observerQueue.ifPresent(dispatcher::addListener);
+    observerQueue.ifPresent(dispatcher.listeners()::add);
     ViewPoll viewPoll = new ViewPoll(transport, settings.linkSettings(), ticker);
     this.verified = new VerifiedNamespaces(settings, clusterKey, viewPoll, dispatcher, wallClock);
     this.connector =
