@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,14 +39,10 @@ import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.stored.RowKey;
-import network.wcn.wire.stored.RowTable;
-import network.wcn.wire.stored.StoredKeyCodec;
 import org.jspecify.annotations.Nullable;
 import org.lmdbjava.CopyFlags;
-import org.lmdbjava.Cursor;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvInfo;
-import org.lmdbjava.GetOp;
 import org.lmdbjava.LmdbException;
 import org.lmdbjava.Txn;
 
@@ -196,36 +191,9 @@ public final class LmdbRecordStore implements CopyableStore {
     reading(
         "reading a map",
         seen -> {
-          try (Cursor<ByteBuffer> cursor = tables.table(RowTable.FIELDS).openCursor(seen)) {
-            visit(cursor, map, after, visitor);
-          }
+          new LmdbMapScan(tables).run(seen, map, after, visitor);
           return after;
         });
-  }
-
-  private void visit(
-      Cursor<ByteBuffer> cursor, MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
-    Bytes prefix = StoredKeyCodec.prefix(map);
-    byte[] start = after.map(map::field).map(StoredKeyCodec::encode).orElse(prefix).unsafeArray();
-    boolean more = cursor.get(tables.key(start), GetOp.MDB_SET_RANGE);
-    while (more) {
-      RowKey key = new RowKey(RowTable.FIELDS, LmdbExport.bytes(cursor.key()));
-      ByteBuffer value = cursor.val();
-      RecordHeader header = CheckedRow.header(key, value);
-      if (!Bytes.wrap(key.content()).startsWith(prefix)) {
-        return; // nor is it a field with a damaged key: its header would have shown that
-      }
-      boolean isCursor = after.isPresent() && Arrays.equals(key.content(), start);
-      more = (isCursor || show(key, header, value, prefix.size(), visitor)) && cursor.next();
-    }
-  }
-
-  private static boolean show(
-      RowKey key, RecordHeader header, ByteBuffer value, int prefixBytes, FieldVisitor visitor) {
-    Bytes field = StoredKeyCodec.fieldAfter(prefixBytes, Bytes.wrap(key.content()));
-    int size = CheckedRow.payloadSizeBytes(value);
-    ByteBuffer whole = value.duplicate().rewind();
-    return visitor.visit(field, header, size, () -> CheckedRow.decode(key, whole).payload());
   }
 
   @Override
@@ -266,32 +234,10 @@ public final class LmdbRecordStore implements CopyableStore {
   @Override
   public void forget(List<PositionRange> ranges) {
     for (PositionRange range : ranges) {
-      while (!changing("forgetting a range", () -> forget(range))) {
+      while (!changing("forgetting a range", () -> tables.remove(range, PURGED_AT_ONCE))) {
         // Others write between two runs.
       }
     }
-  }
-
-  /** Removes some rows of a range; returns whether none is left. */
-  private boolean forget(PositionRange range) {
-    byte[] first = StoredKeyCodec.lowerBound(range.first()).unsafeArray();
-    int removed = 0;
-    try (Txn<ByteBuffer> transaction = tables.env().txnWrite()) {
-      for (RowTable table : RowTable.values()) {
-        try (Cursor<ByteBuffer> cursor = tables.table(table).openCursor(transaction)) {
-          while (removed < PURGED_AT_ONCE
-              && cursor.get(tables.key(first), GetOp.MDB_SET_RANGE)
-              && range.contains(cursor.key().getLong(cursor.key().position()))) {
-            cursor.delete();
-            removed++;
-          }
-        }
-      }
-      if (removed > 0) {
-        transaction.commit();
-      }
-    }
-    return removed < PURGED_AT_ONCE;
   }
 
   /** Throws the fault of a damaged row after all others were checked. */

@@ -16,12 +16,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import network.wcn.domain.record.MergeBatch;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.port.storage.PositionRange;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
+import network.wcn.wire.stored.StoredKeyCodec;
+import org.lmdbjava.Cursor;
 import org.lmdbjava.Dbi;
 import org.lmdbjava.DbiFlags;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
+import org.lmdbjava.GetOp;
 import org.lmdbjava.LmdbNativeException;
 import org.lmdbjava.Txn;
 
@@ -206,6 +210,30 @@ final class LmdbTables implements AutoCloseable {
     ByteBuffer row =
         table(key.table()).reserve(transaction, key(key.content()), CheckedRow.sizeBytes(record));
     CheckedRow.put(row, key, record);
+  }
+
+  /**
+   * Removes at most {@code maxRows} of a range in one transaction; returns whether none is left.
+   */
+  boolean remove(PositionRange range, int maxRows) {
+    byte[] first = StoredKeyCodec.lowerBound(range.first()).unsafeArray();
+    int removed = 0;
+    try (Txn<ByteBuffer> transaction = env().txnWrite()) {
+      for (RowTable table : RowTable.values()) {
+        try (Cursor<ByteBuffer> cursor = table(table).openCursor(transaction)) {
+          while (removed < maxRows
+              && cursor.get(key(first), GetOp.MDB_SET_RANGE)
+              && range.contains(cursor.key().getLong(cursor.key().position()))) {
+            cursor.delete();
+            removed++;
+          }
+        }
+      }
+      if (removed > 0) {
+        transaction.commit();
+      }
+    }
+    return removed < maxRows;
   }
 
   /** Commits a row that comes and goes within one transaction; returns whether it was there. */

@@ -1,0 +1,56 @@
+package network.wcn.adapter.lmdb;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.wire.stored.RowKey;
+import network.wcn.wire.stored.RowTable;
+import network.wcn.wire.stored.StoredKeyCodec;
+import org.lmdbjava.Cursor;
+import org.lmdbjava.GetOp;
+import org.lmdbjava.Txn;
+
+/** Shows the fields of a map to a visitor, in their order. */
+final class LmdbMapScan {
+  private final LmdbTables tables;
+
+  LmdbMapScan(LmdbTables tables) {
+    this.tables = tables;
+  }
+
+  /** Goes on until the map ends, or the visitor wants no more. */
+  void run(Txn<ByteBuffer> seen, MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+    try (Cursor<ByteBuffer> cursor = tables.table(RowTable.FIELDS).openCursor(seen)) {
+      visit(cursor, map, after, visitor);
+    }
+  }
+
+  private void visit(
+      Cursor<ByteBuffer> cursor, MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+    Bytes prefix = StoredKeyCodec.prefix(map);
+    byte[] start = after.map(map::field).map(StoredKeyCodec::encode).orElse(prefix).unsafeArray();
+    boolean more = cursor.get(tables.key(start), GetOp.MDB_SET_RANGE);
+    while (more) {
+      RowKey key = new RowKey(RowTable.FIELDS, LmdbExport.bytes(cursor.key()));
+      ByteBuffer value = cursor.val();
+      RecordHeader header = CheckedRow.header(key, value);
+      if (!Bytes.wrap(key.content()).startsWith(prefix)) {
+        return; // nor is it a field with a damaged key: its header would have shown that
+      }
+      boolean isCursor = after.isPresent() && Arrays.equals(key.content(), start);
+      more = (isCursor || show(key, header, value, prefix.size(), visitor)) && cursor.next();
+    }
+  }
+
+  private static boolean show(
+      RowKey key, RecordHeader header, ByteBuffer value, int prefixBytes, FieldVisitor visitor) {
+    Bytes field = StoredKeyCodec.fieldAfter(prefixBytes, Bytes.wrap(key.content()));
+    int size = CheckedRow.payloadSizeBytes(value);
+    ByteBuffer whole = value.duplicate().rewind();
+    return visitor.visit(field, header, size, () -> CheckedRow.decode(key, whole).payload());
+  }
+}
