@@ -67,7 +67,7 @@ final class DelayRelay implements AutoCloseable {
    */
   record Way(Duration delay, BooleanSupplier isCut) {}
 
-  /** Starts a relay without routes. */
+  /** Starts without routes. */
   DelayRelay() throws IOException {
     receiver.start();
   }
@@ -113,7 +113,7 @@ final class DelayRelay implements AutoCloseable {
         key.channel().close();
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the relay cannot wait for packets", e);
+      throw new UncheckedIOException("the simulated WAN cannot wait for packets", e);
     }
   }
 

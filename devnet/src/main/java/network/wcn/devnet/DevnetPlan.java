@@ -65,7 +65,9 @@ record DevnetPlan(
     return 65_535 - firstServerOffset() - PORTS_PER_SERVER * operatorCount * (nodesPerOperator + 1);
   }
 
-  /** Returns where the operators' ports begin, from the base; the one before is the relay's. */
+  /**
+   * Returns where the operators' ports begin, from the base; {@link WanRelay} has the one before.
+   */
   private int firstServerOffset() {
     return Math.max(MIN_SERVER_OFFSET, PORTS_PER_SERVER * voterCount + 1);
   }

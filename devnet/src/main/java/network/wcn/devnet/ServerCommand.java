@@ -13,7 +13,7 @@ import network.wcn.adapter.evm.ChainSigner;
 final class ServerCommand {
   private static final int CHAIN_HEAP_MIB = 48;
 
-  /** Of heap, and of direct memory, for a voter and for the relay. */
+  /** Of heap, and of direct memory, for a voter and for {@link WanRelay}. */
   private static final int INFRASTRUCTURE_MIB = 128;
 
   /**
@@ -282,7 +282,7 @@ final class ServerCommand {
         .ifPresent(region -> {
           environment.put("REGION", region.toString());
           environment.put("ORGANIZATION", operator.name());
-          // The relay has the same ports at the address that is listed.
+          // WanRelay has the same ports at the address that is listed.
           environment.put("RPC_SERVER_BIND_ADDRESS", DevnetPlan.LOOPBACK);
         });
     if (number == 1) {

@@ -36,7 +36,7 @@ class DelayRelayTest {
     do {
       packet.setLength(100);
       socket.receive(packet);
-    } while (packet.getLength() == 1); // The relay asks whether the server listens.
+    } while (packet.getLength() == 1); // DelayRelay asks whether the server listens.
     assertEquals(
         expected, new String(packet.getData(), 0, packet.getLength(), StandardCharsets.UTF_8));
     return packet;

@@ -71,7 +71,7 @@ class DevnetPlanTest {
   }
 
   @Test
-  void fiveVotersAndTheRelayHavePortsOfTheirOwn() {
+  void fiveVotersAndTheWanHavePortsOfTheirOwn() {
     DevnetFile file = planned("--voters", "5", "--regions", "eu,us").draw();
 
     List<Integer> ports =
