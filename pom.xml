@@ -58,7 +58,10 @@
     <wcn.test.agent></wcn.test.agent>
     <!-- Most tests are over before the full compiler (4) pays. -->
     <wcn.test.compiler>1</wcn.test.compiler>
-    <!-- How many classes of integration tests run at once: in most modules, and in those whose tests mostly wait. -->
+    <wcn.it.compiler>${wcn.test.compiler}</wcn.it.compiler>
+    <!-- How many classes of unit tests run at once. -->
+    <wcn.test.forks>1</wcn.test.forks>
+    <!-- How many classes of integration tests run at once: in most modules, and in those that would leave a core idle. -->
     <wcn.it.forks>1</wcn.it.forks>
     <wcn.it.forks.waiting>2</wcn.it.forks.waiting>
 
@@ -637,7 +640,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${wcn.test.jvm} "-Djava.io.tmpdir=${wcn.test.tmpdir}" @{wcn.test.agent}</argLine>
-            <forkCount>1</forkCount>
+            <forkCount>${wcn.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
             <!-- So that -Dtest=X works with -am, whose other modules have no X. -->
@@ -656,7 +659,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${wcn.test.jvm} "-Djava.io.tmpdir=${wcn.test.tmpdir}" @{wcn.test.agent}</argLine>
+            <argLine>${wcn.test.jvm} -XX:TieredStopAtLevel=${wcn.it.compiler} "-Djava.io.tmpdir=${wcn.test.tmpdir}" @{wcn.test.agent}</argLine>
             <forkCount>${wcn.it.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>

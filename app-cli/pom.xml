@@ -15,8 +15,9 @@
   <description>The wcn command line.</description>
 
   <properties>
-    <!-- Keys out of passphrases take long. -->
+    <!-- Keys out of passphrases take long. Only unit tests have them. -->
     <wcn.test.compiler>4</wcn.test.compiler>
+    <wcn.it.compiler>1</wcn.it.compiler>
   </properties>
 
   <dependencies>

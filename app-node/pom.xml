@@ -16,6 +16,7 @@
 
   <properties>
     <wcn.test.jar.phase>package</wcn.test.jar.phase>
+    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
   </properties>
 
   <dependencies>

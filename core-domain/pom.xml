@@ -14,6 +14,11 @@
   <name>core-domain</name>
   <description>Values, rules and decisions of the network.</description>
 
+  <properties>
+    <!-- Every other module waits for this one. -->
+    <wcn.test.forks>2</wcn.test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.dynatrace.hash4j</groupId>

@@ -70,11 +70,11 @@ tests:
   - name: a missing backup is told after an hour, since a new database has none at first
     interval: 1m
     input_series:
-      - {series: 'wcn_db_backup_last_success_timestamp_seconds{instance="db"}', values: "0x9000"}
+      - {series: 'wcn_db_backup_last_success_timestamp_seconds{instance="db"}', values: "-172800x130"}
     alert_rule_test:
-      - {alertname: WcnBackupMissing, eval_time: 2d}
+      - {alertname: WcnBackupMissing, eval_time: 1h}
       - alertname: WcnBackupMissing
-        eval_time: 2d2h
+        eval_time: 2h
         exp_alerts:
           - exp_labels: {instance: db}
             exp_annotations:
@@ -92,7 +92,7 @@ tests:
     alert_rule_test:
       - {alertname: WcnReplicasNotCompared, eval_time: 21h}
       - alertname: WcnReplicasNotCompared
-        eval_time: 2d
+        eval_time: 23h
         exp_alerts:
           - exp_labels: {instance: stuck}
             exp_annotations:

@@ -17,6 +17,8 @@
   <properties>
     <!-- Runs take long. -->
     <wcn.test.compiler>4</wcn.test.compiler>
+    <!-- Each seeded bug loads all classes anew, and is over before the full compiler pays. -->
+    <wcn.it.compiler>1</wcn.it.compiler>
   </properties>
 
   <dependencies>

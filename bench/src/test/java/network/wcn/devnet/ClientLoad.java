@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.tck.process.TestTier;
 
 /**
  * Writes, deletes and reads all the time while a test changes a network, and remembers the first
@@ -22,10 +23,10 @@ import network.wcn.domain.operation.LiveRecord;
 final class ClientLoad implements AutoCloseable {
   static final Duration TTL = Duration.ofHours(1);
   private static final int CALLERS = 2;
-  private static final int KEYS_EACH = 49;
+  private static final int KEYS_EACH = TestTier.size(19, 49);
 
   /** All servers share this machine, and tests wait for them. */
-  private static final Duration PAUSE = Duration.ofMillis(30);
+  private static final Duration PAUSE = Duration.ofMillis(TestTier.size(90, 30));
 
   private final UUID id = UUID.randomUUID();
   private final List<Thread> threads;

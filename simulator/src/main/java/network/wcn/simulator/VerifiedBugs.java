@@ -9,7 +9,7 @@ final class VerifiedBugs {
           bug("threeAreAQuorumBesideALiar", 4, "ReplicaTally", "QUORUM = 4;", "QUORUM = 3;"),
           bug(
               "clientsCheckNoSignature",
-              0,
+              1,
               "NamespaceOwner",
               "shown.value(), signatures)",
               "shown.value(), (_, _, _) -> true)"),

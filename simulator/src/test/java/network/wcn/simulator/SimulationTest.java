@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs simulated networks with random faults, and checks that they keep their promises. */
 class SimulationTest {
-  private static final int SEEDS = Integer.getInteger("wcn.simulation.seeds", 1_000);
+  private static final int SEEDS =
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 200);
 
   @Test
   void everySeedKeepsAllPromises() {

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs simulated networks with a lying operator. */
 class VerifiedSimulationTest {
-  private static final int SEEDS = Integer.getInteger("wcn.simulation.seeds", 200);
+  private static final int SEEDS =
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 200 : 100);
 
   @Tag("lying-operator")
   @Test

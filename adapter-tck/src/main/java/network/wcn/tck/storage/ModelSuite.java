@@ -14,6 +14,7 @@ import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,9 +25,9 @@ import org.junit.jupiter.api.Test;
  * alone.
  */
 public abstract class ModelSuite extends StoreSuite {
-  private static final int SEEDS = 6;
+  private static final int SEEDS = TestTier.size(3, 6);
   private static final int STEPS = 150;
-  private static final int LARGEST_MULTISET = 4;
+  private static final int LARGEST_MULTISET = TestTier.size(3, 4);
 
   private static final int BATCH = 512;
 

@@ -25,6 +25,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.StoreException;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -282,7 +283,7 @@ final class DataFileCheckIT {
 
   @Test
   void aFlippedBitOfAMetaPageNeverChangesAnAnswer() throws IOException {
-    for (int transactions = 1; transactions <= 4; transactions++) {
+    for (int transactions = 1; transactions <= TestTier.size(2, 4); transactions++) {
       try (LmdbRecordStore store = open()) {
         write(store, 10, 100);
       }
@@ -290,7 +291,7 @@ final class DataFileCheckIT {
       tryAll(PAGE, PAGE + 160, 1);
     }
     report("meta pages");
-    assertTrue(refused > 400, "refused " + refused);
+    assertTrue(refused > TestTier.size(200, 400), "refused " + refused);
   }
 
   @Test

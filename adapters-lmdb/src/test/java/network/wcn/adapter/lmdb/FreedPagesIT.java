@@ -16,6 +16,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.storage.Merge;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FreedPagesIT {
   private static final long NOW = 1_770_000_000L;
   private static final int DAY = 86_400;
-  private static final int RECORDS = 50_000;
+  private static final int RECORDS = TestTier.size(10_000, 50_000);
   private static final int BATCH = 1_000;
   private static final int GENERATIONS = 6;
   private static final Namespace NAMESPACE = Namespace.fromBytes(Bytes.of(new byte[21]));
@@ -85,7 +86,7 @@ final class FreedPagesIT {
           GENERATIONS,
           store.forgotten(),
           last);
-      assertEquals((GENERATIONS - 1) * (RECORDS - RECORDS / 100), store.forgotten());
+      assertEquals((GENERATIONS - 1L) * (RECORDS - RECORDS / 100), store.forgotten());
       assertTrue(last < 1.6 * first, "from " + first + " to " + last + " bytes");
       for (int generation = 0; generation < GENERATIONS; generation++) {
         for (int i = 0; i < RECORDS; i += 100) {

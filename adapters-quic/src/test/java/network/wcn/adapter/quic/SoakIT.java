@@ -23,6 +23,7 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import network.wcn.tck.process.TestTier;
 import network.wcn.tck.rpc.RecordedOutcome;
 import network.wcn.tck.rpc.RpcFixture;
 import network.wcn.tck.rpc.TestService;
@@ -35,19 +36,18 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that many calls leave nothing behind: threads, open files and memory are back where they
  * began.
  *
- * <p>Each QUIC library has one round of it with itself. With {@code -Dwcn.long=true} every pair has
- * two minutes.
+ * <p>Each QUIC library has one small round of it with itself. With {@code -Dwcn.long=true} every
+ * pair has two minutes.
  */
 @ParameterizedClass
 @MethodSource("pairs")
 class SoakIT extends RpcFixture {
-  private static final boolean IS_LONG = Boolean.getBoolean("wcn.long");
-  private static final Duration TIME = Duration.ofMinutes(IS_LONG ? 2 : 0);
-  private static final int CALLS = 10_000;
+  private static final Duration TIME = Duration.ofMinutes(TestTier.size(0, 2));
+  private static final int CALLS = TestTier.size(4_000, 10_000);
   private static final int ABANDONED = 1_000;
-  private static final int CROWDS = 5;
+  private static final int CROWDS = TestTier.size(3, 5);
   private static final int CROWD = 100;
-  private static final int FRAMES = 64;
+  private static final int FRAMES = TestTier.size(24, 64);
   private static final Bytes FRAME = pattern(1 << 20);
 
   /** More than a new connection may send at once, so that it is closed in the middle. */
@@ -78,7 +78,7 @@ class SoakIT extends RpcFixture {
   }
 
   static List<StackPair> pairs() {
-    return IS_LONG
+    return TestTier.isLong()
         ? List.of(StackPair.values())
         : List.of(
             StackPair.NETTY_TO_NETTY, StackPair.NETTY_TO_NETTY_SHARED, StackPair.KWIK_TO_KWIK);

@@ -27,9 +27,11 @@ import network.wcn.domain.membership.Ledger;
 import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.port.cluster.ContractRefusedException;
 import network.wcn.tck.cluster.RecordedValues;
+import network.wcn.tck.process.TestTier;
 import network.wcn.wire.postcard.PostcardWriter;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -42,9 +44,16 @@ class RecordedTracesIT {
 
   private final Map<String, GroupState> groups = new HashMap<>();
 
+  /** By default the random traces only go through the state machine, in the other test. */
+  static List<String> tracesForAVoter() {
+    return TestTier.isLong()
+        ? List.of("steps.json", "random-1.json", "random-2.json")
+        : List.of("steps.json");
+  }
+
   /** Every call goes over TLS to a voter, and through its log on disk. */
   @ParameterizedTest
-  @ValueSource(strings = {"steps.json", "random-1.json", "random-2.json"})
+  @MethodSource("tracesForAVoter")
   void aRunningVoterAnswersAsTheContractDid(String file, @TempDir Path directory)
       throws IOException {
     Map<String, SingleVoter> voters = new HashMap<>();

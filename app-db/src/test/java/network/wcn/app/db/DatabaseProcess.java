@@ -20,6 +20,10 @@ public final class DatabaseProcess implements AutoCloseable {
   /** Starts a process with these variables and no others. */
   public DatabaseProcess(Map<String, String> variables) throws IOException {
     ProcessBuilder command = ChildProcess.java(Main.class);
+    // The full compiler, which this module's tests need for passphrases, slows a short run down.
+    command
+        .command()
+        .replaceAll(word -> word.replace("TieredStopAtLevel=4", "TieredStopAtLevel=1"));
     command.environment().clear();
     command.environment().putAll(variables);
     process = ChildProcess.start(command);

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import network.wcn.adapter.quic.QuicStack;
 import network.wcn.adapter.quic.udp.Route;
 import network.wcn.port.rpc.Priority;
+import network.wcn.tck.process.TestTier;
 import network.wcn.wire.handshake.IssuedCertificate;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,8 @@ import tech.kwik.core.common.EncryptionLevel;
  */
 class FrameFuzzIT {
   private static final long SEED = Long.getLong("wcn.seed", 20_260_211);
-  private static final int ROUNDS = Integer.getInteger("wcn.fuzz.rounds", 20_000);
+  private static final int ROUNDS =
+      Integer.getInteger("wcn.fuzz.rounds", TestTier.size(4_000, 20_000));
   private static final int MAX_PAYLOAD_BYTES = 60;
   private static final int FRAME_TYPES = 0x20;
   private static final IssuedCertificate CERTIFICATE = IssuedCertificate.issue(SecretKey.random());

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class HttpPortIT {
   /** More than the buffers of a socket hold. */
-  private static final String LARGE = "x".repeat(8 << 20);
+  private static final HttpReply LARGE = HttpReply.text(200, "x".repeat(8 << 20));
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
@@ -46,7 +46,7 @@ class HttpPortIT {
         () -> {
           throw new IllegalStateException("for this test");
         });
-    routes.put("/large", () -> HttpReply.text(200, LARGE));
+    routes.put("/large", () -> LARGE);
     http = HttpPort.open(0, routes, Set.of("/ping"));
   }
 

@@ -25,6 +25,7 @@ import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a database never votes without a write that it has acknowledged. */
 class LostFilesIT {
-  private static final boolean IS_LONG = Boolean.getBoolean("wcn.long");
+  private static final boolean IS_LONG = TestTier.isLong();
 
   /** Files that hold no record, and whose loss or age can hide none. */
   private static final String HARMLESS = "(db/)?(LOCK|LOG.*|OPTIONS.*|IDENTITY|lock.mdb|CLOCK)";
