@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.http.HttpReply;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.cluster.ChainException;
@@ -53,11 +54,17 @@ final class ReadinessProbe {
       return Anvil.hasContract(file.chain().port(), contract) ? READY : "it has no contract";
     }
     // The reference has no health check. It serves its metrics once it has started.
-    boolean hasCheck = reference.programOf(name) != Program.REFERENCE && !isStranger(name);
-    String path = hasCheck ? "/health/ready" : "/metrics";
+    String path = reference.programOf(name) == Program.REFERENCE ? "/metrics" : "/health/ready";
     return Devnet.page(file.find(name).server().metricsPort(), path)
-        .map(reply -> reply.isOk() ? READY : reply.status() + " " + reply.body().toUtf8().strip())
+        .map(reply -> state(name, reply))
         .orElse(SILENT);
+  }
+
+  private String state(ServerName name, HttpReply reply) {
+    String reasons = reply.body().toUtf8().strip();
+    return reply.isOk() || (!reasons.contains("starting") && isStranger(name))
+        ? READY
+        : reply.status() + " " + reasons;
   }
 
   /** A node that an open network does not list runs, but is not ready before it is admitted. */
