@@ -2,23 +2,24 @@ package network.wcn.cli.incentive;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.oracle.rewards.Payout;
 import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.port.incentive.OpenNetworkReader;
+import network.wcn.port.incentive.PerformanceReader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Option;
 /** {@code wcn operator claim}: collects the rewards of performance and of staking. */
 @Command(
     name = "claim",
-    description = "Collects all rewards that are due, for performance and for staking.")
+    description =
+        "Collects all rewards that are due, for performance, as a backer and for staking.")
 public final class ClaimCommand implements Runnable {
   /**
    * 52 weeks at WalletConnect's distributor take 3,000,000, and more on a chain with many stakers.
@@ -55,10 +57,22 @@ public final class ClaimCommand implements Runnable {
   }
 
   private void claimOne(IncentiveSession session, Epoch only) {
-    List<Claim> claims = session.performance().claims(session.account(), only, only.plus(1));
-    new Transactions(session, change)
-        .add(new IncentiveCall.ClaimMany(List.of(only)))
-        .send(text(session, claims), json(claims, BigInteger.ZERO));
+    OperatorId account = session.account();
+    PerformanceReader rewards = session.performance();
+    Optional<OpenNetworkReader> open = session.contracts().open();
+    Payout own = Payout.read(open, rewards.claims(account, only, only.plus(1)).getFirst());
+    Optional<Payout> backed =
+        open.flatMap(network -> Payout.asBacker(network, rewards, account, only));
+    long now = session.contracts().now();
+    List<Payout> due =
+        Stream.concat(Stream.of(own), backed.stream()).filter(each -> each.isDue(now)).toList();
+    // If none is due, the contract's refusal of the likelier one says why.
+    Payout likelier = backed.filter(_ -> own.claim().id() == 0).orElse(own);
+    var claims = new PerformanceClaims(account, due.isEmpty() ? List.of(likelier) : due);
+    Transactions transactions = new Transactions(session, change);
+    claims.calls().forEach(transactions::add);
+    transactions.send(
+        String.join("\n", claims.lines(rewards)), claims.json().put("staking_wei", "0"));
   }
 
   private void claimAll(IncentiveSession session) {
@@ -78,20 +92,27 @@ public final class ClaimCommand implements Runnable {
     if (claimsStaking) {
       lines.addAll(claimStaking(session, summary, transactions));
     }
-    List<Claim> due = payable(session, summary.due(), claimsStaking);
-    for (List<Claim> batch :
-        due.stream().gather(Gatherers.windowFixed(Claim.MAX_EPOCHS_PER_CALL)).toList()) {
-      transactions.add(call(batch));
-    }
-    if (!due.isEmpty()) {
-      lines.add(text(session, due));
-    }
+    List<Payout> payouts = new ArrayList<>(summary.payouts());
+    payouts.addAll(Payout.asBacker(session.contracts(), account, summary.now()));
+    payouts.sort(Comparator.comparingLong(payout -> payout.claim().epoch().number()));
+    List<Payout> due =
+        payouts.stream()
+            .filter(each -> each.isDue(summary.now()) && isWorthClaiming(each, account))
+            .toList();
+    var claims = new PerformanceClaims(account, payable(session, due, claimsStaking));
+    claims.calls().forEach(transactions::add);
+    session.contracts().performance().map(claims::lines).ifPresent(lines::addAll);
     if (lines.isEmpty()) {
-      throw nothingDue(summary);
+      throw nothingDue(summary, payouts);
     }
+    BigInteger staking = claimsStaking ? summary.stakingClaimable() : BigInteger.ZERO;
     transactions.send(
-        String.join("\n", lines),
-        json(due, claimsStaking ? summary.stakingClaimable() : BigInteger.ZERO));
+        String.join("\n", lines), claims.json().put("staking_wei", staking.toString()));
+  }
+
+  /** A backer that gets nothing should not pay the fee for the others. */
+  private static boolean isWorthClaiming(Payout payout, OperatorId account) {
+    return payout.claim().account().equals(account) || payout.partOf(account).signum() > 0;
   }
 
   /** Adds as many claims as it takes, and returns what to tell about them. */
@@ -121,12 +142,13 @@ public final class ClaimCommand implements Runnable {
    * Returns the oldest claims that the contract can pay. If that is none, the command fails with
    * the reason, unless it has staking rewards to collect.
    */
-  private List<Claim> payable(IncentiveSession session, List<Claim> due, boolean claimsStaking) {
+  private List<Payout> payable(IncentiveSession session, List<Payout> due, boolean claimsStaking) {
     if (due.isEmpty()) {
       return due;
     }
-    Optional<IncentiveRefusal> refusal =
-        session.contracts().refusal(session.account(), call(due.subList(0, 1)));
+    IncentiveCall first =
+        new PerformanceClaims(session.account(), due.subList(0, 1)).calls().getFirst();
+    Optional<IncentiveRefusal> refusal = session.contracts().refusal(session.account(), first);
     if (refusal.isPresent()) {
       if (!claimsStaking) {
         throw IncentiveSession.explain(refusal.get());
@@ -136,24 +158,20 @@ public final class ClaimCommand implements Runnable {
     }
     BigInteger funds = session.staking().balance(session.address(IncentiveContract.REWARDS));
     int count = due.size();
-    while (Claim.total(due.subList(0, count)).compareTo(funds) > 0) {
+    while (Payout.total(due.subList(0, count)).compareTo(funds) > 0) {
       count--;
     }
     if (count < due.size()) {
       change
           .output()
           .note(
-              RewardText.tokens(Claim.total(due.subList(count, due.size())))
+              RewardText.tokens(Payout.total(due.subList(count, due.size())))
                   + " for performance have to wait until the network's owner funds the contract.");
     }
     return due.subList(0, count);
   }
 
-  private static IncentiveCall call(List<Claim> claims) {
-    return new IncentiveCall.ClaimMany(claims.stream().map(Claim::epoch).toList());
-  }
-
-  private static CommandException nothingDue(RewardSummary summary) {
+  private static CommandException nothingDue(RewardSummary summary, List<Payout> payouts) {
     if (summary.stakingRefusal().isPresent() && summary.stakingClaimable().signum() > 0) {
       IncentiveRefusal refusal = summary.stakingRefusal().get();
       return new CommandException(
@@ -165,9 +183,9 @@ public final class ClaimCommand implements Runnable {
           null);
     }
     String cause =
-        summary.claims().reversed().stream()
+        payouts.reversed().stream()
             .findFirst()
-            .flatMap(claim -> claim.refusal(summary.now()))
+            .flatMap(payout -> payout.claim().refusal(summary.now()))
             .map(IncentiveRefusal::message)
             .orElse("no week that has ended holds unpaid rewards for " + summary.account());
     return new CommandException(
@@ -175,22 +193,5 @@ public final class ClaimCommand implements Runnable {
         IncentiveError.NOTHING_TO_CLAIM.solidityName(),
         "nothing to claim: " + cause,
         null);
-  }
-
-  private static String text(IncentiveSession session, List<Claim> claims) {
-    return "Claims "
-        + RewardText.tokens(Claim.total(claims))
-        + " for the performance in epoch "
-        + claims.stream().map(claim -> claim.epoch().toString()).collect(Collectors.joining(", "))
-        + ", to "
-        + session.performance().recipient(session.account())
-        + ".";
-  }
-
-  private static JsonObject json(List<Claim> claims, BigInteger staking) {
-    return new JsonObject()
-        .put("epochs", claims.stream().map(claim -> claim.epoch().number()).toList())
-        .put("performance_wei", Claim.total(claims).toString())
-        .put("staking_wei", staking.toString());
   }
 }

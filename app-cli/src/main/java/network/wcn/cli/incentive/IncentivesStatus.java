@@ -22,6 +22,9 @@ import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.StakingRewards;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.UtcTime;
+import network.wcn.domain.open.Backing;
+import network.wcn.domain.open.Standing;
+import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
@@ -215,6 +218,12 @@ final class IncentivesStatus {
   private void operators(IncentiveSession session, PerformanceReader performance, long now) {
     List<RegisteredOperator> operators = performance.registry().active();
     RewardParameters next = performance.parameters(Epoch.at(now).plus(1));
+    Optional<OpenNetworkReader> open = session.contracts().open();
+    List<OperatorId> candidates =
+        open.stream()
+            .flatMap(network -> network.roster().candidates().stream())
+            .map(Standing::address)
+            .toList();
     BigInteger weekly = next.maxReward().multiply(BigInteger.valueOf(operators.size()));
     lines.add("A week costs at most " + Tokens.rounded(weekly) + " WCT.");
     lines.add(
@@ -222,23 +231,36 @@ final class IncentivesStatus {
             + " operators are registered, with this stake weight at the next epoch's start:");
     List<JsonObject> rows = new ArrayList<>();
     for (RegisteredOperator operator : operators) {
-      BigInteger weight = session.staking().weightAt(operator.owner(), Epoch.at(now).end());
+      long start = Epoch.at(now).end();
+      Optional<Backing> backing = open.map(network -> network.backing(operator.owner(), start));
+      BigInteger weight =
+          backing
+              .map(Backing::weight)
+              .orElseGet(() -> session.staking().weightAt(operator.owner(), start));
+      boolean isCandidate = candidates.contains(operator.clusterAddress());
       lines.add(
           String.format(
               Locale.ROOT,
-              "  %3d  %s  owner %s  %14s%s",
+              "  %3d  %s  owner %s  %14s%s%s%s",
               operator.id(),
               operator.clusterAddress(),
               operator.owner(),
               Tokens.rounded(weight),
-              next.isEnoughStake(weight) ? "" : "  too little"));
+              backing
+                  .filter(each -> !each.backers().isEmpty())
+                  .map(each -> " (its own: " + Tokens.rounded(each.ownWeight()) + ")")
+                  .orElse(""),
+              next.isEnoughStake(weight) ? "" : "  too little",
+              isCandidate ? "  candidate, not paid" : ""));
       rows.add(
           new JsonObject()
               .put("id", operator.id())
               .put("cluster_address", operator.clusterAddress())
               .put("owner", operator.owner())
               .put("network_key", operator.key())
-              .put("next_weight_wei", weight.toString()));
+              .put("next_weight_wei", weight.toString())
+              .put("next_own_weight_wei", backing.map(each -> each.ownWeight().toString()))
+              .put("candidate", open.map(_ -> isCandidate)));
     }
     json.put("max_weekly_cost_wei", weekly.toString()).put("operators", rows);
   }

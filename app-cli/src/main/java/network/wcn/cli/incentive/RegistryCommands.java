@@ -7,7 +7,6 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.SecretFiles;
-import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.Bytes;
@@ -272,8 +271,9 @@ public final class RegistryCommands {
                             session.staking().lock(newOwner), session.staking().vesting(newOwner))
                         + ".\n"
                         + RewardText.outlook(
+                            session.contracts(),
+                            newOwner,
                             session.staking().lock(newOwner),
-                            RewardSummary.minStakeWeight(session.contracts(), running.plus(1)),
                             running),
                     new JsonObject().put("id", operator.id()).put("new_owner", newOwner));
           });

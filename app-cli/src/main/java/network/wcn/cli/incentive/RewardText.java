@@ -3,8 +3,11 @@ package network.wcn.cli.incentive;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import network.wcn.app.oracle.rewards.DelegationSummary;
 import network.wcn.app.oracle.rewards.RewardSummary;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveContract;
@@ -16,6 +19,7 @@ import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.UtcTime;
+import network.wcn.port.incentive.IncentiveContracts;
 
 /** Tells people about stake and rewards. */
 final class RewardText {
@@ -54,12 +58,33 @@ final class RewardText {
             : ", locked until " + UtcTime.text(lock.end()));
   }
 
-  /** Returns how long a lock is enough for performance rewards. */
-  static String outlook(StakeLock lock, BigInteger minimum, Epoch running) {
+  /** Returns how long an account would have enough weight for performance rewards with a lock. */
+  static String outlook(
+      IncentiveContracts contracts, OperatorId account, StakeLock lock, Epoch running) {
+    Optional<DelegationSummary> delegation =
+        contracts.open().map(open -> DelegationSummary.read(open, account, running.start()));
+    return outlook(
+        delegation.map(own -> own.nextLocks(contracts.staking(), lock)).orElse(List.of(lock)),
+        delegation,
+        RewardSummary.minStakeWeight(contracts, running.plus(1)),
+        running);
+  }
+
+  private static String outlook(
+      List<StakeLock> locks,
+      Optional<DelegationSummary> delegation,
+      BigInteger minimum,
+      Epoch running) {
+    boolean isDelegated =
+        delegation
+            .filter(own -> own.nextBacked().isPresent() || !own.next().backers().isEmpty())
+            .isPresent();
+    String weight = isDelegated ? "The weight that counts for this account" : "The weight";
     String limit = "the minimum of " + Tokens.rounded(minimum) + " for performance rewards";
-    return lock.firstEpochBelow(minimum, running.plus(1))
+    return StakeLock.firstEpochBelow(locks, minimum, running.plus(1))
         .map(epoch ->
-            "The weight is below "
+            weight
+                + " is below "
                 + limit
                 + " from epoch "
                 + epoch
@@ -67,11 +92,17 @@ final class RewardText {
                 + UtcTime.text(epoch.start())
                 + (epoch.equals(running.plus(1))
                     ? ", the next one)."
-                    : ", in " + (epoch.number() - running.number()) + " weeks)."))
-        .orElse("The weight stays at or above " + limit + ".");
+                    : ", in " + (epoch.number() - running.number()) + " weeks).")
+                + (delegation.isPresent()
+                    ? " An operator has to go as soon as it is, which can be up to a week earlier."
+                    : ""))
+        .orElse(weight + " stays at or above " + limit + ".");
   }
 
-  static String summary(RewardSummary summary) {
+  /**
+   * @param dueAsBacker the account's part of the rewards that are due to others
+   */
+  static String summary(RewardSummary summary, BigInteger dueAsBacker) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "Account "
@@ -100,17 +131,30 @@ final class RewardText {
     lines.add("");
     lines.add("Stake: " + lock(summary.lock(), summary.vesting()) + ".");
     lines.add("  Its weight is " + Tokens.rounded(summary.lock().weightAt(summary.now())) + ".");
-    lines.add("  " + outlook(summary.lock(), summary.minStakeWeight(), summary.epoch()));
+    summary
+        .delegation()
+        .ifPresent(own -> {
+          lines.add("  " + DelegationText.backs(own));
+          lines.add("  The weight that counts is " + DelegationText.weight(own.current()) + ".");
+        });
+    lines.add(
+        "  "
+            + outlook(
+                summary.nextLocks(),
+                summary.delegation(),
+                summary.minStakeWeight(),
+                summary.epoch()));
     lines.add("");
     lines.add(
         "To claim now, with wcn operator claim: "
-            + Tokens.rounded(Claim.total(summary.due()))
-            + " WCT for performance, "
+            + part(summary.ownClaimable(), Claim.total(summary.due()))
+            + " for performance, "
+            + (dueAsBacker.signum() > 0 ? Tokens.rounded(dueAsBacker) + " WCT as a backer, " : "")
             + Tokens.rounded(summary.stakingClaimable())
             + " WCT for staking.");
     summary.claims().reversed().stream()
         .limit(MAX_EPOCHS)
-        .map(claim -> "  " + claim(claim, summary.now()))
+        .map(claim -> "  " + claim(claim, summary))
         .forEach(lines::add);
     lines.addAll(PenaltyText.standing(summary));
     lines.addAll(summary.problems());
@@ -119,7 +163,9 @@ final class RewardText {
 
   private static List<String> week(RewardSummary summary, RunningEpoch week) {
     List<String> lines = new ArrayList<>();
-    if (!week.isRegistered()) {
+    if (week.isNewcomer()) {
+      lines.add("  It is not paid: the operator was no member under this account when it began.");
+    } else if (!week.isRegistered()) {
       lines.add("  It is not paid: the operator was registered after it began.");
     } else if (!week.hasEnoughStake()) {
       lines.add(
@@ -136,8 +182,10 @@ final class RewardText {
                     + Scores.percent(score)
                     + (week.isPaid()
                         ? ", which earns "
-                            + Tokens.rounded(week.parameters().reward(score))
-                            + " WCT if nothing more is missed."
+                            + part(
+                                summary.ownPartThisWeek(week.parameters().reward(score)),
+                                week.parameters().reward(score))
+                            + " if nothing more is missed."
                         : ".")));
     week.uptime().ifPresent(uptime -> lines.addAll(outages(uptime)));
     lines.addAll(PenaltyText.audits(week));
@@ -174,21 +222,28 @@ final class RewardText {
     return seconds / 60 + " min" + (seconds % 60 == 0 ? "" : " " + seconds % 60 + " s");
   }
 
-  private static String claim(Claim claim, long now) {
+  /** Returns a reward, and the owner's part of it if there are backers. */
+  private static String part(BigInteger own, BigInteger all) {
+    return Tokens.rounded(all)
+        + " WCT"
+        + (own.equals(all) ? "" : " (" + Tokens.rounded(own) + " for the owner)");
+  }
+
+  private static String claim(Claim claim, RewardSummary summary) {
     if (claim.claimableAt() == 0) {
       return "Epoch " + claim.epoch() + ": no report yet";
     }
     String state =
         claim.isPaid()
             ? "paid"
-            : claim.refusal(now).map(IncentiveRefusal::message).orElse("can be claimed");
+            : claim.refusal(summary.now()).map(IncentiveRefusal::message).orElse("can be claimed");
     return "Epoch "
         + claim.epoch()
         + ": score "
         + Scores.percent(claim.scoreBps())
         + ", "
-        + Tokens.rounded(claim.amount())
-        + " WCT, "
+        + part(summary.ownPart(claim).orElse(claim.amount()), claim.amount())
+        + ", "
         + state;
   }
 }

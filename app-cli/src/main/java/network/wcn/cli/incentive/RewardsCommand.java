@@ -1,5 +1,6 @@
 package network.wcn.cli.incentive;
 
+import java.math.BigInteger;
 import java.util.Optional;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.app.oracle.rewards.RewardSummary;
@@ -37,7 +38,17 @@ public final class RewardsCommand implements Runnable {
                       url -> new OracleClient(options.read(url, OracleClient.URL, "--oracle-url")));
           RewardSummary summary =
               RewardSummary.read(session.contracts(), session.accountToShow(), oracle);
-          options.output().answer(RewardText.summary(summary), summary.json());
+          BigInteger asBacker =
+              DelegationCommand.dueAsBacker(session, summary.account(), summary.now());
+          options
+              .output()
+              .answer(
+                  RewardText.summary(summary, asBacker),
+                  summary
+                      .json()
+                      .put(
+                          "claimable_as_backer_wei",
+                          summary.delegation().map(_ -> asBacker.toString())));
           if (oracle.isEmpty() && summary.week().isPresent()) {
             options
                 .output()

@@ -166,8 +166,7 @@ public final class StakeCommand extends CommandGroup {
             + Tokens.rounded(before.weightAt(now))
             + " -> "
             + Tokens.rounded(after.weightAt(now)),
-        RewardText.outlook(
-            after, RewardSummary.minStakeWeight(session.contracts(), running.plus(1)), running),
+        RewardText.outlook(session.contracts(), session.account(), after, running),
         "You cannot take the tokens back earlier.");
   }
 }

@@ -16,6 +16,7 @@ import network.wcn.cli.contract.NodePages;
 import network.wcn.cli.contract.SigningRole;
 import network.wcn.cli.incentive.ClaimCommand;
 import network.wcn.cli.incentive.ContestCommand;
+import network.wcn.cli.incentive.DelegationCommand;
 import network.wcn.cli.incentive.RecipientCommand;
 import network.wcn.cli.incentive.RegistryCommands;
 import network.wcn.cli.incentive.RewardsCommand;
@@ -72,6 +73,7 @@ public final class OperatorCommand extends ContractCommandGroup {
         AdvanceCommand.class,
         RewardsCommand.class,
         StakeCommand.class,
+        DelegationCommand.class,
         ClaimCommand.class,
         ContestCommand.class,
         RecipientCommand.class,

@@ -8,10 +8,12 @@ import network.wcn.domain.audit.AuditTally;
  * What an operator earns in an epoch that has not ended. Afterwards a {@link Claim} decides.
  *
  * @param parameters the epoch's
- * @param weightAtStart the stake weight of the operator's owner at the epoch's start
+ * @param weightAtStart the stake weight of the operator's owner and its backers at the epoch's
+ *     start
  * @param uptime empty if no oracle was asked, or none answered
  * @param audits as that oracle has counted them so far
  * @param penaltyRules the epoch's
+ * @param isNewcomer whether it was no member of its open network yet at the epoch's start
  */
 public record RunningEpoch(
     Epoch epoch,
@@ -21,7 +23,8 @@ public record RunningEpoch(
     Optional<OperatorUptime> uptime,
     AuditTally audits,
     PenaltyRules penaltyRules,
-    boolean isSuspended) {
+    boolean isSuspended,
+    boolean isNewcomer) {
 
   /** Returns the penalty that the audits so far would bring. */
   public Penalty penalty() {
@@ -39,7 +42,7 @@ public record RunningEpoch(
 
   /** Returns whether the operator's score will earn anything. */
   public boolean isPaid() {
-    return isRegistered() && hasEnoughStake();
+    return isRegistered() && !isNewcomer && hasEnoughStake();
   }
 
   /** Returns the score that the epoch gets if the operator stays up from now on. */

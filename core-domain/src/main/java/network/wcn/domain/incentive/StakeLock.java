@@ -72,11 +72,20 @@ public record StakeLock(BigInteger amount, long end, int permanentWeeks) {
    * empty if there is none.
    */
   public Optional<Epoch> firstEpochBelow(BigInteger minimum, Epoch from) {
+    return firstEpochBelow(List.of(this), minimum, from);
+  }
+
+  /** Returns the same for the weight of several locks together. */
+  public static Optional<Epoch> firstEpochBelow(
+      List<StakeLock> locks, BigInteger minimum, Epoch from) {
     for (Epoch epoch = from; ; epoch = epoch.plus(1)) {
-      if (weightAt(epoch.start()).compareTo(minimum) < 0) {
+      long start = epoch.start();
+      BigInteger weight =
+          locks.stream().map(lock -> lock.weightAt(start)).reduce(BigInteger.ZERO, BigInteger::add);
+      if (weight.compareTo(minimum) < 0) {
         return Optional.of(epoch);
       }
-      if (epoch.start() >= end) {
+      if (locks.stream().allMatch(lock -> start >= lock.end)) {
         return Optional.empty();
       }
     }

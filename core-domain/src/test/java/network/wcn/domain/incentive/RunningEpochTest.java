@@ -31,7 +31,15 @@ class RunningEpochTest {
             registeredAt,
             0);
     return new RunningEpoch(
-            EPOCH, operator, PARAMETERS, weight, uptime, AuditTally.NONE, PenaltyRules.OFF, false)
+            EPOCH,
+            operator,
+            PARAMETERS,
+            weight,
+            uptime,
+            AuditTally.NONE,
+            PenaltyRules.OFF,
+            false,
+            false)
         .reward();
   }
 

@@ -27,6 +27,7 @@ import network.wcn.domain.incentive.UnpaidWeeks;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PenaltyReader;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
@@ -34,12 +35,16 @@ import network.wcn.port.incentive.StakingReader;
 /**
  * Where one staking account stands at one moment.
  *
- * @param weightAtStart at the start of the running epoch, which decides whether it is paid
+ * @param weightAtStart at the start of the running epoch, which decides whether it is paid; with
+ *     that of backers, and without weight that was given away
+ * @param nextLocks those whose weight counts for the account from the next epoch on
+ * @param delegation empty unless the network is open
  * @param minStakeWeight that of the next epoch
  * @param vesting the part of the lock that stays in a vesting contract
  * @param unpaidWeeks at the distributor
  * @param stakingRefusal why the distributor pays nothing at present, such as a pause
  * @param claims of the epochs that have ended and in which the account owned an operator
+ * @param payouts of those claims that are unpaid or among the last eight
  * @param week empty if the account owns no registered operator
  * @param penalties of that operator, in the last four epochs
  * @param problems what could not be read or cannot be claimed, in plain words
@@ -49,18 +54,26 @@ public record RewardSummary(
     long now,
     StakeLock lock,
     BigInteger weightAtStart,
+    List<StakeLock> nextLocks,
+    Optional<DelegationSummary> delegation,
     BigInteger minStakeWeight,
     BigInteger vesting,
     UnpaidWeeks unpaidWeeks,
     Optional<IncentiveRefusal> stakingRefusal,
     List<Claim> claims,
+    List<Payout> payouts,
     Optional<RunningEpoch> week,
     List<Penalty> penalties,
     List<String> problems) {
   private static final int PENALTY_EPOCHS = 4;
 
+  /** Each takes a call, and nodes read the summary every few minutes. */
+  private static final int PAID_PAYOUTS = 8;
+
   public RewardSummary {
+    nextLocks = List.copyOf(nextLocks);
     claims = List.copyOf(claims);
+    payouts = List.copyOf(payouts);
     penalties = List.copyOf(penalties);
     problems = List.copyOf(problems);
   }
@@ -89,28 +102,39 @@ public record RewardSummary(
     if (performance.filter(reader -> reader.isPaused(IncentiveContract.REWARDS)).isPresent()) {
       problems.add("Performance rewards cannot be claimed: their contract is paused.");
     }
-    BigInteger weightAtStart = staking.weightAt(account, epoch.start());
+    Optional<OpenNetworkReader> open = contracts.open();
+    Optional<DelegationSummary> delegation =
+        open.map(network -> DelegationSummary.read(network, account, now));
+    BigInteger weightAtStart =
+        delegation
+            .map(own -> own.atStart().weight())
+            .orElseGet(() -> staking.weightAt(account, epoch.start()));
+    StakeLock lock = staking.lock(account);
+    List<Claim> claims =
+        performance.stream()
+            .flatMap(reader -> reader.claims(account, reader.firstEpoch(), epoch).stream())
+            .filter(claim -> claim.id() != 0)
+            .toList();
     return new RewardSummary(
         account,
         now,
-        staking.lock(account),
+        lock,
         weightAtStart,
+        delegation.map(own -> own.nextLocks(staking, lock)).orElse(List.of(lock)),
+        delegation,
         minStakeWeight(contracts, epoch.plus(1)),
         staking.vesting(account),
         staking.unpaidWeeks(account),
         stakingRefusal,
-        performance
-            .map(reader -> reader.claims(account, reader.firstEpoch(), epoch))
-            .orElse(List.of())
-            .stream()
-            .filter(claim -> claim.id() != 0)
-            .toList(),
+        claims,
+        payouts(open, claims),
         operator.map(own ->
             week(
                 performance.orElseThrow(),
                 own,
                 epoch,
                 weightAtStart,
+                open.isPresent() && isNewcomer(performance.orElseThrow(), account, epoch),
                 oracle.flatMap(client -> samples(client, epoch, problems)))),
         operator
             .map(own -> penalties(performance.orElseThrow(), own.id(), epoch))
@@ -118,11 +142,24 @@ public record RewardSummary(
         problems);
   }
 
+  private static List<Payout> payouts(Optional<OpenNetworkReader> open, List<Claim> claims) {
+    return IntStream.range(0, claims.size())
+        .filter(i -> !claims.get(i).isPaid() || i >= claims.size() - PAID_PAYOUTS)
+        .mapToObj(i -> Payout.read(open, claims.get(i)))
+        .toList();
+  }
+
+  /** The claim of an epoch names no operator that was a candidate at its start. */
+  private static boolean isNewcomer(PerformanceReader chain, OperatorId owner, Epoch epoch) {
+    return chain.claims(owner, epoch, epoch.plus(1)).getFirst().id() == 0;
+  }
+
   private static RunningEpoch week(
       PerformanceReader chain,
       RegisteredOperator operator,
       Epoch epoch,
       BigInteger weightAtStart,
+      boolean isNewcomer,
       Optional<EpochSamples> samples) {
     Optional<PenaltyReader> penalties = chain.penalties();
     return new RunningEpoch(
@@ -133,7 +170,8 @@ public record RewardSummary(
         samples.map(seen -> new OperatorUptime(epoch, operator.id(), List.of(seen))),
         samples.map(seen -> seen.auditsOf(operator.id())).orElse(AuditTally.NONE),
         penalties.map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF),
-        penalties.filter(reader -> reader.suspension(operator.id()).isSuspended()).isPresent());
+        penalties.filter(reader -> reader.suspension(operator.id()).isSuspended()).isPresent(),
+        isNewcomer);
   }
 
   private static List<Penalty> penalties(PerformanceReader chain, long id, Epoch running) {
@@ -185,10 +223,34 @@ public record RewardSummary(
   }
 
   /**
-   * Returns the first epoch to come that starts with too little stake, if the lock stays as it is.
+   * Returns the first epoch to come that starts with too little stake, if locks and backers stay as
+   * they are.
    */
   public Optional<Epoch> firstEpochBelowMinimum() {
-    return lock.firstEpochBelow(minStakeWeight, epoch().plus(1));
+    return StakeLock.firstEpochBelow(nextLocks, minStakeWeight, epoch().plus(1));
+  }
+
+  /** Returns the weight that counts for the account now. */
+  public BigInteger weight() {
+    return delegation.map(own -> own.current().weight()).orElseGet(() -> lock.weightAt(now));
+  }
+
+  /** Returns what backers leave to the account of a reward for the running epoch. */
+  public BigInteger ownPartThisWeek(BigInteger reward) {
+    return delegation.map(own -> own.atStart().ownersPart(reward)).orElse(reward);
+  }
+
+  /** Returns what they leave of a claim, if it is among the {@link #payouts}. */
+  public Optional<BigInteger> ownPart(Claim claim) {
+    return payouts.stream()
+        .filter(payout -> payout.claim().equals(claim))
+        .map(payout -> payout.partOf(account))
+        .findFirst();
+  }
+
+  /** Returns what they leave of the claims that are due. */
+  public BigInteger ownClaimable() {
+    return Payout.partOf(account, payouts.stream().filter(payout -> payout.isDue(now)).toList());
   }
 
   /** Returns all that the distributor owes, however many claims that takes. */
@@ -212,38 +274,7 @@ public record RewardSummary(
 
   /** Returns the summary for programs. Amounts are strings of wei, too large for JSON's numbers. */
   public JsonObject json() {
-    return new JsonObject()
-        .put("account", account)
-        .put("time", now)
-        .put("epoch", epoch().number())
-        .put("epoch_start", epoch().start())
-        .put("epoch_end", epoch().end())
-        .put(
-            "stake",
-            json(lock, vesting, now)
-                .put("reward_wei", unpaidWeeks.running(now).toString())
-                .put("weight_at_epoch_start_wei", weightAtStart.toString())
-                .put("min_weight_wei", minStakeWeight.toString())
-                .put("below_minimum_from_epoch", firstEpochBelowMinimum().map(Epoch::number))
-                .put("below_minimum_from", firstEpochBelowMinimum().map(Epoch::start)))
-        .put("operator", week.map(this::json))
-        .put(
-            "claimable",
-            new JsonObject()
-                .put("performance_wei", Claim.total(due()).toString())
-                .put("staking_wei", stakingClaimable().toString())
-                .put("staking_claims", unpaidWeeks.claims(now).size())
-                .put(
-                    "staking_refusal",
-                    stakingRefusal.map(refusal -> refusal.error().solidityName())))
-        .put("epochs", claims.stream().map(this::json).toList())
-        .put(
-            "penalties",
-            penalties.stream()
-                .map(penalty ->
-                    PenaltyJson.of(penalty).put("contestable_until", contestableUntil(penalty)))
-                .toList())
-        .put("problems", problems);
+    return new RewardJson(this).json();
   }
 
   /** Returns a lock for programs. */
@@ -255,51 +286,5 @@ public record RewardSummary(
         .put("end", lock.end())
         .put("permanent_weeks", lock.permanentWeeks())
         .put("weight_wei", lock.weightAt(now).toString());
-  }
-
-  private JsonObject json(RunningEpoch running) {
-    JsonObject json =
-        new JsonObject()
-            .put("id", running.operator().id())
-            .put("cluster_address", running.operator().clusterAddress())
-            .put("network_key", running.operator().key())
-            .put("paid_for_epoch", running.isPaid())
-            .put("max_reward_wei", running.parameters().maxReward().toString())
-            .put("reward_wei", running.reward().map(BigInteger::toString))
-            .put("score_bps", running.scoreBps())
-            .put("suspended", running.isSuspended())
-            .put("audits", PenaltyJson.of(running.audits()));
-    running
-        .uptime()
-        .ifPresent(uptime ->
-            json.put("seconds_missed", uptime.unitsDown() * Epoch.UNIT_SECONDS)
-                .put("seconds_observed", uptime.unitsObserved() * Epoch.UNIT_SECONDS)
-                .put(
-                    "outages",
-                    uptime.outages().stream()
-                        .map(outage ->
-                            new JsonObject().put("start", outage.start()).put("end", outage.end()))
-                        .toList())
-                .put(
-                    "hours",
-                    IntStream.range(0, Epoch.HOURS)
-                        .boxed()
-                        .flatMap(hour ->
-                            uptime.shareUp(hour).stream()
-                                .mapToObj(up -> new JsonObject().put("hour", hour).put("up", up)))
-                        .toList()));
-    return json;
-  }
-
-  private JsonObject json(Claim claim) {
-    return new JsonObject()
-        .put("epoch", claim.epoch().number())
-        .put("start", claim.epoch().start())
-        .put("claimable_at", Optional.of(claim.claimableAt()).filter(time -> time != 0))
-        .put("score_bps", claim.scoreBps())
-        .put("amount_wei", claim.amount().toString())
-        .put(
-            "state",
-            claim.refusal(now).map(refusal -> refusal.error().solidityName()).orElse("Claimable"));
   }
 }

@@ -1,0 +1,146 @@
+package network.wcn.cli.incentive;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.oracle.rewards.DelegationSummary;
+import network.wcn.app.oracle.rewards.OpenNetworkSummary;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.open.Backing;
+import network.wcn.domain.open.Exit;
+import network.wcn.domain.open.Roster;
+import network.wcn.domain.open.Standing;
+import network.wcn.port.incentive.OpenNetworkReader;
+
+/** What it means that a holder backs an owner from the next epoch on, or nobody. Read once. */
+final class BackingPreview {
+  private final OpenNetworkReader network;
+  private final Roster roster;
+  private final OperatorId holder;
+  private final Epoch from;
+  private final BigInteger weight;
+  private final RewardParameters parameters;
+  private final Optional<OperatorId> before;
+  private final List<String> lines = new ArrayList<>();
+  private final JsonObject json = new JsonObject();
+
+  /**
+   * @param owner the zero address for nobody
+   * @throws CommandException if the holder cannot back that owner
+   */
+  BackingPreview(IncentiveSession session, OperatorId owner) {
+    network = session.open();
+    roster = network.roster();
+    holder = session.account();
+    from = Epoch.at(roster.now()).plus(1);
+    weight = session.staking().weightAt(holder, from.start());
+    parameters = session.performance().parameters(from);
+    before = network.backed(holder, from);
+    json.put("from_epoch", from.number()).put("weight_wei", weight.toString());
+    if (owner.equals(before.orElse(OperatorId.ZERO))) {
+      return;
+    }
+    if (owner.isZero()) {
+      lines.add(
+          "Ends the backing of %s %s. Your parts of earlier epochs stay yours."
+              .formatted(name(before.orElseThrow()), DelegationText.from(from)));
+    } else {
+      describeBacking(owner);
+    }
+    ownedBy(before.orElse(holder)).ifPresent(this::describeLoss);
+  }
+
+  private void describeBacking(OperatorId owner) {
+    if (owner.equals(holder)) {
+      throw new CommandException(
+          "you cannot back yourself: your weight counts for you unless you back another."
+              + " wcn operator delegation end takes it back");
+    }
+    DelegationSummary backed = DelegationSummary.read(network, owner, roster.now());
+    Transactions.check(backed.next().refusal(owner, holder, weight));
+    List<Backing.Backer> backers = new ArrayList<>(backed.next().backers());
+    Optional<Backing.Backer> displaced = backed.next().toReplace();
+    displaced.ifPresent(backers::remove);
+    backers.add(new Backing.Backer(holder, weight));
+    Backing after = new Backing(backed.next().ownWeight(), backed.next().commissionBps(), backers);
+    boolean isEnough = parameters.isEnoughStake(after.weight());
+    BigInteger part = isEnough ? after.partOf(holder, parameters.maxReward()) : BigInteger.ZERO;
+    lines.add(
+        "Backs %s %s, with all your weight of %s."
+            .formatted(name(owner), DelegationText.from(from), Tokens.rounded(weight)));
+    lines.add("No tokens move. Your votes and staking rewards stay yours.");
+    lines.add("Its weight is then " + DelegationText.weight(after) + ".");
+    lines.add("Its commission is " + DelegationText.commission(backed) + ".");
+    lines.add(
+        isEnough
+            ? "Of a reward of %s WCT for the full score you would get %s WCT."
+                .formatted(Tokens.rounded(parameters.maxReward()), Tokens.rounded(part))
+            : "WARNING: That weight is below " + minimum() + ", and earns nothing.");
+    whyNothingIsEarned(owner).ifPresent(lines::add);
+    displaced.ifPresent(lightest ->
+        lines.add(
+            "You take the place of %s, the lightest of its %d backers."
+                .formatted(lightest.account(), Backing.MAX_BACKERS)));
+    json.put("owner", owner)
+        .put("full_score_part_wei", part.toString())
+        .put("displaces", displaced.map(Backing.Backer::account));
+  }
+
+  private Optional<String> whyNothingIsEarned(OperatorId owner) {
+    Optional<Standing> member = ownedBy(owner).filter(operator -> !operator.isCandidate());
+    return member.isEmpty()
+        ? Optional.of("It is no member: it earns only from the epoch after it has become one.")
+        : member
+            .map(operator -> OpenNetworkSummary.exit(roster, operator))
+            .filter(exit -> exit != Exit.NONE)
+            .map(exit -> "WARNING: It has to go, since " + exit.reason() + ".");
+  }
+
+  private void describeLoss(Standing loser) {
+    BigInteger left = network.backing(loser.owner(), from.start()).weight().subtract(weight);
+    String whose = loser.owner().equals(holder) ? "Your own operator " : "Operator ";
+    lines.add(
+        "%s%s loses your weight, and keeps %s."
+            .formatted(whose, loser.address(), Tokens.rounded(left)));
+    boolean isEnough = parameters.isEnoughStake(left);
+    if (!isEnough) {
+      lines.add("WARNING: That is below " + minimum() + ": it earns nothing, and has to go.");
+    }
+    json.put(
+        "loses_weight",
+        new JsonObject()
+            .put("operator", loser.address())
+            .put("weight_left_wei", left.toString())
+            .put("below_minimum", !isEnough));
+  }
+
+  private String minimum() {
+    return "the minimum of " + Tokens.rounded(parameters.minStakeWeight());
+  }
+
+  private Optional<Standing> ownedBy(OperatorId owner) {
+    return roster.everyone().stream().filter(each -> each.owner().equals(owner)).findFirst();
+  }
+
+  private String name(OperatorId owner) {
+    return owner + ownedBy(owner).map(own -> " (the owner of " + own.address() + ")").orElse("");
+  }
+
+  boolean isUnchanged() {
+    return lines.isEmpty();
+  }
+
+  String text() {
+    return String.join("\n", lines);
+  }
+
+  JsonObject json() {
+    return json;
+  }
+}
