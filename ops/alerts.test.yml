@@ -143,6 +143,28 @@ tests:
             exp_annotations:
               summary: The operator is suspended for failed audits, and earns nothing. Ask the network's owner.
 
+  - name: in an open network an operator is alerted when it has to go, and at each stage of a proposal
+    interval: 1m
+    input_series:
+      - {series: 'wcn_open_has_to_go{instance="node"}', values: "0 0 1"}
+      - {series: 'wcn_open_proposals{instance="node", state="active"}', values: "0 1 0"}
+      - {series: 'wcn_open_proposals{instance="node", state="queued"}', values: "0 0 1"}
+    alert_rule_test:
+      - {alertname: WcnOperatorHasToGo, eval_time: 1m}
+      - alertname: WcnOperatorHasToGo
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {instance: node}
+            exp_annotations:
+              summary: The operator has to leave the open network. wcn status says why, and whether it can still stay.
+      - {alertname: WcnProposalOpen, eval_time: 0m}
+      - alertname: WcnProposalOpen
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {instance: node, state: queued}
+            exp_annotations:
+              summary: A proposal is queued. See what it does with wcn governance list.
+
   - name: an election is no alert, a lost majority is
     interval: 1m
     input_series:

@@ -106,9 +106,17 @@ groups:
         annotations:
           summary: The operator is suspended for failed audits, and earns nothing. Ask the network's owner.
       - alert: WcnRewardsUnknown
-        expr: wcn_rewards_age_seconds > 86400
+        expr: wcn_rewards_age_seconds > 86400 or wcn_open_age_seconds > 86400
         annotations:
           summary: "{{ $labels.instance }} has not read its stake for a day, so it cannot warn. Its log says why."
+      - alert: WcnOperatorHasToGo
+        expr: wcn_open_has_to_go == 1
+        annotations:
+          summary: The operator has to leave the open network. wcn status says why, and whether it can still stay.
+      - alert: WcnProposalOpen
+        expr: wcn_open_proposals > 0
+        annotations:
+          summary: "A proposal is {{ $labels.state }}. See what it does with wcn governance list."
       - alert: WcnOracleReportLate
         expr: wcn_oracle_report_overdue_seconds > 6 * 3600
         annotations:

@@ -9,11 +9,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.app.oracle.rewards.ProposalText;
 import network.wcn.domain.identity.OperatorId;
 
 /**
  * Tells how one operator's servers are and what to do next, from a node's page {@code
  * /status/cluster}.
+ *
+ * @param operator has no servers if it is not in the cluster of an open network
  */
 record OperatorStatus(JsonNode operator, JsonNode page) {
   static final String NO_ANSWER =
@@ -27,15 +30,38 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
 
   /** Without {@code account} the page is about the operator of its node. */
   static OperatorStatus of(JsonNode page, Optional<OperatorId> account) {
-    String id = account.map(OperatorId::toString).orElse(page.at("/operator/id").asText());
+    OpenNetworkText open = new OpenNetworkText(page.path("open_network"));
+    String id =
+        account
+            .map(OperatorId::toString)
+            .orElse(page.at("/operator/id").asText(open.ownOperator()));
     JsonNode operator = NodePages.operator(page, id);
-    if (operator.isMissingNode()) {
-      throw new CommandException(
-          id.isEmpty()
-              ? "the node belongs to no operator yet"
-              : id + " has no node in this network");
+    if (!operator.isMissingNode()) {
+      return new OperatorStatus(operator, page);
     }
-    return new OperatorStatus(operator, page);
+    if (!open.isOpen()) {
+      throw new CommandException(
+          (id.isEmpty()
+                  ? "the node belongs to no operator yet"
+                  : id + " has no node in this network")
+              + ". Candidates of an open network are known to nodes with REWARDS_CONTRACT_ADDRESS");
+    }
+    ObjectNode unlisted = MAPPER.createObjectNode();
+    if (!id.isEmpty()) {
+      unlisted.put("id", id);
+    }
+    if (open.candidate(id).has("name")) {
+      unlisted.set("name", open.candidate(id).get("name"));
+    }
+    return new OperatorStatus(unlisted.put("shards", 0), page);
+  }
+
+  private OpenNetworkText open() {
+    return new OpenNetworkText(page.path("open_network"));
+  }
+
+  private boolean isListed() {
+    return operator.has("nodes");
   }
 
   ObjectNode json(Optional<VoterTable> voters) {
@@ -45,12 +71,31 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     }
     json.set("migration", page.path("migration"));
     json.set("maintenance", page.path("maintenance"));
+    if (open().isOpen()) {
+      json.set("open_network", open().network());
+    }
     voters.ifPresent(table -> json.set("voters", MAPPER.valueToTree(table.json())));
     next(voters).forEach(json.putArray("next")::add);
     return json;
   }
 
+  /** Returns lines without control characters, since strangers may have written parts of them. */
   List<String> lines(Optional<VoterTable> voters) {
+    List<String> lines =
+        new ArrayList<>(isListed() ? servers() : open().standing(operator.path("id").asText()));
+    lines.addAll(open().lines());
+    voters.ifPresent(table -> {
+      lines.add("");
+      lines.addAll(table.lines());
+    });
+    lines.add("");
+    List<String> next = next(voters);
+    lines.add(next.isEmpty() ? "Nothing to do." : "Next:");
+    next.forEach(step -> lines.add("  " + step));
+    return lines.stream().map(ProposalText::printable).toList();
+  }
+
+  private List<String> servers() {
     List<String> lines = new ArrayList<>();
     lines.add(
         String.format(
@@ -75,14 +120,6 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
                 balance().map(ether -> ether + " ether").orElse(hasAccount() ? "set" : "unknown")));
     lines.add(migration());
     lines.addAll(regions());
-    voters.ifPresent(table -> {
-      lines.add("");
-      lines.addAll(table.lines());
-    });
-    lines.add("");
-    List<String> next = next(voters);
-    lines.add(next.isEmpty() ? "Nothing to do." : "Next:");
-    next.forEach(step -> lines.add("  " + step));
     return lines;
   }
 
@@ -181,7 +218,10 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
 
   /** Returns what the operator should do, the most urgent first. */
   private List<String> next(Optional<VoterTable> voters) {
-    List<String> next = new ArrayList<>();
+    List<String> next = new ArrayList<>(open().advice(operator.path("id").asText(), isListed()));
+    if (!isListed()) {
+      return next;
+    }
     List<JsonNode> servers = new ArrayList<>();
     servers.add(database());
     operator.path("nodes").forEach(servers::add);

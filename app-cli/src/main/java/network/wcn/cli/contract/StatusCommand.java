@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Shows an operator's nodes and database, its account, the voters if there are any, and what to do next.",
+      "In an open network it also shows candidates, members that have to go, and open proposals.",
       "The operator is that of the key, else that of the node which is asked."
     },
     mixinStandardHelpOptions = true)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
@@ -90,6 +91,43 @@ class OperatorStatusTest {
     assertTrue(
         status(Optional.empty()).lines(Optional.empty()).stream()
             .noneMatch(line -> line.contains("region")));
+  }
+
+  private static List<String> inOpenNetwork(String members, Optional<OperatorId> account)
+      throws JsonProcessingException {
+    String page = PAGE.replace("\"migration\": null,", "\"open_network\": {" + members + "},");
+    return OperatorStatus.of(new ObjectMapper().readTree(page), account).lines(Optional.empty());
+  }
+
+  @Test
+  void aMemberThatHasToGoLearnsThatFirst() throws JsonProcessingException {
+    String leaving =
+        "\"leaving\": [{\"id\": \"%s\", \"exit\": \"stake\", \"exit_reason\": \"why\"}]";
+
+    List<String> lines = inOpenNetwork(leaving.formatted(SECOND), Optional.of(SECOND));
+
+    assertEquals("  the operator has to go: why", lines.get(lines.indexOf("Next:") + 1));
+    assertEquals(
+        "Nothing to do.", inOpenNetwork(leaving.formatted(SECOND), Optional.empty()).getLast());
+  }
+
+  @Test
+  void aStrangerToAnOpenNetworkIsAdvisedToApply() throws JsonProcessingException {
+    List<String> lines = inOpenNetwork("", Optional.of(OperatorId.parse("0x" + "33".repeat(20))));
+
+    assertTrue(lines.getFirst().endsWith("is neither a member nor a candidate."), lines::toString);
+    assertTrue(lines.getLast().contains("wcn operator apply"), lines::toString);
+  }
+
+  @Test
+  void aLongDescriptionIsCutAndEachOfItsLinesIsQuoted() throws JsonProcessingException {
+    String proposal =
+        "\"proposals\": [{\"id\": \"ab\", \"description\": \"" + "x".repeat(1_000) + "\"}]";
+
+    List<String> lines = inOpenNetwork(proposal, Optional.empty());
+
+    assertEquals(6, Collections.frequency(lines, "    > " + "x".repeat(72)), lines::toString);
+    assertTrue(lines.contains("    > ...; --json has all of it"), lines::toString);
   }
 
   @Test

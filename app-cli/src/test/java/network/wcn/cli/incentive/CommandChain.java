@@ -69,6 +69,11 @@ final class CommandChain implements AutoCloseable {
     contracts = options;
   }
 
+  /** Gives ether to a further account. */
+  void fund(int account) {
+    DevelopmentChain.fund(process.port(), List.of(address(account)));
+  }
+
   /** Takes all ether from an account. */
   void empty(int account) {
     String _ =

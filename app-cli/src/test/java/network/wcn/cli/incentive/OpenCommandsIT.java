@@ -7,32 +7,19 @@ import static network.wcn.cli.incentive.CommandChain.FIRST;
 import static network.wcn.cli.incentive.CommandChain.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmClusterContract;
 import network.wcn.adapter.evm.EvmConnection;
-import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
-import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
-import network.wcn.domain.membership.Genesis;
-import network.wcn.domain.membership.NetworkSettings;
-import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.cluster.CallReceipt;
-import network.wcn.wire.identity.SecretKey;
-import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,10 +37,10 @@ class OpenCommandsIT {
   @Test
   void anOwnerOpensItsNetworkAndTheStakersDecide() throws IOException {
     try (RewardNetwork network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys)) {
-      deployCluster(network);
+      network.deployCluster();
       assertThat(chain.refused(ALICE, "governance list")).contains("this network is not open");
       assertThat(chain.refused(ADMIN, OPEN)).contains("is not registered for rewards");
-      registerFounders(network);
+      network.registerFounders();
       open(network);
       changeTheMinimumStake(network);
       showEachProposalInPlainWords();
@@ -65,8 +52,8 @@ class OpenCommandsIT {
   void aHandoverThatFailedIsFinishedByTheSameCommand() throws IOException {
     try (RewardNetwork network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys);
         EvmConnection owner = chain.connect(ADMIN)) {
-      OperatorId cluster = deployCluster(network);
-      registerFounders(network);
+      OperatorId cluster = network.deployCluster();
+      network.registerFounders();
       OperatorId admission =
           new IncentiveDeployment(owner, address(ADMIN), (_, _, _) -> {})
               .deployOpen(
@@ -81,30 +68,6 @@ class OpenCommandsIT {
 
       assertThat(EvmClusterContract.viewAt(owner, cluster).owner()).isEqualTo(admission);
       assertThat(chain.done(ADMIN, OPEN).told()).contains("Nothing to change");
-    }
-  }
-
-  @CanIgnoreReturnValue
-  private OperatorId deployCluster(RewardNetwork network) {
-    List<OperatorEntry> founders =
-        IntStream.rangeClosed(11, 15)
-            .mapToObj(i -> new OperatorEntry(address(i), Bytes.utf8("data")))
-            .toList();
-    OperatorId cluster =
-        EvmContractDeployment.deploy(
-            chain.settings(),
-            ChainSigner.of(CommandChain.key(ADMIN)),
-            new Genesis(address(ADMIN), SettingsCodec.encode(NetworkSettings.DEFAULTS), founders));
-    chain.use(
-        "--contract-address %s --rewards-address %s"
-            .formatted(cluster, network.contracts.addresses().get(IncentiveContract.REWARDS)));
-    return cluster;
-  }
-
-  private void registerFounders(RewardNetwork network) throws IOException {
-    for (int i = 12; i <= 15; i++) {
-      Files.writeString(keys.resolve("key" + i), SecretKey.random().secretText());
-      chain.done(ADMIN, network.registration(address(i), i + 10, network.key("key" + i)));
     }
   }
 

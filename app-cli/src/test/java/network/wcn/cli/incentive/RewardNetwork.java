@@ -5,23 +5,32 @@ import static network.wcn.cli.incentive.CommandChain.ALICE;
 import static network.wcn.cli.incentive.CommandChain.ORACLE;
 import static network.wcn.cli.incentive.CommandChain.address;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
+import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.membership.Genesis;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.SettingsCodec;
 
 /** Performance rewards on a local chain. Alice owns the one registered operator, and has stake. */
 final class RewardNetwork implements AutoCloseable {
@@ -60,6 +69,30 @@ final class RewardNetwork implements AutoCloseable {
             .asText());
   }
 
+  /** Deploys a cluster of the accounts 11 to 15, and gives it to every later command. */
+  @CanIgnoreReturnValue
+  OperatorId deployCluster() {
+    List<OperatorEntry> founders =
+        IntStream.rangeClosed(11, 15)
+            .mapToObj(i -> new OperatorEntry(address(i), Bytes.utf8("data")))
+            .toList();
+    OperatorId cluster =
+        EvmContractDeployment.deploy(
+            chain.settings(),
+            ChainSigner.of(CommandChain.key(ADMIN)),
+            new Genesis(address(ADMIN), SettingsCodec.encode(NetworkSettings.DEFAULTS), founders));
+    chain.use("--contract-address %s --rewards-address %s".formatted(cluster, rewards));
+    return cluster;
+  }
+
+  /** Registers the other four. Their owners have no stake. */
+  void registerFounders() throws IOException {
+    for (int i = 12; i <= 15; i++) {
+      Files.writeString(keys.resolve("key" + i), SecretKey.random().secretText());
+      chain.done(ADMIN, registration(address(i), i + 10, key("key" + i)));
+    }
+  }
+
   /** Returns the command that registers an operator. */
   String registration(OperatorId operator, int owner, String options) {
     return printed(
@@ -89,6 +122,16 @@ final class RewardNetwork implements AutoCloseable {
   void report(Epoch epoch, int revision) {
     var report = EpochReport.of(epoch, List.of(new EpochReport.Entry(1, 40_119, 96_000, 9_950)));
     sendAsOracle(new IncentiveCall.SubmitReport(report, revision));
+  }
+
+  /** Waits for an epoch's end, and reports the full score for all five founders. */
+  void reportFounders(Epoch epoch) {
+    chain.moveTo(epoch.end());
+    List<EpochReport.Entry> entries =
+        IntStream.rangeClosed(1, 5)
+            .mapToObj(id -> new EpochReport.Entry(id, Epoch.UNITS, 900, 10_000))
+            .toList();
+    sendAsOracle(new IncentiveCall.SubmitReport(EpochReport.of(epoch, entries), 1));
   }
 
   /** Waits for an epoch's end, and reports full uptime with this share of failed audits. */

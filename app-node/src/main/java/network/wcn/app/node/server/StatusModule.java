@@ -13,6 +13,7 @@ import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.rewards.OpenNetworkStatus;
 import network.wcn.app.node.service.rewards.RewardsPoller;
 import network.wcn.app.node.service.status.ClusterMetricsPage;
 import network.wcn.app.node.service.status.ClusterStatusPage;
@@ -62,10 +63,27 @@ final class StatusModule {
 
   @Provides
   @Singleton
+  static OpenNetworkStatus openNetwork(
+      NodeAdapters adapters,
+      NodeSettings settings,
+      PrometheusMetrics metrics,
+      Ticker ticker,
+      PeerId self,
+      OwnOperator operator) {
+    return new OpenNetworkStatus(
+        self, () -> operator.id().or(settings::operator), adapters.onChainData(), metrics, ticker);
+  }
+
+  @Provides
+  @Singleton
   static RewardsPoller rewards(
-      NodeAdapters adapters, NodeSettings settings, Ticker ticker, Lifecycle lifecycle) {
+      NodeAdapters adapters,
+      NodeSettings settings,
+      OpenNetworkStatus open,
+      Ticker ticker,
+      Lifecycle lifecycle) {
     return lifecycle.closing(
-        "rewards", new RewardsPoller(settings.rewards(), adapters.incentives()::get, ticker));
+        "rewards", new RewardsPoller(settings.rewards(), adapters.incentives()::get, open, ticker));
   }
 
   @Provides
@@ -105,8 +123,9 @@ final class StatusModule {
       NodeInspector inspector,
       ClusterTracker tracker,
       StatusPage status,
-      ClusterMetricsPage clusterMetrics) {
-    return new ClusterStatusPage(status, tracker, inspector, clusterMetrics);
+      ClusterMetricsPage clusterMetrics,
+      OpenNetworkStatus open) {
+    return new ClusterStatusPage(status, tracker, inspector, clusterMetrics, open::json);
   }
 
   @Provides

@@ -11,6 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.node.settings.RewardsSettings;
+import network.wcn.app.oracle.rewards.OpenNetworkSummary;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.domain.identity.OperatorId;
@@ -21,6 +22,8 @@ import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RunningEpoch;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.open.Roster;
+import network.wcn.domain.open.Standing;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.metrics.Metrics;
@@ -29,15 +32,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads stake and rewards now and then, for the status page, the metrics and the choice of peers.
- * It has a thread and a connection of its own, and keeps what it last knew if they fail: nothing
- * here can keep a node from serving.
+ * Reads stake, rewards and an open network's state now and then, for the status page, the metrics
+ * and the choice of peers. It has a thread and a connection of its own, and keeps what it last knew
+ * if they fail: nothing here can keep a node from serving.
  */
 public final class RewardsPoller implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RewardsPoller.class);
 
   private final RewardsSettings settings;
   private final Supplier<IncentiveContracts> connector;
+  private final OpenNetworkStatus open;
   private final Ticker ticker;
   private final Thread thread = Thread.ofVirtual().name("rewards").unstarted(this::watch);
   private volatile Supplier<Optional<OperatorId>> ownOperator = Optional::empty;
@@ -49,9 +53,13 @@ public final class RewardsPoller implements AutoCloseable {
    * @param connector opens a connection, which is closed after each look
    */
   public RewardsPoller(
-      RewardsSettings settings, Supplier<IncentiveContracts> connector, Ticker ticker) {
+      RewardsSettings settings,
+      Supplier<IncentiveContracts> connector,
+      OpenNetworkStatus open,
+      Ticker ticker) {
     this.settings = settings;
     this.connector = connector;
+    this.open = open;
     this.ticker = ticker;
     this.readNanos = ticker.nanos();
   }
@@ -67,7 +75,7 @@ public final class RewardsPoller implements AutoCloseable {
 
   private void register(Metrics metrics) {
     metrics.gauge("wcn_rewards_age_seconds", () -> (ticker.nanos() - readNanos) / 1e9);
-    metrics.gauge("wcn_stake_weight", known(own -> tokens(own.lock().weightAt(own.now()))));
+    metrics.gauge("wcn_stake_weight", known(own -> tokens(own.weight())));
     metrics.gauge("wcn_stake_min_weight", known(own -> tokens(own.minStakeWeight())));
     metrics.gauge(
         "wcn_stake_sufficient_seconds",
@@ -143,17 +151,36 @@ public final class RewardsPoller implements AutoCloseable {
 
   private void look() {
     try (IncentiveContracts contracts = connector.get()) {
+      lookAtOpenNetwork(contracts);
       Optional<OracleClient> oracle = settings.oracle().map(OracleClient::new);
       summary =
           settings
               .stakingAccount()
               .or(ownOperator)
+              .or(open::ownOperator)
               .map(account -> RewardSummary.read(contracts, account, oracle));
-      stakeWeights = readStakeWeights(contracts);
+      stakeWeights =
+          open.roster().map(RewardsPoller::weights).orElseGet(() -> readStakeWeights(contracts));
       readNanos = ticker.nanos();
     } catch (RuntimeException e) {
       log.atWarn().addKeyValue("reason", e.getMessage()).log("Stake and rewards could not be read");
     }
+  }
+
+  /** Strangers write most of this, so a failure must not hide the rewards. */
+  private void lookAtOpenNetwork(IncentiveContracts contracts) {
+    try {
+      contracts.open().map(OpenNetworkSummary::read).ifPresent(open::update);
+    } catch (RuntimeException e) {
+      log.atWarn()
+          .addKeyValue("reason", e.getMessage())
+          .log("Candidates and proposals could not be read");
+    }
+  }
+
+  private static Map<OperatorId, Double> weights(Roster roster) {
+    return roster.everyone().stream()
+        .collect(Collectors.toUnmodifiableMap(Standing::address, each -> tokens(each.weight())));
   }
 
   private static Map<OperatorId, Double> readStakeWeights(IncentiveContracts contracts) {

@@ -12,11 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.ViewSource;
@@ -38,13 +41,22 @@ public final class ClusterStatusPage {
   private final ViewSource views;
   private final NodeInspector inspector;
   private final ClusterMetricsPage metrics;
+  private final Supplier<Optional<JsonObject>> openNetwork;
 
+  /**
+   * @param openNetwork returns candidates and proposals, if the network is open
+   */
   public ClusterStatusPage(
-      StatusPage own, ViewSource views, NodeInspector inspector, ClusterMetricsPage metrics) {
+      StatusPage own,
+      ViewSource views,
+      NodeInspector inspector,
+      ClusterMetricsPage metrics,
+      Supplier<Optional<JsonObject>> openNetwork) {
     this.own = own;
     this.views = views;
     this.inspector = inspector;
     this.metrics = metrics;
+    this.openNetwork = openNetwork;
   }
 
   /** Returns the page for browsers, which reads this one every 10 s. */
@@ -64,6 +76,7 @@ public final class ClusterStatusPage {
     ObjectNode page = migration(view);
     page.set("operators", operators(view, servers.join()));
     page.set("regions", regions(view, servers.join()));
+    openNetwork.get().ifPresent(open -> page.putPOJO("open_network", open));
     return StatusPage.reply(page);
   }
 

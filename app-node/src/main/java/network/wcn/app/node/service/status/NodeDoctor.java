@@ -148,7 +148,7 @@ public final class NodeDoctor {
                 .flatMap(slot -> view.operator(slot).map(operator -> operator.id().toString()))
                 .orElse("(unknown)"),
         "run wcn operator node add or update; a new operator sends the owner what wcn operator"
-            + " onboarding-info prints");
+            + " onboarding-info prints, or in an open network runs wcn operator apply");
   }
 
   /** What the other operators' nodes answered, by slot; a missing node if they tell nothing. */

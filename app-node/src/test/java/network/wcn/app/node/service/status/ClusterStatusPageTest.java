@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
+import java.util.Optional;
+import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.rpc.FakeRpcNetwork;
 import network.wcn.app.node.service.TestNetwork;
@@ -33,6 +35,8 @@ class ClusterStatusPageTest {
   private final FakeRpcNetwork wires = new FakeRpcNetwork();
   private final NodeInspector inspector = TestNetwork.inspector(wires.transport(SELF), OWN, 0);
 
+  private Optional<JsonObject> openNetwork = Optional.empty();
+
   private ClusterMetricsPage metrics() {
     return new ClusterMetricsPage(
         SELF, TestNetwork.node(OWN, 0).primaryPort(), network::view, own, inspector, ticker);
@@ -40,7 +44,8 @@ class ClusterStatusPageTest {
 
   private JsonNode page() throws Exception {
     ClusterStatusPage page =
-        new ClusterStatusPage(network.statusPage(SELF, OWN), network::view, inspector, metrics());
+        new ClusterStatusPage(
+            network.statusPage(SELF, OWN), network::view, inspector, metrics(), () -> openNetwork);
     return new ObjectMapper().readTree(page.reply().body().toUtf8());
   }
 
@@ -55,6 +60,15 @@ class ClusterStatusPageTest {
     assertTrue(own.at("/nodes/0/answers").asBoolean());
     assertFalse(own.at("/nodes/1/answers").asBoolean());
     assertFalse(own.at("/database/answers").asBoolean());
+  }
+
+  @Test
+  void anOpenNetworkIsShownOnceItIsOpen() throws Exception {
+    assertFalse(page().has("open_network"));
+
+    openNetwork = Optional.of(new JsonObject().put("members", 5));
+
+    assertEquals(5, page().at("/open_network/members").asInt());
   }
 
   @Test

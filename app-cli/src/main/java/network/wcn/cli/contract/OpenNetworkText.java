@@ -1,0 +1,167 @@
+package network.wcn.cli.contract;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import network.wcn.app.oracle.rewards.ProposalText;
+import network.wcn.domain.incentive.ProposalId;
+
+/**
+ * What {@code wcn status} says of an open network.
+ *
+ * @param network the member {@code open_network} of a node's page; missing if there is none
+ */
+record OpenNetworkText(JsonNode network) {
+  private static final int MAX_ENTRIES = 10;
+  private static final int MAX_PARAGRAPH_LINES = 6;
+
+  /** The terminal cuts longer lines off, so they are broken at a space, or else anywhere. */
+  private static final Pattern LINE = Pattern.compile("\\S.{0,71}(?=\\s|$)|\\S.{71}");
+
+  boolean isOpen() {
+    return network.isObject();
+  }
+
+  /** Returns the operator of the node that was asked, or an empty string. */
+  String ownOperator() {
+    return network.path("own_operator").asText();
+  }
+
+  /** Returns a missing node if the operator is no candidate. */
+  JsonNode candidate(String id) {
+    return find("candidates", id).orElse(MissingNode.getInstance());
+  }
+
+  private Optional<JsonNode> find(String list, String id) {
+    return network
+        .path(list)
+        .valueStream()
+        .filter(each -> each.path("id").asText().equals(id))
+        .findFirst();
+  }
+
+  /** Returns where an operator stands that the cluster does not list. */
+  List<String> standing(String id) {
+    JsonNode candidate = candidate(id);
+    if (candidate.isMissingNode()) {
+      return List.of(
+          (id.isEmpty() ? "This node's operator" : id) + " is neither a member nor a candidate.");
+    }
+    int place = network.path("candidates").valueStream().toList().indexOf(candidate) + 1;
+    String title =
+        "%s is candidate %d of %d"
+            .formatted(name(candidate), place, network.path("candidates").size());
+    return entry(title, "  ", candidate.path("stage").asText());
+  }
+
+  /** Returns what an operator should do to join or to stay. */
+  List<String> advice(String id, boolean isListed) {
+    Optional<JsonNode> own = find("candidates", id).or(() -> find("leaving", id));
+    if (own.isEmpty()) {
+      return isListed
+          ? List.of()
+          : List.of(
+              "run wcn operator apply; if you have, wait until the node reads the chain again");
+    }
+    if (!own.get().has("exit")) {
+      return List.of("keep all servers running: a candidate that fails is out");
+    }
+    List<String> advice = new ArrayList<>();
+    advice.add("the operator has to go: " + own.get().path("exit_reason").asText());
+    if (own.get().path("exit").asText().equals("stake")) {
+      advice.add("to stay, add weight at once: wcn operator stake extend");
+    }
+    if (isListed) {
+      advice.add("keep all servers running until a migration has moved the shards");
+    }
+    return advice;
+  }
+
+  /** Returns nothing unless the network is open. */
+  List<String> lines() {
+    if (!isOpen()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.add(
+        "Open network of %d members, at least %d; read %d min ago"
+            .formatted(
+                network.path("members").asInt(),
+                network.path("min_members").asInt(),
+                network.path("age_seconds").asLong() / 60));
+    String lead = network.path("step_is_due").asBoolean() ? "Due next: " : "No step is due: ";
+    lines.addAll(paragraph("  ", lead + network.path("step").asText()));
+    lines.addAll(
+        list("candidates", "Candidates, in their order:", each -> operator(each, "stage")));
+    lines.addAll(
+        list("leaving", "Members that have to go:", each -> operator(each, "exit_reason")));
+    lines.addAll(list("proposals", "Open proposals:", OpenNetworkText::proposal));
+    if (network.path("candidates").isEmpty()) {
+      lines.add("No candidates.");
+    }
+    if (network.path("proposals").isEmpty()) {
+      lines.add("No open proposals.");
+    }
+    return lines;
+  }
+
+  private List<String> list(String name, String title, Function<JsonNode, List<String>> text) {
+    JsonNode entries = network.path(name);
+    if (entries.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of(title));
+    entries.valueStream().limit(MAX_ENTRIES).map(text).forEach(lines::addAll);
+    if (entries.size() > MAX_ENTRIES) {
+      lines.add("  and " + (entries.size() - MAX_ENTRIES) + " more; --json lists all");
+    }
+    return lines;
+  }
+
+  private static String name(JsonNode operator) {
+    return operator.path("name").asText("?") + " " + operator.path("id").asText();
+  }
+
+  private static List<String> operator(JsonNode operator, String state) {
+    return entry("  " + name(operator), "    ", operator.path(state).asText());
+  }
+
+  private static List<String> proposal(JsonNode proposal) {
+    List<String> lines = new ArrayList<>();
+    lines.addAll(
+        paragraph(
+            "  ",
+            new ProposalId(new BigInteger(proposal.path("id").asText(), 16))
+                + ": "
+                + proposal.path("stage").asText()));
+    proposal.path("effects").forEach(effect -> lines.addAll(paragraph("    ", effect.asText())));
+    lines.add("    Its proposer says:");
+    lines.addAll(paragraph("    > ", proposal.path("description").asText()));
+    return lines;
+  }
+
+  private static List<String> entry(String title, String indent, String text) {
+    return Stream.concat(Stream.of(title), paragraph(indent, text).stream()).toList();
+  }
+
+  /** Each line has the prefix, so that no part of a stranger's text can pass for ours. */
+  private static List<String> paragraph(String prefix, String text) {
+    List<String> lines = new ArrayList<>();
+    Matcher line = LINE.matcher(ProposalText.printable(text));
+    while (line.find()) {
+      if (lines.size() == MAX_PARAGRAPH_LINES) {
+        lines.add(prefix + "...; --json has all of it");
+        break;
+      }
+      lines.add(prefix + line.group().stripTrailing());
+    }
+    return lines;
+  }
+}
