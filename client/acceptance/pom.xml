@@ -39,7 +39,19 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-devnet</artifactId>
+      <artifactId>wcn-app-db</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-node</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

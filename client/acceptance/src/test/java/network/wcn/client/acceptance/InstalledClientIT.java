@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Builds {@code examples/mailbox} outside the checkout against the installed jar, and runs it and a
  * program of the first release in JVMs that have nothing else of ours.
  */
-@ExtendWith(SharedDevnet.Resolver.class)
+@ExtendWith(SharedNetwork.Resolver.class)
 @Timeout(300)
 class InstalledClientIT {
   private static final Path ROOT = Path.of(System.getProperty("wcn.root"));
@@ -50,10 +50,10 @@ class InstalledClientIT {
 
   @TempDir private static Path project;
 
-  private final SharedDevnet devnet;
+  private final SharedNetwork network;
 
-  InstalledClientIT(SharedDevnet devnet) {
-    this.devnet = devnet;
+  InstalledClientIT(SharedNetwork network) {
+    this.network = network;
   }
 
   @BeforeAll
@@ -93,7 +93,7 @@ class InstalledClientIT {
     command.command().addAll(List.of(arguments));
     command.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     command.environment().put("WCN_TRANSPORT", transport);
-    command.environment().put("WCN_CLIENT_SECRET_KEY", devnet.clientKey().secretText());
+    command.environment().put("WCN_CLIENT_SECRET_KEY", network.clientKey().secretText());
     try (ChildProcess process = ChildProcess.start(command.directory(project.toFile()))) {
       int _ = process.awaitExit();
       return process.lines();
@@ -163,7 +163,7 @@ class InstalledClientIT {
             "-cp",
             classPath,
             program,
-            devnet.node());
+            network.node());
 
     assertEquals(DEMONSTRATION, lines.subList(0, lines.size() - 1));
     assertTrue(lines.getLast().matches("Netty " + version + "\\..* reads 42"), lines::getLast);
@@ -184,17 +184,17 @@ class InstalledClientIT {
             "io.netty.codec.classes.quic",
             "-m",
             MODULE,
-            devnet.node()));
+            network.node()));
   }
 
   @Test
   void pureJavaOnTheModulePathSaysWhichFlagItNeedsAndRunsWithIt() throws Exception {
-    List<String> without = java("kwik", "-p", LIB, "-m", MODULE, devnet.node());
+    List<String> without = java("kwik", "-p", LIB, "-m", MODULE, network.node());
     assertTrue(without.getFirst().contains("--class-path"), without::toString);
 
     assertEquals(
         DEMONSTRATION,
-        java("kwik", "-p", LIB, "--class-path", LIB + "/*", "-m", MODULE, devnet.node()));
+        java("kwik", "-p", LIB, "--class-path", LIB + "/*", "-m", MODULE, network.node()));
   }
 
   @Test
@@ -207,9 +207,9 @@ class InstalledClientIT {
             LIB + "/*",
             RESOURCES.resolve("Old.java").toString(),
             "write",
-            devnet.node(),
-            devnet.clientKey().secretText(),
-            devnet.namespace().toString());
+            network.node(),
+            network.clientKey().secretText(),
+            network.namespace().toString());
 
     String second =
         "single\t%s\t\t%s\t".formatted(Bytes.utf8("key-5").toHex(), Bytes.utf8("second").toHex());

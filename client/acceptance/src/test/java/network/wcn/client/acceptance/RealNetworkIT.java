@@ -9,17 +9,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the suite of the in-memory network against real nodes and databases. */
-@ExtendWith(SharedDevnet.Resolver.class)
+@ExtendWith(SharedNetwork.Resolver.class)
 class RealNetworkIT extends RecordsSuite {
-  private final SharedDevnet devnet;
+  private final SharedNetwork network;
   private final WcnClient client;
 
-  RealNetworkIT(SharedDevnet devnet) {
-    this.devnet = devnet;
+  RealNetworkIT(SharedNetwork network) {
+    this.network = network;
     this.client =
         WcnClient.builder()
-            .secretKey(devnet.clientKey())
-            .bootstrap(devnet.node())
+            .secretKey(network.clientKey())
+            .bootstrap(network.node())
             .connectTimeout(Duration.ofSeconds(30))
             .operationTimeout(Duration.ofSeconds(30))
             .connect();
@@ -37,7 +37,7 @@ class RealNetworkIT extends RecordsSuite {
 
   @Override
   protected Namespace namespace() {
-    return devnet.namespace();
+    return network.namespace();
   }
 
   @Override
