@@ -41,7 +41,7 @@ public final class Devnet {
     return network.read().names();
   }
 
-  /** Returns what nodes need in order to start: the chain or the voters, and the relay. */
+  /** Returns what nodes need in order to start: the chain or the voters, and the simulated WAN. */
   private List<ServerName> infrastructure() {
     DevnetFile file = network.read();
     return Stream.concat(

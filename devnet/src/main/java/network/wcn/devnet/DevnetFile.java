@@ -251,13 +251,13 @@ public record DevnetFile(
         .mapToObj(i -> new NamedServer(ServerName.voter(i + 1), chain.voters().get(i)));
   }
 
-  /** Returns the voters and the relay, which operators' servers need in order to start. */
+  /** Returns the voters and the simulated WAN, which operators' servers need in order to start. */
   List<NamedServer> infrastructure() {
     return Stream.concat(voters(), wan().stream()).toList();
   }
 
   /**
-   * Returns the relay as a server. It has no key, and the last port before the operators' ports.
+   * Returns the WAN as a server. It has no key, and the last port before the operators' ports.
    */
   private Optional<NamedServer> wan() {
     if (regions().isEmpty()) {
