@@ -95,13 +95,10 @@ class CheatingOperatorsIT {
             () -> rewards(network, EMPTY).at("/operator/audits/counted").asInt() >= 100,
             TIMEOUT,
             "enough audits to withhold an epoch");
-        for (int cheat : List.of(BORROWS_NODES, REFUSES_CLIENTS)) {
-          JsonNode week = rewards(network, cheat).path("operator");
-          assertThat(week.path("seconds_missed").asInt())
-              .as("operator %d is down in every unit that the oracle has observed", cheat)
-              .isPositive()
-              .isEqualTo(week.path("seconds_observed").asInt());
-        }
+        TestDevnet.await(
+            () -> isMostlyDown(network, BORROWS_NODES) && isMostlyDown(network, REFUSES_CLIENTS),
+            TIMEOUT,
+            "those without service are down in most units that the oracle has observed");
         // "wcn devnet next-epoch" would ask for the devnet's own oracle.
         Epoch _ = new DevnetIncentives(network.devnet().network()).nextEpoch(System.out::println);
 
@@ -187,6 +184,12 @@ class CheatingOperatorsIT {
 
   private static int score(TestDevnet network, int operator) {
     return rewards(network, operator).at("/operator/score_bps").asInt(10_000);
+  }
+
+  /** Not always: a round in which other operators were late excuses a failure. */
+  private static boolean isMostlyDown(TestDevnet network, int operator) {
+    JsonNode week = rewards(network, operator).path("operator");
+    return 2 * week.path("seconds_missed").asInt() > week.path("seconds_observed").asInt();
   }
 
   private static BigInteger earned(TestDevnet network, int operator, Epoch epoch) {
