@@ -256,9 +256,7 @@ public record DevnetFile(
     return Stream.concat(voters(), wan().stream()).toList();
   }
 
-  /**
-   * Returns the WAN as a server. It has no key, and the last port before the operators' ports.
-   */
+  /** Returns the WAN as a server. It has no key, and the last port before the operators' ports. */
   private Optional<NamedServer> wan() {
     if (regions().isEmpty()) {
       return Optional.empty();
