@@ -62,6 +62,9 @@ struct Standing {
     bytes data;
 }
 
+// It changes only the cluster and the registry, and neither calls back.
+// slither-disable-start reentrancy-no-eth,reentrancy-benign,reentrancy-events
+
 /// Who wants to join an open network, and who has to go. `Admission` moves them in and out.
 abstract contract Enrolment is Governed, EIP712Upgradeable {
     /// Keeps the gas low of a migration that adds several candidates.
@@ -304,3 +307,4 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         return manager.parametersOf(uint64(Epochs.at(block.timestamp))).minStakeWeight;
     }
 }
+// slither-disable-end reentrancy-no-eth,reentrancy-benign,reentrancy-events

@@ -71,7 +71,7 @@ final class PenaltyText {
     List<String> lines = new ArrayList<>();
     if (summary.week().filter(RunningEpoch::isSuspended).isPresent()) {
       lines.add(
-          "The operator is SUSPENDED for failed audits: it earns nothing until the network's owner reinstates it.");
+          "The operator is SUSPENDED for failed audits: it earns nothing until the network's owner or a vote reinstates it.");
     }
     for (Penalty penalty : summary.penalties()) {
       lines.add(
