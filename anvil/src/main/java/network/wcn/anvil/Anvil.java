@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,6 +35,10 @@ public final class Anvil implements AutoCloseable {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Pattern LISTENING = Pattern.compile("Listening on \\S*:(\\d+)");
   private static final Pattern RESULT = Pattern.compile("\"result\":\"?([^\"}]*)");
+
+  /** The first such field of a saved state is that of the newest block. */
+  private static final Pattern BLOCK_TIME = Pattern.compile("\"timestamp\":\"(0x\\p{XDigit}+)\"");
+
   private static final String NEW_BLOCK = "Block Number: ";
 
   /** 1,000 ether in wei. */
@@ -75,10 +80,10 @@ public final class Anvil implements AutoCloseable {
                 "--accounts",
                 "20"));
     command.addAll(List.of(options));
-    state
-        .filter(Files::exists)
-        .ifPresent(file -> command.addAll(List.of("--load-state", file.toString())));
     try {
+      if (state.filter(Files::exists).isPresent()) {
+        command.addAll(resuming(state.get()));
+      }
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       Anvil chain = new Anvil(process, awaitPort(process), state);
       Runtime.getRuntime().addShutdownHook(chain.shutdownHook);
@@ -89,6 +94,14 @@ public final class Anvil implements AutoCloseable {
     } catch (IOException e) {
       throw new IllegalStateException("anvil cannot be started by " + command, e);
     }
+  }
+
+  /** Left to itself anvil goes on at the machine's time, which may be before its newest block. */
+  private static List<String> resuming(Path state) throws IOException {
+    Matcher saved = BLOCK_TIME.matcher(Files.readString(state));
+    long time =
+        Math.max(Instant.now().getEpochSecond(), saved.find() ? Long.decode(saved.group(1)) : 0);
+    return List.of("--load-state", state.toString(), "--timestamp", Long.toString(time));
   }
 
   private static int awaitPort(Process process) throws IOException {

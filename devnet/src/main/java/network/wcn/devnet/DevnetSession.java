@@ -90,6 +90,10 @@ final class DevnetSession {
   }
 
   private String rewardHints(String config) {
+    if (devnet.network().read().hasNoOwner()) {
+      return "  ./wcn devnet stranger%s%n  ./wcn governance list%s%n"
+          .formatted(config.isEmpty() ? "" : " --dir " + shownDirectory, config);
+    }
     return "  ./wcn operator rewards%s --as 1%n  ./wcn devnet next-epoch%s%n  ./wcn operator claim%s --as 1%n"
         .formatted(config, config.isEmpty() ? "" : " --dir " + shownDirectory, config);
   }

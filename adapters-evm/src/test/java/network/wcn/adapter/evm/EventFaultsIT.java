@@ -10,10 +10,13 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.wcn.anvil.Anvil;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.RecordedEvents;
@@ -58,6 +61,19 @@ class EventFaultsIT extends EvmFaultFixture {
     DevelopmentChain again = opened(DevelopmentChain.start(TestChain.ROOT, 0, state));
 
     assertEquals(BigInteger.TWO, reader(contract, again.httpUrl()).version());
+  }
+
+  @Test
+  void chainThatWasAheadOfTheClockDoesNotGoBackWhenItRestarts(@TempDir Path directory) {
+    Path state = directory.resolve("state.json");
+    long future = Instant.now().plus(Duration.ofDays(30)).getEpochSecond();
+    try (Anvil before = Anvil.start(TestChain.ROOT, 0, state)) {
+      Anvil.moveTo(before.port(), future);
+    }
+
+    try (Anvil again = Anvil.start(TestChain.ROOT, 0, state)) {
+      assertTrue(Anvil.mine(again.port()) >= future);
+    }
   }
 
   private static boolean contains(Path file, String text) {
