@@ -10,15 +10,16 @@ import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.http.HttpPage;
-import network.wcn.app.base.input.FileReaders;
 
 /**
  * Checks what a node and a database both need: machine, settings, files with secrets, ports.
@@ -117,7 +118,9 @@ public final class MachineChecks {
 
   private static boolean isOpenToOthers(Path file) {
     try {
-      return FileReaders.areMoreThanItsOwner(file);
+      Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+      return permissions.contains(PosixFilePermission.GROUP_READ)
+          || permissions.contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException | UnsupportedOperationException _) {
       // A missing file is a problem of the settings already.
       return false;

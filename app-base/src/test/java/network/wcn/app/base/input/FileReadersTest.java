@@ -14,16 +14,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FileReadersTest {
   @ParameterizedTest
   @CsvSource({
-    "rwxr-xr-x, rw-r--r--, true, true",
-    "rwx--x--x, rw-r--r--, true, true",
-    "rwxr-x---, rw-r--r--, false, true",
-    "rwx------, rw-r--r--, false, false",
-    "rwxr-xr-x, rw-r-----, false, true",
-    "rwxr-xr-x, rw-------, false, false"
+    "rwxr-xr-x, rw-r--r--, true",
+    "rwx--x--x, rw-r--r--, true",
+    "rwxr-x---, rw-r--r--, false",
+    "rwx------, rw-r--r--, false",
+    "rwxr-xr-x, rw-r-----, false",
+    "rwxr-xr-x, rw-------, false"
   })
   void aClosedFolderProtectsAllBelowIt(
-      String ofFolder, String ofFile, boolean everyone, boolean others, @TempDir Path folder)
-      throws IOException {
+      String ofFolder, String ofFile, boolean everyone, @TempDir Path folder) throws IOException {
     assumeTrue(
         FileReaders.areEveryone(folder.resolve("..")), "the temporary directory is a private one");
     Path inner = Files.createDirectory(folder.resolve("inner"));
@@ -33,6 +32,5 @@ class FileReadersTest {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(ofFile));
 
     assertEquals(everyone, FileReaders.areEveryone(file));
-    assertEquals(others, FileReaders.areMoreThanItsOwner(file));
   }
 }
