@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
@@ -80,8 +79,8 @@ class RewardRulesIT {
   @Tag("incentive-contracts")
   @Test
   void eachJobHasAContractAndTheDeployerAdministersAll() {
-    assertThat(Stream.of(IncentiveContract.values()).map(CHAIN::address)).doesNotHaveDuplicates();
-    assertThat(Stream.of(IncentiveContract.values()).filter(Role.ADMIN::existsIn))
+    assertThat(CHAIN.contracts.addresses().values()).hasSize(6).doesNotHaveDuplicates();
+    assertThat(CHAIN.contracts.addresses().keySet().stream().filter(Role.ADMIN::existsIn))
         .hasSize(5)
         .allMatch(contract -> CHAIN.performance.hasRole(contract, Role.ADMIN, ADMIN));
   }
