@@ -14,12 +14,6 @@
   <name>bench</name>
   <description>The developer's tools: load, benchmarks, and tests of whole networks.</description>
 
-  <properties>
-    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
-    <!-- So DevnetIT, which takes longest, begins early. -->
-    <failsafe.runOrder>alphabetical</failsafe.runOrder>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
