@@ -22,7 +22,7 @@ import network.wcn.gateway.connection.ConnectionLimits;
  * @param users without any, everybody who can connect gets the namespace of {@code app}
  * @param defaultTtl of what is written without a lifetime
  */
-record GatewaySettings(
+public record GatewaySettings(
     ClientAppSettings app, List<User> users, Duration defaultTtl, ConnectionLimits limits) {
   private static final ListenerSettings.Defaults PORT =
       new ListenerSettings.Defaults("GATEWAY", 6379, 10_000);
@@ -40,7 +40,7 @@ record GatewaySettings(
   }
 
   /** Reads the settings; problems are noted in {@code in}. */
-  static GatewaySettings read(Environment in) {
+  public static GatewaySettings read(Environment in) {
     ClientAppSettings app = ClientAppSettings.read(in, PORT);
     List<User> users = users(in, app);
     int maxTtlSeconds = Math.toIntExact(TimeToLive.MAX.toSeconds());

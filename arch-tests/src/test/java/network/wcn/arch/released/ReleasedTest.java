@@ -24,6 +24,8 @@ import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.oracle.settings.OracleSettings;
 import network.wcn.app.voter.VoterSettings;
 import network.wcn.cli.Main;
+import network.wcn.gateway.GatewaySettings;
+import network.wcn.relay.RelaySettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -44,7 +46,9 @@ class ReleasedTest {
           "node", NodeSettings::read,
           "db", DatabaseSettings::read,
           "voter", VoterSettings::read,
-          "oracle", OracleSettings::read);
+          "oracle", OracleSettings::read,
+          "gateway", GatewaySettings::read,
+          "relay", RelaySettings::read);
 
   private static SortedSet<String> released(String list) throws IOException {
     SortedSet<String> lines = new TreeSet<>(Files.readAllLines(RECORDS.resolve(list + ".txt")));
@@ -114,6 +118,7 @@ class ReleasedTest {
     Set<String> named =
         found(VARIABLE, "wcn", "packaging/launcher", "app-cli/src/main", "app-base/src/main");
     named.addAll(found(VARIABLE, "anvil/src/main", "devnet/src/main", "bench/src/main"));
+    named.addAll(found(VARIABLE, "packaging/tools", "app-server/src/main"));
 
     assertKept(released("command-variables"), named);
   }
@@ -129,7 +134,8 @@ class ReleasedTest {
           METRIC,
           modules
               .map(module -> module.getFileName() + "/src/main/java")
-              .filter(sources -> sources.matches("(app-(?!cli)|adapters-|ports/|client/).*"))
+              .filter(sources ->
+                  sources.matches("(app-(?!cli)|adapters-|ports/|client/|client-apps/).*"))
               .filter(sources -> Files.exists(ROOT.resolve(sources)))
               .toArray(String[]::new));
     }
