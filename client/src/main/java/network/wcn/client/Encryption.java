@@ -34,10 +34,10 @@ record Encryption(Optional<RecordCipher> shared, Optional<EncryptionMode> mode) 
   }
 
   Optional<RecordCipher> ofPrivateNamespace() {
-    return shared.map(cipher -> cipher.withMode(mode.orElse(EncryptionMode.STANDARD)));
+    return shared.map(cipher -> cipher.withMode(mode.orElse(EncryptionMode.LENIENT)));
   }
 
   RecordCipher ofPrivateNamespace(List<Bytes> secrets) {
-    return RecordCipher.of(mode.orElse(EncryptionMode.STANDARD), secrets);
+    return RecordCipher.of(mode.orElse(EncryptionMode.LENIENT), secrets);
   }
 }

@@ -228,7 +228,7 @@ public final class WcnClientBuilder {
 
   /**
    * The formats of encrypted values in all namespaces. If not set, it is {@link
-   * EncryptionMode#STANDARD} in private ones and {@link EncryptionMode#REFERENCE} in the others.
+   * EncryptionMode#LENIENT} in private ones and {@link EncryptionMode#REFERENCE} in the others.
    */
   public WcnClientBuilder encryptionMode(EncryptionMode mode) {
     encryption = encryption.withMode(Objects.requireNonNull(mode, "the encryption mode"));

@@ -20,6 +20,7 @@ import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what programs see when their secrets and formats differ. */
@@ -77,6 +78,32 @@ class EncryptionTest {
     assertEquals(Optional.of("2"), earlier.getString("new"));
     assertEquals(Optional.of("1"), records.getString("old"));
     assertThrows(UnreadableValueException.class, () -> strict.get("old"));
+  }
+
+  /** Release 0.3.0 stored an empty value as no bytes. */
+  @Test
+  void emptyValuesOfAnEarlierReleaseOpenByDefault() {
+    client.namespace(OWNER).hset("members", "alice", "", HOUR);
+    client.namespace(OWNER).set("flag", "", HOUR);
+    Records withSharedSecret =
+        connect(network.builder().encryptValues(OWNER.secretBytes())).namespace(OWNER);
+    records.hset("members", "bob", "here", HOUR);
+
+    for (Records reader : List.of(records, withSharedSecret)) {
+      assertEquals(2, reader.hscan("members", 10, Optional.empty()).entries().size());
+      assertEquals(Optional.of(""), reader.getString("flag"));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"STANDARD", "STRICT"})
+  void strictModesReadNewEmptyValuesButNoEmptiedOnes(EncryptionMode mode) {
+    Records strict = connect(network.builder().encryptionMode(mode)).privateNamespace(OWNER);
+    records.set("new", "", HOUR);
+    client.namespace(OWNER).set("emptied", "", HOUR);
+
+    assertEquals(Optional.of(""), strict.getString("new"));
+    assertThrows(UnreadableValueException.class, () -> strict.get("emptied"));
   }
 
   @Test

@@ -27,8 +27,8 @@ final class EncryptionOptions {
       paramLabel = "MODE",
       description = {
         "reference: write format 1, which earlier clients read; the default in an operator's namespace.",
-        "lenient: write format 2, which is bound to its key, and read all of format 1.",
-        "standard: the same, but read no empty value of format 1; the default in a private namespace.",
+        "lenient: write format 2, which is bound to its key, and read all of format 1; the default in a private namespace.",
+        "standard: the same, but read no empty value of format 1.",
         "strict: format 2 only."
       })
   private Optional<EncryptionMode> mode = Optional.empty();

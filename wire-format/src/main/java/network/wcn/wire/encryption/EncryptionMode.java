@@ -14,10 +14,13 @@ public enum EncryptionMode {
   /** Writes format 1, which every client reads. The default in operators' namespaces. */
   REFERENCE,
 
-  /** Writes format 2, and reads all of format 1: also empty values, which anybody can make. */
+  /**
+   * Writes format 2, and reads all of format 1: also empty values, which anybody can make. The
+   * default in private namespaces.
+   */
   LENIENT,
 
-  /** Writes format 2, and reads format 1 unless it is empty. The default in private namespaces. */
+  /** Writes format 2, and reads format 1 unless it is empty. */
   STANDARD,
 
   /** Writes and reads format 2 only, so that no value can be moved. */
