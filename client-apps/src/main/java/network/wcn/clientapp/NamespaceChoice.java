@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
-import network.wcn.app.base.input.TypedAddress;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
@@ -20,7 +19,7 @@ public sealed interface NamespaceChoice {
       SettingType.open(
           "OPERATOR_ADDRESS/N, with N from 0 to 255",
           new Namespace(OperatorId.ZERO, 0),
-          TypedAddress::parseNamespace);
+          Namespace::parse);
 
   /** Returns the records of this namespace. */
   Records open(WcnClient client);

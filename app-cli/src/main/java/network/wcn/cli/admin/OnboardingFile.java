@@ -53,7 +53,7 @@ final class OnboardingFile {
 
   private NodeOperator operator() {
     json.requireOnly("", OPERATOR_FIELDS);
-    OperatorId id = value("/id", SettingType.ADDRESS);
+    OperatorId id = value("/id", SettingType.RECIPIENT);
     String name = value("/name", NAME);
     List<NodeEndpoint> nodes = json.elements("/nodes").stream().map(this::node).toList();
     Labels labels =

@@ -98,7 +98,8 @@ final class ClientOptions extends Output {
     Optional<NetworkFile> file =
         named.isPresent() && config == null
             ? Optional.empty()
-            : Optional.of(NetworkFile.read(config != null ? config : NetworkFile.defaultPath()));
+            : Optional.of(
+                NetworkFile.read(config != null ? config : NetworkFile.defaultPath(), this));
     List<ClientNode> nodes = named.map(List::of).orElseGet(() -> file.orElseThrow().clientNodes());
     SecretKey key = secretKey(file);
     Function<WcnClient, Records> records = namespace.opener(file, this);

@@ -71,7 +71,8 @@ final class NamespaceOptions {
     }
     if (namespace != null) {
       String text = namespace;
-      return ofOperator(output.checked(() -> TypedAddress.parseNamespace(text)));
+      TypedAddress.warningAbout(text).ifPresent(output::warn);
+      return ofOperator(output.checked(() -> Namespace.parse(text)));
     }
     if (keyFile != null) {
       return encrypted(KeyText.inFile(keyFile));

@@ -1,5 +1,6 @@
 package network.wcn.cli.contract;
 
+import network.wcn.app.base.input.TypedAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -232,14 +233,14 @@ public class ContractOptions {
 
   private Optional<NetworkFile> file() {
     if (config != null) {
-      return Optional.of(NetworkFile.read(config));
+      return Optional.of(NetworkFile.read(config, output));
     }
     boolean isNamed =
         provider.hasUrl()
             || contract != null
             || variable(ContractVariables.URL).isPresent()
             || variable(ContractVariables.ADDRESS).isPresent();
-    return isNamed ? Optional.empty() : Optional.of(NetworkFile.read(NetworkFile.defaultPath()));
+    return isNamed ? Optional.empty() : Optional.of(NetworkFile.read(NetworkFile.defaultPath(), output));
   }
 
   /** Returns a variable, under its own name or the one that nodes have for it. */
@@ -259,14 +260,20 @@ public class ContractOptions {
 
   /** Returns the address of the network. */
   public final OperatorId address() {
-    return read(
+    String text =
         sources()
             .find(
                 contract, "/chain/contract_address", ContractVariables.ADDRESS, SettingType.ADDRESS)
             .orElseThrow(() ->
-                sources().missing("contract", "--contract-address", ContractVariables.ADDRESS)),
-        SettingType.ADDRESS,
-        "--contract-address");
+                sources().missing("contract", "--contract-address", ContractVariables.ADDRESS));
+    TypedAddress.warningAbout(text).ifPresent(output::warn);
+    return read(text, SettingType.ADDRESS, "--contract-address");
+  }
+
+  /** Reads an address that gets neither money nor a role, and warns if it looks mistyped. */
+  public final OperatorId namedAddress(String text) {
+    TypedAddress.warningAbout(text).ifPresent(output::warn);
+    return output.checked(() -> OperatorId.parse(text));
   }
 
   /** Returns what {@code text} means, which an option or variable of that name holds. */

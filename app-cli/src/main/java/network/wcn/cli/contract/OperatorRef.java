@@ -2,8 +2,6 @@ package network.wcn.cli.contract;
 
 import java.util.Optional;
 import java.util.OptionalInt;
-import network.wcn.app.base.input.TypedAddress;
-import network.wcn.app.base.input.WrongValueException;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.SlotMask;
@@ -19,9 +17,7 @@ public record OperatorRef(int slot, Optional<OperatorId> account) {
       return new OperatorRef(Integer.parseInt(text), Optional.empty());
     }
     try {
-      return new OperatorRef(-1, Optional.of(TypedAddress.parse(text)));
-    } catch (WrongValueException e) {
-      throw e;
+      return new OperatorRef(-1, Optional.of(OperatorId.parse(text)));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "an operator is named by its slot, 0 to 255, or by its account, 0x and 40 hex digits, got"

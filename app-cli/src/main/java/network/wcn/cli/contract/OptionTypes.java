@@ -3,13 +3,13 @@ package network.wcn.cli.contract;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
-import network.wcn.app.base.input.TypedAddress;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import picocli.CommandLine;
+import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -19,10 +19,15 @@ public final class OptionTypes {
 
   /** Lets options of {@code command} and its subcommands have these types. */
   public static CommandLine register(CommandLine command) {
+    IExecutionStrategy strategy = command.getExecutionStrategy();
     return command
+        .setExecutionStrategy(parsed -> {
+          TypingMistakes.check(parsed);
+          return strategy.execute(parsed);
+        })
         .registerConverter(Path.class, reader(UserPath::parse))
         .registerConverter(PeerId.class, reader(PeerId::parse))
-        .registerConverter(OperatorId.class, reader(TypedAddress::parse))
+        .registerConverter(OperatorId.class, reader(OperatorId::parse))
         .registerConverter(OperatorRef.class, reader(OperatorRef::parse))
         .registerConverter(Ipv4Address.class, reader(Ipv4Address::parse))
         .registerConverter(NodeEndpoint.class, reader(OptionTypes::node));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.InputException;
@@ -36,8 +37,11 @@ public final class NetworkFile {
 
   private final Optional<ClientConfig> client;
 
+  private final Optional<String> warning;
+
   private NetworkFile(Path path) {
     TextFile file = TextFile.read(path);
+    this.warning = TypedAddress.warningAbout(file.text());
     this.json = JsonFile.of(file);
     boolean isOfClient = !json.has("/operators") && (json.has("/nodes") || json.has("/secret_key"));
     try {
@@ -62,6 +66,13 @@ public final class NetworkFile {
 
   public static NetworkFile read(Path file) {
     return new NetworkFile(existing(file));
+  }
+
+  /** Reads the file, and warns of an address in it that looks mistyped. */
+  public static NetworkFile read(Path file, Output output) {
+    NetworkFile read = read(file);
+    read.warning.ifPresent(output::warn);
+    return read;
   }
 
   public static <T> T read(Path file, JsonFile.Reader<T> reader) {
@@ -119,8 +130,7 @@ public final class NetworkFile {
     return json.has(list)
         ? json.elements(list).stream()
             .findFirst()
-            .map(first ->
-                json.value(first, "<operator address>/<0 to 255>", TypedAddress::parseNamespace))
+            .map(first -> json.value(first, "<operator address>/<0 to 255>", Namespace::parse))
         : client.flatMap(ClientConfig::namespace);
   }
 

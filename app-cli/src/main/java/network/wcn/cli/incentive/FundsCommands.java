@@ -12,6 +12,8 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.NamedAddress;
+import network.wcn.cli.contract.TokenAmount;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -78,6 +80,7 @@ final class FundsCommands {
     @Option(
         names = "--operator",
         paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
         description = "An operator's address in the cluster; repeat it.")
     private List<OperatorId> operators = List.of();
 

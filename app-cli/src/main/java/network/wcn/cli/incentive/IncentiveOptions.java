@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
-import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.NamedAddress;
 import network.wcn.cli.wiring.ChainAccess;
 import network.wcn.cli.wiring.IncentiveAccess;
 import network.wcn.domain.identity.OperatorId;
@@ -44,6 +44,7 @@ public final class IncentiveOptions {
   @Option(
       names = "--account",
       paramLabel = "ADDRESS",
+      converter = NamedAddress.class,
       description = "Look, or make a --dry-run, as this account, without its key.")
   private @Nullable OperatorId account;
 
@@ -82,7 +83,7 @@ public final class IncentiveOptions {
             ? Optional.empty()
             : options.find(rewards, "/incentives/rewards_address", REWARDS_VARIABLE);
     if (named.isPresent()) {
-      return IncentiveAccess.ofRewards(chain, address(options, named.get()));
+      return IncentiveAccess.ofRewards(chain, options.namedAddress(named.get()));
     }
     return IncentiveAccess.ofDistributor(
         chain,
@@ -101,13 +102,9 @@ public final class IncentiveOptions {
       ContractOptions options, @Nullable String option, EvmConnection chain) {
     return options
         .find(option, "/incentives/distributor_address", DISTRIBUTOR_VARIABLE)
-        .map(text -> address(options, text))
+        .map(options::namedAddress)
         .or(() ->
             Optional.of(EvmIncentiveContracts.OP_MAINNET_DISTRIBUTOR)
                 .filter(_ -> chain.chainId() == EvmIncentiveContracts.OP_MAINNET));
-  }
-
-  private static OperatorId address(ContractOptions options, String text) {
-    return options.output().checked(() -> TypedAddress.parse(text));
   }
 }

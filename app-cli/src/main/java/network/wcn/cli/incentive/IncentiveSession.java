@@ -9,7 +9,6 @@ import network.wcn.adapter.evm.incentive.Governance;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.Output;
-import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveContract;
@@ -129,7 +128,7 @@ public final class IncentiveSession {
             options
                 .variable("STAKING_ACCOUNT_ADDRESS")
                 .or(() -> options.variable("OPERATOR_ADDRESS"))
-                .map(text -> options.output().checked(() -> TypedAddress.parse(text))))
+                .map(options::namedAddress))
         .or(options::nodeAccount)
         .orElseGet(this::account);
   }

@@ -9,6 +9,8 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.oracle.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.NamedAddress;
+import network.wcn.cli.contract.TokenAmount;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -166,7 +168,12 @@ public final class IncentivesCommand extends CommandGroup {
   void remove(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--operator", required = true, paramLabel = "ADDRESS", description = OPERATOR)
+      @Option(
+              names = "--operator",
+              required = true,
+              paramLabel = "ADDRESS",
+              converter = NamedAddress.class,
+              description = OPERATOR)
           OperatorId operator) {
     incentives.run(
         change,

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.Objects;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.cli.contract.TokenAmount;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Scores;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.oracle.rewards.PenaltyJson;
 import network.wcn.app.oracle.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.NamedAddress;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -93,6 +94,7 @@ final class PenaltyCommands {
         names = "--operator",
         required = true,
         paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
         description = IncentivesCommand.OPERATOR)
     private OperatorId operator = OperatorId.ZERO;
 
@@ -128,6 +130,7 @@ final class PenaltyCommands {
         names = "--operator",
         required = true,
         paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
         description = IncentivesCommand.OPERATOR)
     private OperatorId operator = OperatorId.ZERO;
 
@@ -161,6 +164,7 @@ final class PenaltyCommands {
         names = "--operator",
         required = true,
         paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
         description = IncentivesCommand.OPERATOR)
     private OperatorId operator = OperatorId.ZERO;
 

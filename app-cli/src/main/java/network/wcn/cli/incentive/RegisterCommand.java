@@ -4,6 +4,7 @@ import java.util.Objects;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.NamedAddress;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -26,6 +27,7 @@ final class RegisterCommand implements Runnable {
       names = "--operator",
       required = true,
       paramLabel = "ADDRESS",
+      converter = NamedAddress.class,
       description = IncentivesCommand.OPERATOR)
   private OperatorId operator = OperatorId.ZERO;
 

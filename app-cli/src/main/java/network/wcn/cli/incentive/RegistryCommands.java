@@ -9,6 +9,7 @@ import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.SecretFiles;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.NamedAddress;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
@@ -75,7 +76,12 @@ public final class RegistryCommands {
     @Mixin private ContractOptions options = new ContractOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-    @Option(names = "--operator", required = true, paramLabel = "ADDRESS", description = OPERATOR)
+    @Option(
+        names = "--operator",
+        required = true,
+        paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
+        description = OPERATOR)
     private OperatorId operator = OperatorId.ZERO;
 
     @Option(names = "--secret-key-file", required = true, description = KEY_FILE)
@@ -171,7 +177,12 @@ public final class RegistryCommands {
     @Mixin private ContractOptions options = new ContractOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-    @Option(names = "--operator", required = true, paramLabel = "ADDRESS", description = OPERATOR)
+    @Option(
+        names = "--operator",
+        required = true,
+        paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
+        description = OPERATOR)
     private OperatorId operator = OperatorId.ZERO;
 
     @Override
@@ -224,6 +235,7 @@ public final class RegistryCommands {
     @Option(
         names = "--operator",
         paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
         description = OPERATOR + " Default: the one that you own.")
     private @Nullable OperatorId clusterAddress;
 

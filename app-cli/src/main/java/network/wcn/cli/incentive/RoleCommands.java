@@ -8,6 +8,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
+import network.wcn.cli.contract.NamedAddress;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
@@ -100,7 +101,10 @@ final class RoleCommands {
     @Mixin private ContractOptions options = new ContractOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-    @Parameters(paramLabel = "ADDRESS", description = "The account.")
+    @Parameters(
+        paramLabel = "ADDRESS",
+        converter = NamedAddress.class,
+        description = "The account.")
     private OperatorId account = OperatorId.ZERO;
 
     @Override

@@ -7,6 +7,7 @@ import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.oracle.rewards.RewardSummary;
 import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.TokenAmount;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveCall.StakeCall;

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.cli.contract.TokenAmount;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.StakeLock;

@@ -9,6 +9,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.contract.ChangeOptions;
+import network.wcn.cli.contract.NamedAddress;
 import network.wcn.cli.contract.SettingsOptions;
 import network.wcn.cli.incentive.IncentiveOptions;
 import network.wcn.cli.incentive.IncentiveSession;
@@ -124,6 +125,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
               names = "--operator",
               required = true,
               paramLabel = "ADDRESS",
+              converter = NamedAddress.class,
               description = IncentivesCommand.OPERATOR)
           OperatorId operator,
       @Option(names = "--revoke", description = "Let it stay, whatever was recorded.")
@@ -165,7 +167,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
           "a call is like 0x1234...:0xabcd..., got \"" + typed + "\"");
     }
     return new OpenCall.Other(
-        TypedAddress.parse(parts[0]), BigInteger.ZERO, Bytes.fromHex(parts[1]));
+        TypedAddress.parseRecipient(parts[0]), BigInteger.ZERO, Bytes.fromHex(parts[1]));
   }
 
   private static void propose(

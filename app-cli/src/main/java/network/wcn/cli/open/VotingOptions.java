@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import network.wcn.app.base.command.Output;
 import network.wcn.cli.contract.DurationText;
-import network.wcn.cli.incentive.TokenAmount;
+import network.wcn.cli.contract.TokenAmount;
 import network.wcn.domain.incentive.VotingRules;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -2,7 +2,6 @@ package network.wcn.cli.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -18,6 +17,7 @@ import network.wcn.cli.WithContract;
 import org.junit.jupiter.api.Test;
 
 class ContractOptionsTest extends WithContract {
+  private static final String MISTYPED = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee";
   private static final String NOWHERE = "http://nowhere.example";
   private static final String OTHER_KEY = "11".repeat(32);
 
@@ -50,19 +50,61 @@ class ContractOptionsTest extends WithContract {
   }
 
   @Test
-  void anAddressWithOneWrongDigitIsRefusedWhereverItIsTyped() throws IOException {
-    String mistyped = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee";
-    String file = config(network.providerUrl(), mistyped, "00".repeat(32));
+  void aWrongChecksumIsRefusedWhereMoneyOrARoleWouldGo() {
     for (String words :
         List.of(
-            "admin ownership transfer --new-owner " + mistyped,
-            "admin operator remove --id " + mistyped,
-            "admin incentives deploy --admin " + mistyped,
-            "admin view --contract-address " + mistyped,
-            "admin view --config " + file)) {
-      assertNotEquals(ExitStatus.DONE, network.run("", words.split(" ", -1)), words);
+            "admin ownership transfer --new-owner %s",
+            "admin deploy --operator %s",
+            "admin incentives deploy --oracle %s",
+            "admin incentives oracle %s",
+            "admin incentives role pauser %s",
+            "admin incentives emergency-withdraw --tokens 1 --to %s",
+            "governance propose owner %s",
+            "operator recipient %s")) {
+      assertEquals(
+          ExitStatus.WRONG_USAGE, runWithoutProvider(words.replace("%s", MISTYPED)), words);
       assertTrue(network.err().contains("wrong checksum"), words + ": " + network.err());
     }
+  }
+
+  @Test
+  void anAddressThatOnlyNamesSomethingIsWarnedOf() {
+    for (String words :
+        List.of(
+            "admin operator remove --id %s",
+            "admin migration plan --weight %s=200",
+            "admin incentives remove --operator %s",
+            "admin incentives oracle %s --revoke",
+            "admin incentives roles %s",
+            "operator rewards --account %s")) {
+      int _ = runWithoutProvider(words.replace("%s", MISTYPED));
+
+      assertTrue(network.err().contains("does not fit its checksum"), words + network.err());
+      assertFalse(network.err().contains("wrong checksum"), words + network.err());
+    }
+  }
+
+  @Test
+  void aContractInTheWrongLetterCaseIsUsedWithOneWarning() throws IOException {
+    String contract = "0xC" + network.contract().substring(3);
+    String file = config(network.providerUrl(), contract, "00".repeat(32));
+
+    assertEquals(ExitStatus.DONE, network.run("", "admin", "view", "--config", file), network::err);
+
+    assertEquals(1, network.err().lines().filter(line -> line.contains("checksum")).count());
+  }
+
+  @Test
+  void anAmountWithThreeDecimalsIsTakenWithAWarning() {
+    int _ = runWithoutProvider("operator stake lock --tokens 250.000 --weeks 52");
+
+    assertTrue(network.err().startsWith("Warning: \"250.000\" is read as 250,"), network::err);
+    assertFalse(network.err().contains("Invalid value"), network::err);
+  }
+
+  /** Such a command ends after it has read its options, and connects to nothing. */
+  private int runWithoutProvider(String words) {
+    return network.run("", (words + " --contract-address " + network.contract()).split(" ", -1));
   }
 
   @Test

@@ -254,8 +254,8 @@ class StakeCommandsIT {
         .contains("4, 8, 12, 26");
     assertThat(chain.refused(ALICE, "operator stake lock --tokens 1,000 --weeks 4"))
         .contains("like 1500 or 0.25");
-    assertThat(chain.refused(ALICE, "operator stake lock --tokens 250.000 --weeks 4"))
-        .contains("ambiguous: write 250000", "250.0000");
+    assertThat(chain.done(ALICE, "operator stake lock --tokens 250.000 --weeks 4 --dry-run").err())
+        .contains("is read as 250,", "write 250000");
     assertThat(chain.refused(ALICE, "operator stake unlock")).contains("has no lock");
     assertThat(chain.refused(ALICE, lock + " --chain-id 10")).contains("31337");
     assertThat(chain.refused(0, lock)).contains("WCN_STAKING_PRIVATE_KEY");

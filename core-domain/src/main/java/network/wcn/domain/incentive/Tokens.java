@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Converts between wei and tokens as people write them. Stake weight has the same scale. */
@@ -27,7 +28,7 @@ public final class Tokens {
    * Returns the wei of an amount like {@code 1500} or {@code 0.25}.
    *
    * @throws IllegalArgumentException for anything else; a comma is refused, since it is the decimal
-   *     mark in many countries, and so is an amount like {@code 250.000}
+   *     mark in many countries
    */
   public static BigInteger parse(String text) {
     if (!AMOUNT.matcher(text).matches()) {
@@ -37,12 +38,16 @@ public final class Tokens {
               + text
               + "\"");
     }
-    if (AMBIGUOUS.matcher(text).matches()) {
-      throw new IllegalArgumentException(
-          "\"%s\" is ambiguous: write %s if the point separates thousands, or %s0 if it is the decimal mark"
-              .formatted(text, text.replace(".", ""), text));
-    }
     return new BigDecimal(text).movePointRight(DECIMALS).toBigIntegerExact();
+  }
+
+  /** Returns a warning for an amount like {@code 250.000}, which may be meant as 250000. */
+  public static Optional<String> warningAbout(String text) {
+    return AMBIGUOUS.matcher(text).matches()
+        ? Optional.of(
+            "\"%s\" is read as %s, with the point as the decimal mark; if it separates thousands, write %s"
+                .formatted(text, exact(parse(text)), text.replace(".", "")))
+        : Optional.empty();
   }
 
   /** Returns the wei of the fewest whole tokens that are at least {@code wei}. */

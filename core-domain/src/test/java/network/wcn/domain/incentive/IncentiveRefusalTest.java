@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,10 +40,11 @@ class IncentiveRefusalTest {
   }
 
   @Test
-  void onlyAPointThatCouldSeparateThousandsIsAmbiguous() {
-    assertThatThrownBy(() -> Tokens.parse("1.500")).hasMessageContainingAll("write 1500", "1.5000");
-    assertThat(Stream.of("1.5000", "0.125", "1000.125").map(Tokens::parse).map(Tokens::exact))
-        .containsExactly("1.5", "0.125", "1,000.125");
+  void aPointThatCouldSeparateThousandsIsTheDecimalMarkAndIsWarnedOf() {
+    assertThat(Tokens.exact(Tokens.parse("1.500"))).isEqualTo("1.5");
+    assertThat(Tokens.warningAbout("1.500").orElseThrow()).contains("read as 1.5,", "write 1500");
+    assertThat(Stream.of("1.5000", "0.125", "1000.125").map(Tokens::warningAbout))
+        .allMatch(Optional::isEmpty);
   }
 
   @ParameterizedTest

@@ -2,6 +2,8 @@ package network.wcn.wire.identity;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
@@ -51,7 +53,17 @@ public final class AddressChecksum {
    * or all in upper case has none.
    */
   public static boolean isWrongIn(String text) {
-    return DIGITS.matcher(text).results().anyMatch(found -> isWrong(found.group()));
+    return firstWrongIn(text).isPresent();
+  }
+
+  /** Returns the digits of the first address in {@code text} that has a wrong checksum. */
+  public static Optional<String> firstWrongIn(String text) {
+    return DIGITS
+        .matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .filter(AddressChecksum::isWrong)
+        .findFirst();
   }
 
   private static boolean isWrong(String digits) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,6 +28,8 @@ public class Output {
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
+
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
   /** Loaded with the first JSON only, since that takes time. */
   private static final class Json {
@@ -126,6 +130,13 @@ public class Output {
   /** Writes one line to standard error, for people. */
   public final void note(String text) {
     command.commandLine().getErr().println(forPeople(text));
+  }
+
+  /** Writes a warning to standard error, unless it has been written before. */
+  public final void warn(String text) {
+    if (warnings.add(text)) {
+      note("Warning: " + text);
+    }
   }
 
   /** Tells that an option was given where it does no harm, but nothing else either. */

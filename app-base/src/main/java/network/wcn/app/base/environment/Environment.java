@@ -17,8 +17,11 @@ import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.SecretFiles;
 import network.wcn.app.base.input.StrayKeys;
 import network.wcn.app.base.input.TextFile;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -117,7 +120,7 @@ public final class Environment {
         .toList();
   }
 
-  /** Returns what was given but has no effect. Call it when all settings have been read. */
+  /** Returns what has no effect, or looks mistyped. Call it when all settings have been read. */
   public List<String> warnings() {
     Stream<String> unknownInFiles =
         unknown()
@@ -146,7 +149,7 @@ public final class Environment {
             LoggerFactory.getLogger(Environment.class)
                 .atWarn()
                 .addKeyValue("setting", warning)
-                .log("A setting has no effect"));
+                .log("A setting may not do what was meant"));
     return finish(settings);
   }
 
@@ -204,6 +207,9 @@ public final class Environment {
     // Any text is a path or a password, so that their parsers do not notice.
     if (leftover.isPresent() && (value instanceof Path || type.secret())) {
       throw new WrongValueException(leftover.get());
+    }
+    if (value instanceof OperatorId || value instanceof Namespace) {
+      TypedAddress.warningAbout(text).ifPresent(found -> warning(variable.name(), found));
     }
     if (value instanceof Path path) {
       if (StrayKeys.isKey(text) && !Files.exists(path)) {

@@ -82,7 +82,11 @@ public record SettingType<T>(
       open("a peer ID such as 12D3KooW...", ANY_PEER, SettingType::peer);
 
   public static final SettingType<OperatorId> ADDRESS =
-      open("an address: 0x and 40 hex digits", OperatorId.ZERO, TypedAddress::parse);
+      open("an address: 0x and 40 hex digits", OperatorId.ZERO, OperatorId::parse);
+
+  /** An address to which money or a role goes: a wrong checksum is refused. */
+  public static final SettingType<OperatorId> RECIPIENT =
+      open(ADDRESS.expected(), OperatorId.ZERO, TypedAddress::parseRecipient);
 
   public static final SettingType<Path> PATH = open("a path", Path.of("."), UserPath::parse);
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -190,5 +191,17 @@ class EnvironmentTest {
     environment.required("SECRET_KEY", SettingType.SECRET_KEY, "");
 
     assertEquals("[SECRET_KEY=(secret)]", environment.variables().toString());
+  }
+
+  @Test
+  void anAddressInTheWrongLetterCaseIsReadWithAWarning() {
+    String typed = "0x171B9e7f91780130311491f4ea0389a439432523";
+    Environment in = new Environment(Map.of("SMART_CONTRACT_ADDRESS", typed));
+
+    OperatorId read = in.required("SMART_CONTRACT_ADDRESS", SettingType.ADDRESS, "the contract");
+
+    assertEquals(OperatorId.parse(typed), in.finish(read));
+    assertEquals(1, in.warnings().size());
+    assertTrue(in.warnings().getFirst().contains("does not fit its checksum"));
   }
 }

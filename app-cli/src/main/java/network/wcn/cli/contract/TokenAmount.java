@@ -1,7 +1,6 @@
-package network.wcn.cli.incentive;
+package network.wcn.cli.contract;
 
 import java.math.BigInteger;
-import network.wcn.cli.contract.OptionTypes;
 import network.wcn.domain.incentive.Tokens;
 import picocli.CommandLine.ITypeConverter;
 

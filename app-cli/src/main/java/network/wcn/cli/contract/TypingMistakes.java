@@ -1,0 +1,43 @@
+package network.wcn.cli.contract;
+
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.input.TypedAddress;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Tokens;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Looks at the addresses and amounts of a command line as they were typed, before it runs. */
+final class TypingMistakes {
+  private TypingMistakes() {}
+
+  /** Warns of what looks mistyped, and refuses a wrong checksum where money or a role would go. */
+  static void check(ParseResult parsed) {
+    for (ParseResult level = parsed; level != null; level = level.subcommand()) {
+      Output output = Output.of(level.commandSpec().commandLine());
+      boolean revokes = level.matchedOptionValue("--revoke", false);
+      for (ArgSpec argument : level.matchedArgs()) {
+        argument.originalStringValues().forEach(text -> check(argument, text, revokes, output));
+      }
+    }
+  }
+
+  private static void check(ArgSpec argument, String text, boolean revokes, Output output) {
+    List<Class<?>> types = List.of(argument.auxiliaryTypes());
+    if (isReadBy(argument, TokenAmount.class)) {
+      Tokens.warningAbout(text).ifPresent(output::warn);
+    } else if (types.contains(OperatorId.class)
+        && !isReadBy(argument, NamedAddress.class)
+        && !revokes) {
+      OperatorId _ = output.checked(() -> TypedAddress.parseRecipient(text));
+    } else if (types.contains(OperatorId.class) || types.contains(OperatorRef.class)) {
+      TypedAddress.warningAbout(text).ifPresent(output::warn);
+    }
+  }
+
+  private static boolean isReadBy(ArgSpec argument, Class<?> converter) {
+    return Stream.of(argument.converters()).anyMatch(converter::isInstance);
+  }
+}
