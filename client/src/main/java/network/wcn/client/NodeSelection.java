@@ -12,7 +12,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ClusterKeyCheck;
-import network.wcn.domain.membership.ClusterKeyCheck.Location;
 import network.wcn.domain.membership.ClusterKeyCheck.Verdict;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
@@ -96,22 +95,20 @@ final class NodeSelection {
     if (isKeyRight) {
       return Verdict.RIGHT;
     }
-    Set<Location> reached =
+    Set<Ipv4Address> reached =
         bootstrap.stream()
-            .filter(node -> node.address().getAddress() instanceof Inet4Address)
-            .map(node ->
-                new Location(
-                    node.peer(),
-                    Ipv4Address.fromBytes(Bytes.of(node.address().getAddress().getAddress()))))
+            .map(node -> node.address().getAddress())
+            .filter(Inet4Address.class::isInstance)
+            .map(address -> Ipv4Address.fromBytes(Bytes.of(address.getAddress())))
             .collect(Collectors.toSet());
-    Verdict verdict = ClusterKeyCheck.verdictOn(view, reader, reached, Set.of());
+    Verdict verdict = ClusterKeyCheck.verdictOn(view, reader, reached);
     isKeyRight = verdict == Verdict.RIGHT;
-    if (verdict == Verdict.UNKNOWN && !hasWarned) {
+    if (!isKeyRight && verdict != Verdict.WRONG && !hasWarned) {
       hasWarned = true;
       LOG.log(
           Level.WARNING,
-          "Nothing confirms the cluster key, so only bootstrap nodes are used. Name one that the"
-              + " contract lists.");
+          "Nothing confirms the cluster key, so only bootstrap nodes are used. Name one by the"
+              + " address that the contract lists.");
     }
     return verdict;
   }

@@ -35,6 +35,8 @@ import network.wcn.wire.onchain.OperatorDataCodec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a client follows changes of the cluster's operators and nodes. */
 @Timeout(120)
@@ -133,11 +135,19 @@ class ClusterFollowingTest {
 
   /** Returns a builder without a cluster key, whose bootstrap nodes are of Alice and Bob. */
   private WcnClientBuilder builderOfEncryptedView() {
+    return builderOfEncryptedView(/* maxDataBytes= */ 0);
+  }
+
+  /** The operators' data has check values if they fit. */
+  private WcnClientBuilder builderOfEncryptedView(int maxDataBytes) {
     List<Optional<OperatorEntry>> slots = new ArrayList<>();
     WcnClientBuilder builder = WcnClient.builder().secretKey(SecretKey.random()).transport(network);
     for (OperatorId id : List.of(ALICE, BOB)) {
       NodeOperator operator = new TwoNodesEach().operator(new OperatorEntry(id, Bytes.empty()));
-      slots.add(Optional.of(new OperatorEntry(id, new OperatorDataCodec(KEY).encode(operator))));
+      slots.add(
+          Optional.of(
+              new OperatorEntry(
+                  id, new OperatorDataCodec(KEY).encodeWithKeyCheck(operator, maxDataBytes))));
       builder.bootstrap(
           new ClientNode(Optional.empty(), operator.nodes().getFirst().peerId(), address(id, 1)));
     }
@@ -150,12 +160,43 @@ class ClusterFollowingTest {
     ClusterKey wrong = ClusterKey.parse("11".repeat(32));
 
     assertRefused(
-        builderOfEncryptedView().clusterKey(wrong).directCalls(true), "cluster key is wrong");
+        builderOfEncryptedView(4096).clusterKey(wrong).directCalls(true), "cluster key is wrong");
 
     assertTrue(Set.of(address(ALICE, 1), address(BOB, 1)).containsAll(network.dialled));
     try (WcnClient client = builderOfEncryptedView().clusterKey(KEY).connect()) {
       assertEquals(4, client.openLinkCount());
     }
+  }
+
+  /** The right key and a wrong one look alike there, so both get the bootstrap node only. */
+  @ParameterizedTest
+  @ValueSource(strings = {"22", "11"})
+  void aClientThatBootstrapsThroughAnInnerAddressConnectsAndDialsNothingElse(String keyByte) {
+    List<Optional<OperatorEntry>> slots = new ArrayList<>();
+    for (OperatorId id : List.of(ALICE, BOB)) {
+      List<NodeEndpoint> nodes = new ArrayList<>();
+      for (int number : List.of(lastByte(id) + 1, lastByte(id) + 2)) {
+        Ipv4Address scattered = Ipv4Address.parse("20." + number + ".2.3");
+        nodes.add(new NodeEndpoint(peer(number), scattered, Optional.empty(), 3010, 3011));
+      }
+      NodeOperator operator = new NodeOperator(id, "operator", nodes, List.of());
+      slots.add(Optional.of(new OperatorEntry(id, new OperatorDataCodec(KEY).encode(operator))));
+    }
+    network.show(view(slots));
+    InetSocketAddress inner = address(ALICE, 1);
+
+    try (WcnClient client =
+        WcnClient.builder()
+            .secretKey(SecretKey.random())
+            .transport(network)
+            .clusterKey(ClusterKey.parse(keyByte.repeat(32)))
+            .directCalls(true)
+            .bootstrap(new ClientNode(Optional.empty(), peer(lastByte(ALICE) + 1), inner))
+            .connect()) {
+      assertEquals(Optional.empty(), client.namespace(new Namespace(ALICE, 0)).get("key"));
+    }
+
+    assertEquals(Set.of(inner), Set.copyOf(network.dialled));
   }
 
   @Test

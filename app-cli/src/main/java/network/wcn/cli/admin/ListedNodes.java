@@ -34,9 +34,14 @@ final class ListedNodes {
 
   private ListedNodes() {}
 
-  /** Returns the answers that are not empty, in the order of the nodes. */
+  /**
+   * Returns the answers that are not empty, in the order of the nodes; none while the cluster key
+   * is not confirmed.
+   */
   static <T> List<T> ask(ContractSession session, List<Integer> slots, Question<T> question) {
-    session.requireConfirmedKey();
+    if (!session.mayAskNodes()) {
+      return List.of();
+    }
     List<Node> nodes =
         slots.stream()
             .flatMap(slot ->

@@ -1,13 +1,14 @@
 package network.wcn.cli.contract;
 
-import network.wcn.app.base.input.TypedAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.adapter.raft.VoterAddress;
@@ -15,11 +16,15 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.Host;
+import network.wcn.app.base.input.KnownAddresses;
+import network.wcn.app.base.input.TypedAddress;
 import network.wcn.cli.file.NetworkFile;
 import network.wcn.cli.wiring.ChainAccess;
 import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.port.cluster.ChainProvider;
@@ -211,6 +216,22 @@ public class ContractOptions {
         .orElse(SigningRole.VIEWER);
   }
 
+  /** Returns where nodes may be: on this machine, or beside the voters. Call it once connected. */
+  final Set<Ipv4Address> knownAddresses() {
+    return KnownAddresses.ofMachineAnd(
+        Stream.concat(
+                variable("PUBLIC_ADDRESS").stream(), voters().stream().map(VoterAddress::host))
+            .flatMap(ContractOptions::host));
+  }
+
+  private static Stream<Host> host(String text) {
+    try {
+      return Stream.of(Host.parse(text));
+    } catch (IllegalArgumentException _) {
+      return Stream.empty(); // An IPv6 address, for example, which no node is listed at.
+    }
+  }
+
   final boolean skipsKeyCheck() {
     return skipsKeyCheck;
   }
@@ -240,7 +261,9 @@ public class ContractOptions {
             || contract != null
             || variable(ContractVariables.URL).isPresent()
             || variable(ContractVariables.ADDRESS).isPresent();
-    return isNamed ? Optional.empty() : Optional.of(NetworkFile.read(NetworkFile.defaultPath(), output));
+    return isNamed
+        ? Optional.empty()
+        : Optional.of(NetworkFile.read(NetworkFile.defaultPath(), output));
   }
 
   /** Returns a variable, under its own name or the one that nodes have for it. */

@@ -17,6 +17,7 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.membership.ClusterKeyCheck;
+import network.wcn.domain.membership.ClusterKeyCheck.Verdict;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
@@ -40,7 +41,7 @@ public final class ContractSession {
   private final Optional<ClusterKey> clusterKey;
   private final ContractOptions options;
   private Optional<ContractView> seen = Optional.empty();
-  private Optional<ClusterKeyCheck.Verdict> keyVerdict = Optional.empty();
+  private Optional<Verdict> keyVerdict = Optional.empty();
 
   ContractSession(
       ClusterContract contract, Optional<ClusterKey> clusterKey, ContractOptions options) {
@@ -171,7 +172,7 @@ public final class ContractSession {
     options.requireEnoughNodes(operator);
     requireOwnNodes(operator);
     OperatorDataCodec codec = new OperatorDataCodec(clusterKey());
-    if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
+    if (!isKeyConfirmed()) {
       // A check value would confirm the key from now on, also a wrong one.
       return options
           .output()
@@ -220,18 +221,35 @@ public final class ContractSession {
     }
   }
 
-  /** Fails unless the cluster key is known to be right: call it before any node is dialled. */
+  /** Fails unless the cluster key is known to be right. */
   public void requireConfirmedKey() {
-    ClusterKey _ = clusterKey();
-    if (keyVerdict() == ClusterKeyCheck.Verdict.UNKNOWN) {
+    if (!isKeyConfirmed()) {
       throw new CommandException(
-          "no node was asked, as the cluster key may be wrong. If wcn admin view shows the right"
+          "nothing was done, as the cluster key may be wrong. If wcn admin view shows the right"
               + " addresses, give --skip-key-check");
     }
   }
 
+  /** Returns whether listed addresses may be dialled, and warns if not. Call it before any is. */
+  public boolean mayAskNodes() {
+    if (!isKeyConfirmed()) {
+      options
+          .output()
+          .warn(
+              "no node is asked or checked, as the cluster key may be wrong. If wcn admin view shows"
+                  + " the right addresses, --skip-key-check asks them");
+    }
+    return isKeyConfirmed();
+  }
+
+  private boolean isKeyConfirmed() {
+    ClusterKey _ = clusterKey();
+    return keyVerdict() == Verdict.RIGHT;
+  }
+
+  /** A disputed key stops a command, unlike a server: its user can decide. */
   private ClusterKey clusterKey() {
-    if (keyVerdict() == ClusterKeyCheck.Verdict.WRONG) {
+    if (keyVerdict() == Verdict.WRONG || keyVerdict() == Verdict.DISPUTED) {
       throw new CommandException(
           "the cluster key (--encryption-key) is not the one that encrypts this network's"
               + " addresses; ask the network's owner for it");
@@ -239,21 +257,24 @@ public final class ContractSession {
     return clusterKey.orElseThrow();
   }
 
-  private ClusterKeyCheck.Verdict keyVerdict() {
+  private Verdict keyVerdict() {
     if (keyVerdict.isEmpty()) {
       OnChainData data = new OnChainData(clusterKey.orElseThrow(options::noClusterKey));
-      keyVerdict =
-          Optional.of(
-              options.skipsKeyCheck()
-                  ? ClusterKeyCheck.Verdict.RIGHT
-                  : ClusterKeyCheck.verdictOn(view(), data, Set.of(), Set.of()));
-      if (keyVerdict.get() == ClusterKeyCheck.Verdict.UNKNOWN) {
+      Verdict verdict =
+          options.skipsKeyCheck()
+              ? Verdict.RIGHT
+              : ClusterKeyCheck.verdictOn(view(), data, Set.of());
+      if (verdict != Verdict.RIGHT) {
+        verdict = ClusterKeyCheck.verdictOn(view(), data, options.knownAddresses());
+      }
+      if (verdict == Verdict.UNKNOWN || verdict == Verdict.DOUBTFUL) {
         options
             .output()
-            .note(
-                "Warning: nothing in the contract confirms the cluster key (--encryption-key); if it is"
-                    + " wrong, so are all addresses");
+            .warn(
+                "nothing in the contract confirms the cluster key (--encryption-key); if it is wrong,"
+                    + " so are all addresses");
       }
+      keyVerdict = Optional.of(verdict);
     }
     return keyVerdict.get();
   }

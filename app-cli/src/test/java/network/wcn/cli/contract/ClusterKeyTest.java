@@ -9,6 +9,8 @@ import java.util.Optional;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.ContractFixture;
 import network.wcn.cli.WithContract;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
@@ -59,6 +61,44 @@ class ClusterKeyTest extends WithContract {
         network.as(1, "operator", "label", "--region", "us", "--yes", "--skip-key-check"));
 
     assertEquals(ExitStatus.DONE, network.as(2, "operator", "label", "--region", "eu", "--yes"));
+    assertFalse(network.err().contains("confirms"), network::err);
+  }
+
+  /** Lists addresses for documentation and tests, which say nothing of the key. */
+  private void listUnrelatedAddresses() {
+    List<String> ranges = List.of("192.0.2", "198.51.100", "203.0.113", "198.18.0", "198.19.0");
+    for (int number = 1; number <= 5; number++) {
+      network.update(network.readable(number).withNodes(twice(number, ranges.get(number - 1))));
+    }
+  }
+
+  private static List<NodeEndpoint> twice(int number, String range) {
+    Ipv4Address address = Ipv4Address.parse(range + "." + number);
+    PeerId peer = ContractFixture.peer(number);
+    return List.of(
+        new NodeEndpoint(peer, address, Optional.empty(), 3010, 3011),
+        new NodeEndpoint(peer, address, Optional.empty(), 3020, 3021));
+  }
+
+  @Test
+  void aMigrationStartsWithoutAskingNodesWhileNothingConfirmsTheKey() {
+    listUnrelatedAddresses();
+    network.submit(0, new ContractCall.AddNodeOperator(network.entry(6)));
+    network.update(network.readable(6).withNodes(twice(6, "192.0.2")));
+
+    int status = network.as(0, "admin", "migration", "start", "--add", "5", "--yes");
+
+    assertEquals(ExitStatus.DONE, status, network::err);
+    assertTrue(network.err().contains("no node is asked"), network::err);
+  }
+
+  @Test
+  void theListedAddressOfThisMachineConfirmsTheKey() {
+    listUnrelatedAddresses();
+    network.set("PUBLIC_ADDRESS", "192.0.2.1");
+
+    assertEquals(ExitStatus.DONE, network.as(1, "admin", "view"), network::err);
+
     assertFalse(network.err().contains("confirms"), network::err);
   }
 

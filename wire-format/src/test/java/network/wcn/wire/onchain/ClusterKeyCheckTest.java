@@ -17,7 +17,6 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.membership.ClusterKeyCheck;
-import network.wcn.domain.membership.ClusterKeyCheck.Location;
 import network.wcn.domain.membership.ClusterKeyCheck.Verdict;
 import network.wcn.domain.membership.ContractMigration;
 import network.wcn.domain.membership.ContractView;
@@ -88,13 +87,13 @@ class ClusterKeyCheckTest {
     return view(nodes, _ -> Optional.empty());
   }
 
-  private static Verdict verdictOn(ContractView view, ClusterKey key, Location... expected) {
-    return ClusterKeyCheck.verdictOn(view, new OnChainData(key), Set.of(expected), Set.of());
+  private static Verdict verdictOn(ContractView view, ClusterKey key, Ipv4Address... known) {
+    return ClusterKeyCheck.verdictOn(view, new OnChainData(key), Set.of(known));
   }
 
-  private static Set<Verdict> ofWrongKeys(ContractView view, Location... expected) {
+  private static Set<Verdict> ofWrongKeys(ContractView view, Ipv4Address... known) {
     return IntStream.rangeClosed(1, WRONG_KEYS)
-        .mapToObj(number -> verdictOn(view, key(number), expected))
+        .mapToObj(number -> verdictOn(view, key(number), known))
         .collect(Collectors.toSet());
   }
 
@@ -107,12 +106,12 @@ class ClusterKeyCheckTest {
   }
 
   @Test
-  void oneKnownAddressDecides() {
+  void oneKnownAddressConfirmsTheRightKeyOnly() {
     ContractView view = withoutCheckValues(ClusterKeyCheckTest::scattered);
-    Location known = new Location(peer(3), scattered(3).address());
+    Ipv4Address known = scattered(3).address();
 
     assertEquals(Verdict.RIGHT, verdictOn(view, KEY, known));
-    assertEquals(Set.of(Verdict.WRONG), ofWrongKeys(view, known));
+    assertFalse(ofWrongKeys(view, known).contains(Verdict.RIGHT));
   }
 
   @Test
@@ -130,8 +129,7 @@ class ClusterKeyCheckTest {
     ContractView view =
         withoutCheckValues(number -> node(number, "203.0.113." + number, Optional.empty()));
 
-    assertEquals(
-        Verdict.RIGHT, verdictOn(view, KEY, new Location(peer(0), Ipv4Address.parse("127.0.0.1"))));
+    assertEquals(Verdict.RIGHT, verdictOn(view, KEY, Ipv4Address.parse("127.0.0.1")));
     assertFalse(ofWrongKeys(view).contains(Verdict.RIGHT));
   }
 
@@ -148,6 +146,67 @@ class ClusterKeyCheckTest {
         view(ClusterKeyCheckTest::scattered, slot -> Optional.of(key(9)).filter(_ -> slot == 0));
 
     assertEquals(Verdict.UNKNOWN, verdictOn(view, KEY));
+  }
+
+  @Test
+  void anAddressThatIsNotListedDoesNotMakeTheRightKeyWrong() {
+    ContractView view = withoutCheckValues(ClusterKeyCheckTest::scattered);
+
+    assertEquals(Verdict.UNKNOWN, verdictOn(view, KEY, Ipv4Address.parse("203.0.113.9")));
+  }
+
+  @Test
+  void operatorsInTheSameDataCentresConfirmTheRightKeyOnly() {
+    ContractView view =
+        withoutCheckValues(number ->
+            node(
+                number, (number % 2 == 0 ? "192.0.2." : "198.51.100.") + number, Optional.empty()));
+
+    assertEquals(Verdict.RIGHT, verdictOn(view, KEY));
+    assertFalse(ofWrongKeys(view).contains(Verdict.RIGHT));
+  }
+
+  @Test
+  void onePairOfNeighboursAmongTenAddressesMayBeChance() {
+    ContractView view =
+        withoutCheckValues(
+            number -> number == 9 ? node(9, "20.1.9.9", Optional.empty()) : scattered(number));
+
+    assertEquals(Verdict.UNKNOWN, verdictOn(view, KEY));
+  }
+
+  @Test
+  void aPublicAddressThatIsRepeatedAsThePrivateOneSaysNothing() {
+    ContractView view =
+        withoutCheckValues(number -> {
+          String address = scattered(number).address().toString();
+          return node(number, address, Optional.of(address));
+        });
+
+    assertEquals(Verdict.UNKNOWN, verdictOn(view, KEY));
+  }
+
+  @Test
+  void aMinorityCannotMakeTheRightKeyWrong() {
+    ContractView withOtherKey =
+        view(ClusterKeyCheckTest::scattered, slot -> Optional.of(key(9)).filter(_ -> slot < 2));
+    ContractView withOddAddresses =
+        withoutCheckValues(number ->
+            number == 0 || number == 2
+                ? node(number, (240 + number) + ".0.0.1", Optional.empty())
+                : scattered(number));
+
+    assertEquals(Verdict.DISPUTED, verdictOn(withOtherKey, KEY));
+    assertEquals(Verdict.DOUBTFUL, verdictOn(withOddAddresses, KEY));
+    assertEquals(Verdict.RIGHT, verdictOn(withOtherKey, KEY, scattered(9).address()));
+  }
+
+  @Test
+  void anOperatorsOwnDataDoesNotConfirmTheWrongKeyThatWroteIt() {
+    ContractView view =
+        view(ClusterKeyCheckTest::scattered, slot -> Optional.of(slot == 0 ? key(9) : KEY));
+
+    assertEquals(Verdict.WRONG, verdictOn(view, key(9), scattered(0).address()));
   }
 
   @Test

@@ -3,10 +3,12 @@ package network.wcn.app.node.server;
 import dagger.Module;
 import dagger.Provides;
 import javax.inject.Singleton;
+import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.key.ClusterKeyGuard;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.cluster.ClusterContract;
@@ -53,8 +55,14 @@ final class AdaptersModule {
 
   @Provides
   @Singleton
-  static RpcTransport transport(NodeAdapters adapters, Lifecycle lifecycle) {
-    return lifecycle.closing("transport", adapters.transports().get());
+  static ClusterKeyGuard keyGuard(NodeAdapters adapters, Lifecycle lifecycle, Readiness readiness) {
+    RpcTransport transport = lifecycle.closing("transport", adapters.transports().get());
+    return new ClusterKeyGuard(adapters, transport, readiness);
+  }
+
+  @Provides
+  static RpcTransport transport(ClusterKeyGuard keyGuard) {
+    return keyGuard.transport();
   }
 
   @Provides

@@ -14,6 +14,7 @@ import network.wcn.app.node.service.coordination.DirectService;
 import network.wcn.app.node.service.coordination.ForwardingLinks;
 import network.wcn.app.node.service.coordination.ReplicaService;
 import network.wcn.app.node.service.instance.DatabaseGateKeeper;
+import network.wcn.app.node.service.key.ClusterKeyGuard;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterService;
 import network.wcn.app.node.service.membership.ClusterTracker;
@@ -45,6 +46,8 @@ interface NodeParts {
   Timer timer();
 
   RpcTransport transport();
+
+  ClusterKeyGuard keyGuard();
 
   ClusterContract contract();
 

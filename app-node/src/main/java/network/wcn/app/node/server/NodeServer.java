@@ -12,6 +12,7 @@ import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.coordination.CoordinatorService;
 import network.wcn.app.node.service.coordination.ReplicaService;
 import network.wcn.app.node.service.coordination.WarmUp;
+import network.wcn.app.node.service.instance.DatabaseGateKeeper;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
@@ -50,7 +51,7 @@ public final class NodeServer {
     // Health answers while the contract is read, which may take long.
     HttpPages pages = new HttpPages();
     pages.open(ports, settings, metrics, readiness, parts.timer());
-    followCluster(parts);
+    followCluster(parts, lifecycle);
     startBackgroundWork(parts);
     pages.show(parts.rewards());
     pages.show(parts.paths());
@@ -59,8 +60,9 @@ public final class NodeServer {
     startChecks(parts);
   }
 
-  private void followCluster(NodeParts parts) {
+  private void followCluster(NodeParts parts, Lifecycle lifecycle) {
     ClusterTracker tracker = parts.tracker();
+    parts.keyGuard().check(tracker);
     DisputedNodes disputes = parts.disputes();
     ClusterLinks links = parts.links();
     // In this order: the links leave out the nodes that are disputed.
@@ -70,7 +72,9 @@ public final class NodeServer {
     tracker.start();
     metrics.gauge("wcn_node_disputed_nodes", () -> NodeOwners.disputed(tracker.view()).size());
     disputes.start(tracker::view, links::refresh);
-    parts.gateKeeper().start();
+    // A claim binds the database to the cluster key.
+    DatabaseGateKeeper gateKeeper = parts.gateKeeper();
+    lifecycle.closing("key guard", parts.keyGuard()).whenReleased(gateKeeper::start);
     parts.timer().every(FORWARDER_PROBE, parts.replicas()::probe);
   }
 

@@ -6,7 +6,6 @@ import java.util.function.Function;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.membership.ClusterTracker;
-import network.wcn.app.node.service.membership.OwnClusterKey;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
@@ -32,12 +31,6 @@ public interface NodeAdapters {
 
   ContractDataReader onChainData();
 
-  /** Returns the check of the key with which {@link #onChainData} decrypts. */
-  default OwnClusterKey ownClusterKey() {
-    return new OwnClusterKey(
-        onChainData(), settings().common().secretKey().peerId(), settings().publicAddress());
-  }
-
   PrometheusMetrics metrics();
 
   WallClock clock();
@@ -45,33 +38,24 @@ public interface NodeAdapters {
   Ticker ticker();
 
   /**
-   * Reads the contract for the first time. If that fails, or the cluster key is wrong, the process
-   * ends; a supervisor restarts a node.
+   * Reads the contract for the first time. If that fails, the process ends; a supervisor restarts a
+   * node.
    *
    * @param peers returns what the other operators say while the chain does not answer
    * @see "docs/operating.md#start-and-stop"
    */
   default ClusterTracker track(
       ClusterContract contract, Function<ClusterView, Collection<ContractView>> peers) {
-    ClusterTracker tracker;
     try {
-      tracker =
-          new ClusterTracker(
-              contract,
-              new ClusterViewReader(onChainData()),
-              peers,
-              settings().viewPollInterval(),
-              ticker(),
-              metrics());
+      return new ClusterTracker(
+          contract,
+          new ClusterViewReader(onChainData()),
+          peers,
+          settings().viewPollInterval(),
+          ticker(),
+          metrics());
     } catch (IllegalStateException | ChainException e) {
       throw new StartException("Failed to read the cluster's contract", e);
     }
-    try {
-      ownClusterKey().require(tracker.view());
-    } catch (StartException wrongKey) {
-      tracker.close();
-      throw wrongKey;
-    }
-    return tracker;
   }
 }

@@ -16,6 +16,7 @@ import network.wcn.app.base.disk.DiskWatchdog;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.input.KnownAddresses;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
@@ -27,7 +28,6 @@ import network.wcn.domain.Backoff;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
-import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ViewUpdate;
@@ -113,11 +113,18 @@ public final class OracleServer {
     } catch (UncheckedIOException e) {
       throw new StartException("Failed to open ORACLE_DIR " + settings.directory(), e);
     }
-    requireClusterKey(view());
+    OracleKey key =
+        new OracleKey(
+            probeSettings.secretKey().peerId(),
+            KnownAddresses.ofMachineAnd(probeSettings.publicAddress().stream()),
+            new OnChainData(probeSettings.encryptionKey()));
+    key.check(view());
     RpcTransport transport = OracleAdapters.transport(probeSettings);
     lifecycle.onClose("transport", transport);
     ListedNodes nodes = new ListedNodes(transport, probeSettings.publicAddress(), ticker);
-    nodes.settleDisputes(view());
+    if (key.mayDial(view())) {
+      nodes.settleDisputes(view());
+    }
     OperatorProbe probe =
         new OperatorProbe(transport, nodes, probeSettings.timeout(), systemClock, ticker);
     lifecycle.onClose("probe", probe);
@@ -138,19 +145,23 @@ public final class OracleServer {
     repeat(
         lifecycle,
         "disputes",
-        () -> {
-          nodes.settleDisputes(view());
-          return READ_INTERVAL;
-        });
-    repeat(lifecycle, "sampler", () -> sample(sampler));
+        dialling(
+            key,
+            () -> {
+              nodes.settleDisputes(view());
+              return READ_INTERVAL;
+            }));
+    repeat(lifecycle, "sampler", () -> sample(sampler, key));
     UsageSampler usage = new UsageSampler(nodes::askUsage, store, metrics);
     repeat(
         lifecycle,
         "usage",
-        () -> {
-          usage.sample(targets.get().orElseThrow(), this::now);
-          return probeSettings.followsChainClock() ? READ_INTERVAL : USAGE_INTERVAL;
-        });
+        dialling(
+            key,
+            () -> {
+              usage.sample(targets.get().orElseThrow(), this::now);
+              return probeSettings.followsChainClock() ? READ_INTERVAL : USAGE_INTERVAL;
+            }));
     if (settings.canSign()) {
       Reporter reporter =
           new Reporter(
@@ -170,7 +181,7 @@ public final class OracleServer {
             suspender.suspendDue();
             return readInterval();
           });
-      keepOpenNetwork(lifecycle, contracts, nodes);
+      keepOpenNetwork(lifecycle, contracts, nodes, key);
     }
     log.atInfo()
         .addKeyValue("peer_id", probeSettings.secretKey().peerId())
@@ -182,7 +193,7 @@ public final class OracleServer {
 
   /** Both loops idle until the network is opened. */
   private void keepOpenNetwork(
-      Lifecycle lifecycle, IncentiveContracts contracts, ListedNodes nodes) {
+      Lifecycle lifecycle, IncentiveContracts contracts, ListedNodes nodes, OracleKey key) {
     Keeper keeper = new Keeper(contracts, metrics);
     repeat(
         lifecycle,
@@ -200,14 +211,21 @@ public final class OracleServer {
     repeat(
         lifecycle,
         "examiner",
-        () -> {
-          contracts
-              .open()
-              .map(OpenNetworkReader::roster)
-              .ifPresent(roster ->
-                  examiner.examine(roster, contracts.performance().orElseThrow().registry()));
-          return untilNextUnit();
-        });
+        dialling(
+            key,
+            () -> {
+              contracts
+                  .open()
+                  .map(OpenNetworkReader::roster)
+                  .ifPresent(roster ->
+                      examiner.examine(roster, contracts.performance().orElseThrow().registry()));
+              return untilNextUnit();
+            }));
+  }
+
+  /** Returns a step that is left out while listed addresses must not be dialled. */
+  private Step dialling(OracleKey key, Step step) {
+    return () -> key.mayDial(view()) ? step.run() : READ_INTERVAL;
   }
 
   private Optional<Namespace> auditNamespace(ClusterView view) {
@@ -233,23 +251,6 @@ public final class OracleServer {
 
   private ClusterView view() {
     return targets.get().orElseThrow().view();
-  }
-
-  /** A wrong key turns the nodes' addresses into those of strangers, which must not be dialled. */
-  private void requireClusterKey(ClusterView view) {
-    ClusterKeyCheck.Verdict verdict =
-        ClusterKeyCheck.verdictOn(
-            view.contract(), new OnChainData(probeSettings.encryptionKey()), Set.of(), Set.of());
-    if (verdict == ClusterKeyCheck.Verdict.WRONG) {
-      throw new StartException(
-          "The cluster key is wrong: ask the network's owner for SMART_CONTRACT_ENCRYPTION_KEY");
-    }
-    if (verdict == ClusterKeyCheck.Verdict.UNKNOWN
-        && !view.isNode(probeSettings.secretKey().peerId())) {
-      throw new StartException(
-          "Nothing in the contract confirms the cluster key (SMART_CONTRACT_ENCRYPTION_KEY). Compare it"
-              + " with the owner's. If it is right, have any operator's data changed with --skip-key-check");
-    }
   }
 
   private ProcessLock lockDirectory() {
@@ -323,9 +324,13 @@ public final class OracleServer {
     };
   }
 
-  private Duration sample(Sampler sampler) throws InterruptedException {
+  private Duration sample(Sampler sampler, OracleKey key) throws InterruptedException {
     sampledNanos = ticker.nanos();
-    sampler.sample(targets.get().orElseThrow(), now());
+    if (key.mayDial(view())) {
+      sampler.sample(targets.get().orElseThrow(), now());
+    } else {
+      sampler.skip("nothing confirms the cluster key");
+    }
     return untilNextUnit();
   }
 

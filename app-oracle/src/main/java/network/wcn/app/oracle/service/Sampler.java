@@ -126,6 +126,11 @@ final class Sampler {
               answers
                   + " operators answered; does the cluster list SECRET_KEY as a client, and does UDP get through?";
         };
+    skip(reason);
+  }
+
+  /** Notes a round that is not recorded. */
+  void skip(String reason) {
     dropped.increment();
     log.atWarn().addKeyValue("reason", reason).log("A round of probes counts as uptime for all");
   }

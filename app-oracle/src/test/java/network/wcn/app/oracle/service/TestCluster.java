@@ -2,6 +2,7 @@ package network.wcn.app.oracle.service;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
@@ -24,7 +25,7 @@ import network.wcn.wire.onchain.SettingsCodec;
 final class TestCluster {
   static final OperatorId OWNER = operator(200);
 
-  private static final ClusterKey KEY = new ClusterKey(Bytes.fromHex("05".repeat(32)));
+  static final ClusterKey KEY = new ClusterKey(Bytes.fromHex("05".repeat(32)));
 
   private TestCluster() {}
 
@@ -33,7 +34,12 @@ final class TestCluster {
   }
 
   static ClusterView view() {
-    List<OperatorEntry> operators = IntStream.range(0, 5).mapToObj(TestCluster::entry).toList();
+    return view(slot -> List.of(node(slot, 0), node(slot, 1)));
+  }
+
+  static ClusterView view(IntFunction<List<NodeEndpoint>> nodesOfSlot) {
+    List<OperatorEntry> operators =
+        IntStream.range(0, 5).mapToObj(slot -> entry(slot, nodesOfSlot.apply(slot))).toList();
     var genesis = new Genesis(OWNER, SettingsCodec.encode(NetworkSettings.DEFAULTS), operators);
     return new ClusterViewReader(new OnChainData(KEY))
         .read(new FakeCluster(genesis, () -> 0).ledger().view())
@@ -45,10 +51,8 @@ final class TestCluster {
     return new NodeEndpoint(peer, Ipv4Address.parse("127.0.0.1"), Optional.empty(), 1, 2);
   }
 
-  private static OperatorEntry entry(int slot) {
-    var operator =
-        new NodeOperator(
-            operator(slot), "operator " + slot, List.of(node(slot, 0), node(slot, 1)), List.of());
+  private static OperatorEntry entry(int slot, List<NodeEndpoint> nodes) {
+    var operator = new NodeOperator(operator(slot), "operator " + slot, nodes, List.of());
     return new OperatorEntry(operator.id(), new OperatorDataCodec(KEY).encode(operator));
   }
 }

@@ -16,17 +16,17 @@ import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.Checkup.Verdict;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.key.OwnClusterKey;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.NodeAddresses;
 import network.wcn.app.node.service.membership.NodeInspector;
-import network.wcn.app.node.service.membership.OwnClusterKey;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
+import network.wcn.domain.membership.KeyEvidence.Standing;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.port.cluster.ChainException;
@@ -64,7 +64,7 @@ public final class NodeDoctor {
         ClusterView view =
             ClusterTracker.firstView(contract, new ClusterViewReader(adapters.onChainData()));
         checkup.require("contract", true, "version " + view.version(), "");
-        if (!tryClusterKey(checkup, view)) {
+        if (!tryClusterKey(checkup, view, transport)) {
           return;
         }
         OptionalInt own =
@@ -92,21 +92,21 @@ public final class NodeDoctor {
   }
 
   /** Returns whether the listed addresses may be dialled. */
-  private boolean tryClusterKey(Checkup checkup, ClusterView view) {
-    ClusterKeyCheck.Verdict verdict = adapters.ownClusterKey().check(view.contract());
-    switch (verdict) {
-      case RIGHT -> checkup.require("cluster key", true, "fits the contract's data", "");
+  private boolean tryClusterKey(Checkup checkup, ClusterView view, RpcTransport transport) {
+    Standing standing = new OwnClusterKey(adapters).standing(view, transport);
+    switch (standing) {
+      case CONFIRMED -> checkup.require("cluster key", true, "fits the contract's data", "");
       case WRONG ->
           checkup.require(
-              "cluster key", false, "does not fit the contract's data", OwnClusterKey.ADVICE);
-      case UNKNOWN ->
+              "cluster key", false, "does not fit the contract's data", OwnClusterKey.WRONG_ADVICE);
+      case PRESUMED, UNCONFIRMED ->
           checkup.recommend(
               "cluster key",
               false,
-              "nothing in the contract confirms it, so no other node was asked",
-              "set PUBLIC_ADDRESS to the address at which the contract lists this node");
+              "nothing confirms it, so no other node was asked",
+              OwnClusterKey.UNCONFIRMED_ADVICE);
     }
-    return verdict == ClusterKeyCheck.Verdict.RIGHT;
+    return standing == Standing.CONFIRMED;
   }
 
   private void database(Checkup checkup, NodeInspector inspector) {

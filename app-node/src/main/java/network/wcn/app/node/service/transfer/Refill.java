@@ -12,6 +12,7 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.instance.DatabaseClaims;
+import network.wcn.app.node.service.key.OwnClusterKey;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
@@ -74,6 +75,7 @@ public final class Refill {
                 + database.target().address()
                 + " cannot be reached; it has to run, and DATABASE_* variables to name it");
       }
+      requireClusterKey(tracker.view(), transport);
       tracker.start();
       DisputedNodes disputes = disputes(transport, tracker);
       OwnOperator operator =
@@ -108,6 +110,17 @@ public final class Refill {
       }
     } catch (LinkException e) {
       throw new TransferException("the operator's database does not answer: " + e.getMessage(), e);
+    }
+  }
+
+  private void requireClusterKey(ClusterView view, RpcTransport transport) {
+    switch (new OwnClusterKey(adapters).standing(view, transport)) {
+      case CONFIRMED, PRESUMED -> {}
+      case UNCONFIRMED ->
+          throw new TransferException(
+              "nothing confirms the cluster key: " + OwnClusterKey.UNCONFIRMED_ADVICE);
+      case WRONG ->
+          throw new TransferException("the cluster key is wrong: " + OwnClusterKey.WRONG_ADVICE);
     }
   }
 

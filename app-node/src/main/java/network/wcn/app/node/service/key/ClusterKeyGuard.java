@@ -1,0 +1,168 @@
+package network.wcn.app.node.service.key;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.input.KnownAddresses;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.app.node.settings.NodeSettings;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.KeyEvidence;
+import network.wcn.domain.membership.KeyEvidence.Database;
+import network.wcn.domain.membership.KeyEvidence.Standing;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.thread.FatalErrors;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a node run while its cluster key is not confirmed, and holds its links to listed addresses
+ * back until it is. Safe for use by many threads.
+ */
+public final class ClusterKeyGuard implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(ClusterKeyGuard.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final String NOTE = "cluster_key";
+
+  private final OwnClusterKey key;
+  private final Ticker ticker;
+  private final Readiness readiness;
+  private final HeldTransport transport;
+
+  /** Only of listed nodes, which bounds it. */
+  private final Map<PeerId, Ipv4Address> callers = new ConcurrentHashMap<>();
+
+  private volatile Optional<ViewSource> views = Optional.empty();
+  private volatile Optional<Thread> thread = Optional.empty();
+
+  // For the thread that looks.
+  private Database database = Database.NO_ANSWER;
+  private Optional<Deadline> callerWait = Optional.empty();
+
+  public ClusterKeyGuard(NodeAdapters adapters, RpcTransport transport, Readiness readiness) {
+    this.key = new OwnClusterKey(adapters);
+    this.ticker = adapters.ticker();
+    this.readiness = readiness;
+    this.transport =
+        new HeldTransport(
+            transport,
+            ticker,
+            target -> isOfSettings(target, adapters.settings()),
+            this::noteCaller);
+  }
+
+  /**
+   * Returns whether the settings name the target, and not the contract: the node or its database.
+   */
+  private static boolean isOfSettings(LinkTarget target, NodeSettings settings) {
+    NodeSettings.Database database = settings.database();
+    int port = target.address().getPort();
+    InetAddress own =
+        settings
+            .common()
+            .onlyAddress()
+            .map(InetAddress.class::cast)
+            .orElse(InetAddress.getLoopbackAddress());
+    return (target.peer().equals(database.peerId())
+            && (port == database.primaryPort() || port == database.secondaryPort()))
+        || (target.peer().equals(settings.common().secretKey().peerId())
+            && own.equals(target.address().getAddress()));
+  }
+
+  /** Returns the transport for all parts of the node. */
+  public RpcTransport transport() {
+    return transport;
+  }
+
+  /**
+   * Checks the key. Call it before the transport serves.
+   *
+   * @throws StartException if the key is wrong
+   */
+  public void check(ViewSource source) {
+    views = Optional.of(source);
+    switch (key.standing(source.view(), Map.of(), Database.NO_ANSWER)) {
+      case CONFIRMED -> transport.release();
+      case WRONG ->
+          throw new StartException("The cluster key is wrong: " + OwnClusterKey.WRONG_ADVICE);
+      case PRESUMED, UNCONFIRMED -> {
+        readiness.note(NOTE, Optional.of("unconfirmed"));
+        log.atWarn()
+            .addKeyValue("advice", OwnClusterKey.UNCONFIRMED_ADVICE)
+            .log("Nothing confirms the cluster key yet, so no other node is dialled");
+      }
+    }
+  }
+
+  /** Runs {@code task} once the node may dial: at once, or later on a thread of its own. */
+  public void whenReleased(Runnable task) {
+    if (transport.isReleased()) {
+      task.run();
+      return;
+    }
+    thread =
+        Optional.of(
+            Thread.ofVirtual().name("cluster-key").start(FatalErrors.reporting(() -> await(task))));
+  }
+
+  private void await(Runnable task) {
+    try {
+      while (!look()) {
+        Thread.sleep(POLL_INTERVAL);
+      }
+      task.run();
+    } catch (InterruptedException _) {
+      // Closed: nothing is left to do.
+    }
+  }
+
+  /** Judges the key anew, and returns whether the node dials now. Blocks; for one thread. */
+  boolean look() {
+    // The reference logs each such question as an error, and its answer does not change.
+    if (database != Database.OF_NO_NETWORK) {
+      database = key.askDatabase(transport);
+    }
+    Standing standing = key.standing(views.orElseThrow().view(), callers, database);
+    if (standing == Standing.CONFIRMED) {
+      log.info("The cluster key is confirmed");
+    } else if (hasWaitedForCallers(standing)) {
+      log.warn("Nothing speaks against the cluster key, and no node has confirmed it: it is used");
+    } else {
+      return false;
+    }
+    readiness.note(NOTE, Optional.empty());
+    transport.release();
+    return true;
+  }
+
+  private boolean hasWaitedForCallers(Standing standing) {
+    callerWait =
+        callerWait
+            .or(() -> Optional.of(Deadline.after(ticker, KeyEvidence.CALLER_WAIT)))
+            .filter(_ -> standing == Standing.PRESUMED);
+    return callerWait.filter(wait -> wait.hasPassed(ticker)).isPresent();
+  }
+
+  private void noteCaller(PeerId peer, InetAddress address) {
+    // A caller on this machine says nothing that its addresses have not said.
+    if (!transport.isReleased()
+        && !address.isLoopbackAddress()
+        && views.filter(source -> source.view().isNode(peer)).isPresent()) {
+      KnownAddresses.of(address).ifPresent(from -> callers.put(peer, from));
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.ifPresent(Thread::interrupt);
+  }
+}

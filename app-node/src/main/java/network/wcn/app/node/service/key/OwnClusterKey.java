@@ -1,0 +1,80 @@
+package network.wcn.app.node.service.key;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.base.input.KnownAddresses;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.instance.DatabaseClaims;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.settings.NodeSettings;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.KeyEvidence;
+import network.wcn.domain.membership.KeyEvidence.Database;
+import network.wcn.domain.membership.KeyEvidence.Standing;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+
+/** Gathers the {@link KeyEvidence} of a node or one of its commands. Methods may block. */
+public final class OwnClusterKey {
+  /** What to do about a wrong key. */
+  public static final String WRONG_ADVICE =
+      "ask the network's owner for SMART_CONTRACT_ENCRYPTION_KEY";
+
+  /** What to do about a key that nothing confirms. */
+  public static final String UNCONFIRMED_ADVICE =
+      "compare SMART_CONTRACT_ENCRYPTION_KEY with the owner's. If it is right, have this node listed,"
+          + " and wait until another calls it, or set PUBLIC_ADDRESS to its listed address";
+
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+  private final NodeAdapters adapters;
+  private final NodeSettings settings;
+
+  public OwnClusterKey(NodeAdapters adapters) {
+    this.adapters = adapters;
+    this.settings = adapters.settings();
+  }
+
+  /** Returns the standing for a command, which nobody calls. */
+  public Standing standing(ClusterView view, RpcTransport transport) {
+    Standing standing = standing(view, Map.of(), Database.NO_ANSWER);
+    return standing == Standing.UNCONFIRMED
+        ? standing(view, Map.of(), askDatabase(transport))
+        : standing;
+  }
+
+  Standing standing(ClusterView view, Map<PeerId, Ipv4Address> callers, Database database) {
+    return new KeyEvidence(
+            settings.common().secretKey().peerId(),
+            KnownAddresses.ofMachineAnd(settings.publicAddress().stream()),
+            settings.publicAddress().isPresent(),
+            callers,
+            database)
+        .standing(view, adapters.onChainData());
+  }
+
+  /** Asks without claiming the database, which would bind it to a key that may be wrong. */
+  Database askDatabase(RpcTransport transport) {
+    try (RpcLink link =
+        transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK)) {
+      if (!link.awaitOpen(Deadline.after(adapters.ticker(), CONNECT_TIMEOUT))) {
+        return Database.NO_ANSWER;
+      }
+      DatabaseClaims claims = new DatabaseClaims(link, settings, adapters.ticker());
+      if (claims.operator().isPresent()) {
+        return Database.OF_THIS_NETWORK;
+      }
+      return claims.problem(Optional.empty()).isPresent()
+          ? Database.OF_ANOTHER_NETWORK
+          : Database.OF_NO_NETWORK;
+    } catch (LinkException _) {
+      return Database.NO_ANSWER;
+    }
+  }
+}
