@@ -22,8 +22,12 @@ import network.wcn.adapter.evm.Receipt;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AdmissionRules;
+import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.incentive.VotingRules;
+import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.PerformanceReader;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Who may do what, how that changes hands, and the upgrade of released contracts. */
 class GovernanceCommandsIT {
   private static final String STATUS = "admin incentives status";
+  private static final String RELEASE_0_3_0 = "bb616871";
+  private static final String RELEASE_0_4_0 = "218232fd";
 
   @AutoClose private final CommandChain chain = new CommandChain();
 
@@ -93,8 +99,8 @@ class GovernanceCommandsIT {
   }
 
   @Test
-  void contractsOfTheLastReleaseKeepTheirStateThroughTheUpgrade() throws IOException {
-    try (var network = new RewardNetwork(chain, deployRelease(), keys)) {
+  void contractsOfAnEarlierVersionKeepTheirStateThroughTheUpgrade() throws IOException {
+    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_3_0), keys)) {
       useEveryContract(network);
       assertThat(chain.refused(ADMIN, "admin incentives void --epoch 2872"))
           .contains("incentives upgrade");
@@ -120,8 +126,44 @@ class GovernanceCommandsIT {
   }
 
   @Test
+  void rewardsOfVersion3WorkOn() throws IOException {
+    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_4_0), keys)) {
+      useEveryContract(network);
+
+      chain.done(ADMIN, "admin incentives void --epoch 2872");
+      chain.done(ADMIN, "admin incentives penalties --score-factor 10");
+
+      assertThat(chain.done(0, STATUS).out()).contains("Paused: registry", "1 operators");
+    }
+  }
+
+  @Test
+  void anOpenNetworkOfVersion3WorksOn() throws IOException {
+    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_4_0), keys);
+        EvmConnection admin = chain.connect(ADMIN)) {
+      OperatorId cluster = network.deployCluster();
+      network.registerFounders();
+      OperatorId admission =
+          deployment(admin, RELEASE_0_4_0)
+              .deployOpen(
+                  network.contracts,
+                  cluster,
+                  address(BOB),
+                  AdmissionRules.DEFAULTS,
+                  VotingRules.DEFAULTS);
+      CallReceipt _ = network.contracts.submit(new OpenCall.SetAdmission(admission));
+      chain.done(ADMIN, "admin open --guardian " + address(BOB));
+
+      chain.done(ALICE, "operator delegation commission --bps 500");
+      chain.done(ALICE, "governance propose oracle --description spare " + address(BOB));
+
+      assertThat(chain.done(0, "governance list").out()).contains(shown(BOB));
+    }
+  }
+
+  @Test
   void anyAccountDeploysTheCodeForAnUpgradeThatTheAdminMakesLater() {
-    chain.use("--rewards-address " + deployRelease());
+    chain.use("--rewards-address " + deployRelease(RELEASE_0_3_0));
 
     JsonNode calls =
         chain.done(BOB, "admin incentives upgrade --code-only --json").json().path("calls");
@@ -169,11 +211,14 @@ class GovernanceCommandsIT {
         roles(ORACLE));
   }
 
-  private OperatorId deployRelease() {
+  private static IncentiveDeployment deployment(EvmConnection admin, String release) {
+    return new IncentiveDeployment(
+        admin, address(ADMIN), (_, _, _) -> {}, name -> releasedCode(release, name));
+  }
+
+  private OperatorId deployRelease(String release) {
     try (EvmConnection admin = chain.connect(ADMIN)) {
-      var deployment =
-          new IncentiveDeployment(
-              admin, address(ADMIN), (_, _, _) -> {}, GovernanceCommandsIT::releasedCode);
+      IncentiveDeployment deployment = deployment(admin, release);
       return deployment.deployRewards(
           deployment.deployTestStaking(),
           address(ORACLE),
@@ -181,10 +226,11 @@ class GovernanceCommandsIT {
     }
   }
 
-  /** Returns the creation code in the artifacts of revision bb616871. */
-  private static Bytes releasedCode(String name) {
+  /** Returns the creation code in the artifacts of a commit. */
+  private static Bytes releasedCode(String release, String name) {
     try (InputStream hex =
-        GovernanceCommandsIT.class.getResourceAsStream("/contracts-bb616871/" + name + ".hex")) {
+        GovernanceCommandsIT.class.getResourceAsStream(
+            "/contracts-" + release + "/" + name + ".hex")) {
       return Bytes.fromHex(Bytes.wrap(Objects.requireNonNull(hex).readAllBytes()).toUtf8().strip());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -63,6 +63,24 @@ class OperatorDataCodecTest {
     assertEquals(plain, cipher.decrypt(encrypted, node));
   }
 
+  /** These bytes were written by release 0.4.0. */
+  @Test
+  void labelsOneNodeAndACheckValueAreReadTogether() {
+    String node = "26002408011220" + "07".repeat(32) + "74b8a8ee00c217c317";
+    Bytes stored =
+        Bytes.fromHex(
+            "01036f6e6502" + node + node + "004c310265750441636d65" + "ff4e31" + "ff4b31237ffe3f");
+    OperatorDataCodec codec = new OperatorDataCodec(ClusterKey.parse("05".repeat(32)));
+
+    NodeOperator read = codec.decode(ID, stored);
+
+    assertEquals(
+        List.of(Ipv4Address.parse("192.0.2.1")),
+        read.nodes().stream().map(NodeEndpoint::address).toList());
+    assertEquals(new Labels("eu", "Acme"), read.labels());
+    assertEquals(Optional.of(true), codec.matchesKey(stored));
+  }
+
   @Test
   void oneNodeIsWrittenAsTwoEqualOnesWithATag() {
     JsonNode recorded = operators().findFirst().orElseThrow();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -121,7 +122,31 @@ class ReleasedFormatsIT {
     }
   }
 
-  private void checkDump(String name, String resource) throws Exception {
+  /** Its server was killed; it has the files that show losses. */
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-1", "lmdb-2"})
+  void aDatabaseWithCommitPositionsNeedsNoRefill(String name) throws Exception {
+    Path database = directory.resolve("database");
+    FormatFixtures.unpack(name + ".killed-218232fd.zip", database);
+    WallClock noon = () -> TestDatabase.NOON * 1_000_000;
+
+    try (RestorableStore store =
+        new RestorableStore(engineOf(name), database, noon, StoreListener.NONE)) {
+      assertEquals(0, store.missing().count());
+      assertEquals(Set.copyOf(FormatFixtures.records()), all(store));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-1", "lmdb-2"})
+  void aDumpThatNamesItsOwnerIsRestored(String name) throws Exception {
+    DumpManifest manifest = checkDump(name, name + ".218232fd.dump");
+
+    assertEquals("0x" + "11".repeat(20), manifest.owner().orElseThrow().operator().toString());
+  }
+
+  @CanIgnoreReturnValue
+  private DumpManifest checkDump(String name, String resource) throws Exception {
     Path dump = directory.resolve("dump");
     try (InputStream in = FormatFixtures.resource(resource)) {
       Files.copy(in, dump);
@@ -134,6 +159,7 @@ class ReleasedFormatsIT {
     assertEquals(name, manifest.engine() + "-" + manifest.engineFormat());
     assertEquals(FormatFixtures.records().size(), manifest.counts().all());
     checkAndWrite(name, database);
+    return manifest;
   }
 
   @Test

@@ -12,8 +12,11 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.wcn.app.base.disk.DiskCalls;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.OperatorUptime;
@@ -57,7 +60,7 @@ class SampleStoreTest {
 
   /** The fixture was written by the oracle of 0.3.0. */
   @Test
-  void aDirectoryOfTheLastReleaseOpensWholeAndTakesAudits() throws IOException {
+  void aDirectoryFromBeforeAuditsOpensWholeAndTakesAudits() throws IOException {
     Epoch epoch = new Epoch(2870);
     Files.createDirectories(directory.resolve("samples/2870"));
     for (String file : List.of("samples/2870/0.txt", "samples/2870/1.txt")) {
@@ -73,6 +76,31 @@ class SampleStoreTest {
     assertThat(List.of(uptime.unitsObserved(), uptime.unitsDown())).containsExactly(5, 1);
     assertThat(samples.hour(0, 1).latencySumMicros()).isEqualTo(2_700);
     assertThat(samples.auditsOf(2)).isEqualTo(AuditTally.PASSED);
+  }
+
+  /** The fixture was written by the oracle of 0.4.0. */
+  @Test
+  void aDirectoryWithAuditsAndSignaturesOpensWhole() throws IOException {
+    Path fixture = Path.of("src/test/resources/oracle-0.4.0");
+    try (Stream<Path> files = Files.walk(fixture)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, directory.resolve(fixture.relativize(file)));
+      }
+    }
+    SampleStore store = new SampleStore(directory);
+    OperatorId rewards = OperatorId.parse("0x" + "ab".repeat(20));
+
+    store.requireOf(10, rewards);
+    EpochSamples samples = store.samples(EPOCH);
+
+    assertThat(samples.hour(0, 2).verdicts()).startsWith("DUN");
+    assertThat(samples.auditsOf(1)).isEqualTo(AuditTally.PASSED);
+    assertThat(samples.usage(0, 1).readings()).hasSize(1);
+    assertThat(store.evidence(Bytes.fromHex("11".repeat(32)))).isPresent();
+    assertThat(store.signature(Bytes.fromHex("22".repeat(32)))).hasValue("33".repeat(65) + "\n");
+    assertThatThrownBy(() -> store.requireOf(11, rewards)).hasMessageContaining("on chain 10");
+    Files.delete(directory.resolve("samples/2870/0.txt"));
+    assertThatThrownBy(() -> store.samples(EPOCH)).hasMessageContaining("0.txt");
   }
 
   @Test
