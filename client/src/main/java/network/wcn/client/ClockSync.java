@@ -23,7 +23,8 @@ import network.wcn.wire.storage.TimeCodec;
 /**
  * Asks nodes for the time, and keeps a {@link CorrectedClock} with their answers: when the client
  * connects, once a minute while it writes, and when the machine's clock has jumped. With nodes that
- * tell no time, the machine's clock counts. Safe for use by many threads.
+ * tell no time, or those of one operator only, the machine's clock counts. Safe for use by many
+ * threads.
  */
 final class ClockSync implements NetworkTime {
   private static final Logger LOG = System.getLogger(ClockSync.class.getName());
@@ -43,6 +44,7 @@ final class ClockSync implements NetworkTime {
   private final Ticker ticker;
   private final Object waiting = new Object();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final AtomicBoolean hasWarnedOfDispute = new AtomicBoolean();
 
   @GuardedBy("this")
   private CorrectedClock<Object> clock = new CorrectedClock<>();
@@ -126,9 +128,11 @@ final class ClockSync implements NetworkTime {
     warnIfWrong();
   }
 
-  /** If no node has answered, a clock that was wrong and has not jumped is still wrong. */
+  /** If too few have answered, a clock that was wrong and has not jumped is still wrong. */
   private synchronized void keepIfUnanswered(CorrectedClock<Object> earlier) {
-    if (clock.operatorCount() == 0 && !earlier.hasStepped(wall.unixMicros(), ticker.nanos())) {
+    if (clock.operatorCount() < CorrectedClock.MIN_OPERATORS
+        && clock.operatorCount() < earlier.operatorCount()
+        && !earlier.hasStepped(wall.unixMicros(), ticker.nanos())) {
       clock = earlier;
     }
   }
@@ -148,13 +152,19 @@ final class ClockSync implements NetworkTime {
   }
 
   private synchronized boolean isConfirmed() {
-    return clock.operatorCount() > 0 && correction().isZero();
+    return clock.operatorCount() > 0 && !isDisputed();
+  }
+
+  private synchronized boolean isDisputed() {
+    return clock.isDisputed(wall.unixMicros(), ticker.nanos());
   }
 
   private synchronized boolean isSettled(int round) {
-    return correction().isZero()
-        || (round >= MIN_ROUNDS
-            && clock.operatorCount() >= Math.min(MIN_OPERATORS, nodesByOperator.size()));
+    return !isDisputed() || (round >= MIN_ROUNDS && clock.operatorCount() >= wantedOperators());
+  }
+
+  private int wantedOperators() {
+    return Math.min(MIN_OPERATORS, nodesByOperator.size());
   }
 
   private List<CompletableFuture<?>> askAll() {
@@ -190,7 +200,9 @@ final class ClockSync implements NetworkTime {
   private synchronized void onTime(ClientNode node, long unixMicros, long sentNanos) {
     clock.onTime(node.owner(), unixMicros, sentNanos, ticker.nanos(), wall.unixMicros());
     hasHeard = true;
-    nextRefresh = Deadline.after(ticker, REFRESH_INTERVAL);
+    boolean needsMore =
+        isDisputed() && correction().isZero() && clock.operatorCount() < wantedOperators();
+    nextRefresh = Deadline.after(ticker, needsMore ? RETRY_INTERVAL : REFRESH_INTERVAL);
   }
 
   private void warnIfWrong() {
@@ -201,6 +213,11 @@ final class ClockSync implements NetworkTime {
           "This machine's clock is %d ms %s the nodes' clocks, so writes use their time. Set it right."
               .formatted(
                   correction.abs().toMillis(), correction.isNegative() ? "ahead of" : "behind"));
+    } else if (correction.isZero() && isDisputed() && !hasWarnedOfDispute.getAndSet(true)) {
+      LOG.log(
+          Level.WARNING,
+          "This machine's clock differs from a node's, and too few operators agree to tell which"
+              + " is wrong. Writes use this machine's time. Check both clocks.");
     }
   }
 }

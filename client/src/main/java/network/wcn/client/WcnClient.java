@@ -250,7 +250,8 @@ public final class WcnClient implements AutoCloseable {
 
   /**
    * Returns what this client adds to the machine's clock for its writes. It is zero unless that
-   * clock is more than half a second from those of the nodes, and negative if it is ahead.
+   * clock is more than half a second from those of most operators, two at least, and negative if it
+   * is ahead.
    */
   public Duration clockCorrection() {
     return time.correction();

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class WrongClockTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration HOUR = Duration.ofHours(1);
   private static final long MICROS = 1_000_000;
 
   private final FakeNodes network = new FakeNodes();
@@ -35,9 +36,13 @@ class WrongClockTest {
   }
 
   private Records connect(LongSupplier secondsAhead) {
+    return connect(secondsAhead, node(1), node(2), node(3));
+  }
+
+  private Records connect(LongSupplier secondsAhead, ClientNode... nodes) {
     clients.add(
         WcnClient.builder()
-            .bootstrap(node(1), node(2), node(3))
+            .bootstrap(nodes)
             .transport(network)
             .clock(() -> WallClock.system().unixMicros() + secondsAhead.getAsLong() * MICROS)
             .connect());
@@ -134,6 +139,25 @@ class WrongClockTest {
     Records _ = connect(() -> 0);
 
     assertEquals(Duration.ZERO, clients.getLast().clockCorrection());
+  }
+
+  @Test
+  void aRightClockDoesNotFollowItsOnlyNode() {
+    network.secondsAhead.put(node(1).address(), -50L);
+    Records first = connect(() -> 0, node(2));
+    first.set("key", "first", HOUR);
+    awaitVersion(first, "key");
+
+    connect(() -> 0, node(1)).set("key", "second", HOUR);
+
+    assertEquals(Optional.of("second"), connect(() -> 0).getString("key"));
+  }
+
+  @Test
+  void twoNodesThatAgreeCorrectAClock() {
+    Records _ = connect(() -> -30, node(1), node(2));
+
+    assertEquals(30, Math.round(clients.getLast().clockCorrection().toMillis() / 1e3));
   }
 
   @ParameterizedTest

@@ -9,11 +9,13 @@ import java.util.SequencedMap;
  *
  * <p>A node reads its clock between the request and the answer, so each answer puts the network's
  * time into an interval (Cristian's algorithm). The machine's clock is wrong if it is more than
- * half a second outside the intervals of most operators. Their median counts then, carried forward
- * by a monotonic clock.
+ * half a second before the intervals of most operators, or after them. These must be at least two:
+ * one alone may be the wrong one. Their median counts then, carried forward by a monotonic clock.
+ * Of two in the middle, it is the one that is nearer to the machine's clock.
  *
  * <p>Example: the machine shows 12:00:00. Operators A and B tell 12:01:40, and C 12:00:00. Two of
- * three disagree with the machine, so it is corrected by 100 s. With only B and C it would not be.
+ * three disagree with the machine, so it is corrected by 100 s. With only B and C it would not be,
+ * nor with A alone.
  *
  * <p>Not safe for use by several threads at once.
  *
@@ -23,6 +25,9 @@ import java.util.SequencedMap;
 public final class CorrectedClock<S> {
   /** How many operators count, those heard last. */
   public static final int MAX_OPERATORS = 5;
+
+  /** How many operators it takes to correct a clock. */
+  public static final int MIN_OPERATORS = 2;
 
   /** The nodes' own clocks may differ by this much, so a smaller difference proves nothing. */
   private static final long TOLERANCE_MICROS = 500_000;
@@ -36,8 +41,12 @@ public final class CorrectedClock<S> {
 
   /** Bounds of what a node's clock showed when the monotonic clock was at 0, in microseconds. */
   private record Interval(long min, long max) {
-    boolean isFarFrom(long micros) {
-      return micros < min - TOLERANCE_MICROS || micros > max + TOLERANCE_MICROS;
+    boolean isFarAfter(long micros) {
+      return micros < min - TOLERANCE_MICROS;
+    }
+
+    boolean isFarBefore(long micros) {
+      return micros > max + TOLERANCE_MICROS;
     }
 
     long middle() {
@@ -96,17 +105,30 @@ public final class CorrectedClock<S> {
     return origins.size();
   }
 
+  /** Returns whether most operators contradict the machine's clock, even if they are too few. */
+  public boolean isDisputed(long wallMicros, long nowNanos) {
+    long own = origin(wallMicros, nowNanos);
+    long disagreeing =
+        origins.values().stream()
+            .filter(told -> told.isFarAfter(own) || told.isFarBefore(own))
+            .count();
+    return 2 * disagreeing > origins.size();
+  }
+
   /** Returns what to add to the machine's clock: 0 unless it is known to be wrong. */
   public long correctionMicros(long wallMicros, long nowNanos) {
     long own = origin(wallMicros, nowNanos);
-    int disagreeing = 0;
+    int ahead = 0;
+    int behind = 0;
     for (Interval told : origins.values()) {
-      disagreeing += told.isFarFrom(own) ? 1 : 0;
+      ahead += told.isFarAfter(own) ? 1 : 0;
+      behind += told.isFarBefore(own) ? 1 : 0;
     }
-    if (2 * disagreeing <= origins.size() || hasStepped(wallMicros, nowNanos)) {
+    int needed = Math.max(MIN_OPERATORS, origins.size() / 2 + 1);
+    if (Math.max(ahead, behind) < needed || hasStepped(wallMicros, nowNanos)) {
       return 0;
     }
     long[] middles = origins.values().stream().mapToLong(Interval::middle).sorted().toArray();
-    return middles[middles.length / 2] - own;
+    return middles[ahead >= needed ? middles.length - needed : needed - 1] - own;
   }
 }

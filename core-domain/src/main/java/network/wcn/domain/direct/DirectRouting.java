@@ -25,7 +25,7 @@ import network.wcn.domain.routing.Routes;
  *   <li>replicas would refuse it: {@code set_exp}, and what breaks a limit ({@link DirectRights});
  *   <li>a replica does not offer direct calls, since that one would miss every write;
  *   <li>the replicas that it reaches are no quorum;
- *   <li>no node has told its time yet;
+ *   <li>the time is unknown: fewer than two operators have told it, or only two that disagree;
  *   <li>{@value #MAX_FAILURES} operations in a row have failed, for the next second (a circuit
  *       breaker).
  * </ul>

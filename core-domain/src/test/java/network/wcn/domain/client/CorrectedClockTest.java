@@ -31,6 +31,7 @@ class CorrectedClockTest {
   @Test
   void halfASecondAndTheRoundTripProveNothing() {
     sample("A", -3 * SECOND, 2_500_000);
+    sample("B", -3 * SECOND, 2_500_000);
     assertEquals(0, clock.correctionMicros(NOON, 0));
   }
 
@@ -38,6 +39,8 @@ class CorrectedClockTest {
   void aSlowAnswerDoesNotSpoilAFastOne() {
     sample("A", 100 * SECOND, 2);
     sample("A", 100 * SECOND, SECOND);
+    sample("B", 100 * SECOND, 2);
+    sample("B", 100 * SECOND, SECOND);
     assertEquals(100 * SECOND + 1, clock.correctionMicros(NOON, 0));
   }
 
@@ -53,5 +56,32 @@ class CorrectedClockTest {
 
     assertFalse(clock.hasStepped(later, 0));
     assertEquals(0, clock.correctionMicros(later, 0));
+  }
+
+  @Test
+  void oneOperatorAloneCorrectsNothing() {
+    sample("A", -50 * SECOND, 0);
+
+    assertTrue(clock.isDisputed(NOON, 0));
+    assertEquals(0, clock.correctionMicros(NOON, 0));
+  }
+
+  @Test
+  void operatorsThatErrInOppositeDirectionsCorrectNothing() {
+    sample("A", -50 * SECOND, 0);
+    sample("B", 50 * SECOND, 0);
+
+    assertEquals(0, clock.correctionMicros(NOON, 0));
+  }
+
+  @Test
+  void twoOperatorsCorrectOnlyAsFarAsBothAgree() {
+    sample("A", 2 * SECOND, 0);
+    sample("B", 50 * SECOND, 0);
+    assertEquals(2 * SECOND, clock.correctionMicros(NOON, 0));
+
+    sample("A", -2 * SECOND, 0);
+    sample("B", -50 * SECOND, 0);
+    assertEquals(-2 * SECOND, clock.correctionMicros(NOON, 0));
   }
 }

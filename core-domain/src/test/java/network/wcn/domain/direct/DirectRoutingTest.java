@@ -67,6 +67,11 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
         ViewFixture.id(operator), unixSeconds * SECOND, -roundTripNanos / 2, roundTripNanos / 2);
   }
 
+  private void learnTime() {
+    sample(1, UNIX_SECONDS, MILLI);
+    sample(2, UNIX_SECONDS, MILLI);
+  }
+
   private Optional<CoordinationContext> plan(Operation operation, long nowNanos) {
     return routing.plan(view, operation, this, nowNanos);
   }
@@ -79,7 +84,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
   @Tag("nearest-node")
   @Test
   void aReadAsksTheNearestMajorityThatIsReached() {
-    sample(1, UNIX_SECONDS, MILLI);
+    learnTime();
     assertEquals(Set.of(1, 2, 4), askedFirst());
 
     routes.disconnect("B1", "B2", "D1", "D2");
@@ -96,15 +101,25 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
   }
 
   @Test
+  void oneOperatorDoesNotTellTheTimeNorDoTwoThatDisagree() {
+    sample(1, UNIX_SECONDS + 50, MILLI);
+    assertEquals(Optional.empty(), plan(GET, 0));
+
+    sample(2, UNIX_SECONDS, MILLI);
+    assertEquals(Optional.empty(), plan(GET, 0));
+  }
+
+  @Test
   void withoutATimelyAnswerOfANodeTheTimeIsUnknown() {
     assertFalse(sample(1, UNIX_SECONDS, 2 * SECOND));
+    assertTrue(sample(2, UNIX_SECONDS, MILLI));
 
     assertEquals(Optional.empty(), plan(GET, 0));
   }
 
   @Test
   void oneReplicaOfTheReferenceLeavesItsKeysToCoordinators() {
-    sample(1, UNIX_SECONDS, MILLI);
+    learnTime();
     reaches.put(5, Reach.UNSUPPORTED);
     assertTrue(plan(GET, 0).isPresent());
 
@@ -114,7 +129,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void withoutAQuorumInReachACoordinatorIsAsked() {
-    sample(1, UNIX_SECONDS, MILLI);
+    learnTime();
     List.of(0, 1, 2).forEach(slot -> reaches.put(slot, Reach.UNREACHABLE));
 
     assertEquals(Optional.empty(), plan(GET, 0));
@@ -122,7 +137,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void whatReplicasWouldRefuseGoesToACoordinatorAtOnce() {
-    sample(1, UNIX_SECONDS, MILLI);
+    learnTime();
 
     assertTrue(plan(new Operation.Del(KEY, VERSION), 0).isPresent());
     assertEquals(Optional.empty(), plan(new Operation.Del(KEY, new RecordVersion(1)), 0));
@@ -133,7 +148,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
 
   @Test
   void sixteenFailuresInARowPauseDirectCallsForASecond() {
-    sample(1, UNIX_SECONDS, MILLI);
+    learnTime();
     StorageResponse refused = StorageResponse.of(Refusal.keyspaceVersionMismatch());
     for (int i = 0; i < 16; i++) {
       assertTrue(plan(GET, 0).isPresent());
