@@ -39,4 +39,23 @@ class PeerClocksTest {
     clocks.onTime(4, NOON, 10);
     assertFalse(clocks.isOwnWrong(NOON, 10));
   }
+
+  @Test
+  void operatorsThatAreGoneDoNotOutvoteTheRestAfterAllMachinesHaveSlept() {
+    for (int slot = 1; slot <= 4; slot++) {
+      clocks.onTime(slot, NOON, 10);
+    }
+
+    clocks.onTime(1, NOON + 86_400, 600);
+
+    assertFalse(clocks.isOwnWrong(NOON + 86_400, 600));
+  }
+
+  @Test
+  void anOperatorThatIsDownStillHelpsToNoticeAJumpOfOurClockAlone() {
+    clocks.onTime(1, NOON, 10);
+    clocks.onTime(2, NOON + 3_600, 3_610);
+
+    assertTrue(clocks.isOwnWrong(NOON + 86_400, 3_610));
+  }
 }
