@@ -11,7 +11,8 @@ import network.wcn.domain.keyspace.ShardSet;
 
 /**
  * Lets an operator make one mistake in a whole network: it starts its database on a wrong or an
- * outdated directory, runs a twin, or lists the nodes of another operator.
+ * outdated directory, also while all machines are off, runs a twin, or lists the nodes of another
+ * operator.
  *
  * <p>The other replicas of one shard are stopped in turn, so that each quorum needs the vote of
  * that operator. Until now all nodes were of an earlier release, which makes no claims.
@@ -21,6 +22,9 @@ final class Mistakes {
 
   /** Enough for heartbeats and views to reach all nodes, and for a twin to count as stopped. */
   private static final long PAUSE_NANOS = 15 * World.SECOND;
+
+  /** Longer than nodes that start wait for those that do not answer. */
+  private static final long STARTING_NANOS = 8 * World.SECOND;
 
   private final World world;
   private final Workload workload;
@@ -59,10 +63,11 @@ final class Mistakes {
       throw new SimulationException(
           Promise.UPGRADES_KEEP_DATA, "a directory is refilled after it has got its identity");
     }
-    switch (random.nextInt(4)) {
+    switch (random.nextInt(5)) {
       case 0 -> useWrongDirectory();
       case 1 -> goBackToSnapshot();
       case 2 -> runTwin();
+      case 3 -> goBackToSnapshotAndRestartAll();
       default -> borrowNodes();
     }
   }
@@ -82,6 +87,32 @@ final class Mistakes {
     workWithout(second);
     replaceDirectory(snapshot);
     workWithout(first);
+  }
+
+  /** The snapshot starts alone, then those who missed the same writes, and at last the others. */
+  private void goBackToSnapshotAndRestartAll() {
+    SimulatedDirectory snapshot = operator.database.snapshot();
+    workWithout(second);
+    world.nodes().forEach(SimulatedNode::crash);
+    world.operators.forEach(each -> each.database.crash());
+    operator.database.restartOn(snapshot);
+    start(operator);
+    pass.accept(PAUSE_NANOS + random.nextLong(2 * World.SECOND));
+    second.forEach(other -> start(world.operator(other)));
+    if (random.nextBoolean()) {
+      // All nodes answer at once, so nobody waits for a missing one.
+      world.nodes().forEach(SimulatedNode::restart);
+    }
+    // Clients work all the while, since a quorum with the snapshot would last only moments.
+    workload.workFor(STARTING_NANOS);
+    pass.accept(STARTING_NANOS + PAUSE_NANOS);
+    world.operators.forEach(Mistakes::start);
+    pass.accept(PAUSE_NANOS);
+  }
+
+  private static void start(SimulatedOperator stopped) {
+    stopped.database.restart();
+    stopped.nodes.forEach(SimulatedNode::restart);
   }
 
   /** Restarts the database on another directory, and sometimes its nodes with it. */

@@ -454,42 +454,56 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  3,
+                  9,
                   "instance/Claim",
                   "network.equals(owner.network()) && ",
                   "")
               .in(MISTAKES),
           bug(
                   "outdatedDirectoriesAreNotRefilled",
-                  4,
+                  1,
                   "DatabaseInstance",
                   "disk.markIncomplete();",
                   "")
               .in(MISTAKES),
           bug(
                   "twinsBothVote",
-                  4,
+                  1,
                   "DatabaseInstance",
                   "compare(heartbeat, nowUnixSeconds, nowMillis)",
                   "{}")
               .in(MISTAKES),
           bug(
                   "otherOperatorsAreNoWitnesses",
-                  13,
+                  3,
                   "HeartbeatWitness",
-                  "runsOf(own).add(heard.earlier(same));",
+                  "memory.add(own, List.of(agreed.heartbeat()), agreed.atMillis())",
+                  "{}")
+              .in(MISTAKES),
+          bug(
+                  "witnessesForgetInAnOutage",
+                  3,
+                  "HeartbeatWitness",
+                  "memory.addAll(answer.witnessed(), nowMillis);",
                   "")
               .in(MISTAKES),
           bug(
+                  "laterNodesVoteWithASnapshot",
+                  6,
+                  "HeartbeatWitness",
+                  "nowMillis), isInDoubt)",
+                  "nowMillis), false)")
+              .in(MISTAKES),
+          bug(
                   "nodesMissTheRestartOfTheirDatabase",
-                  4,
+                  1,
                   "DatabaseInstance",
                   "claimedRun.getAsLong() != run",
                   "false")
               .in(MISTAKES),
           bug(
                   "borrowedNodesVoteTwice",
-                  0,
+                  2,
                   "NodeOwners",
                   "ownerOf(view, node).equals(Optional.of(idAt(view, slot)))",
                   "true")

@@ -7,11 +7,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.ClaimAnswer;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.instance.DirectoryOwner;
-import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.HeartbeatRequest;
+import network.wcn.domain.instance.HeartbeatResponse;
 import network.wcn.domain.instance.HeartbeatWitness;
 import network.wcn.domain.membership.Affiliation;
 import network.wcn.domain.membership.ClusterOperator;
@@ -30,10 +32,13 @@ final class SimulatedClaims {
   private final World world;
   private final SimulatedNode node;
   private final OperatorId operator;
-  private final long startedMillis;
   private final HeartbeatWitness witness = new HeartbeatWitness();
   private final NodeOwners owners = new NodeOwners();
   private final Set<Integer> responded = new HashSet<>();
+  private final Set<Integer> inDoubt = new HashSet<>();
+  private OptionalLong firstRoundMillis = OptionalLong.empty();
+  private boolean hasAnswered;
+  private boolean hasWaited;
   private OptionalLong run = OptionalLong.empty();
   private Optional<OperatorId> ofDatabase = Optional.empty();
   private boolean isOver;
@@ -43,7 +48,6 @@ final class SimulatedClaims {
     this.world = world;
     this.node = node;
     this.operator = SimulatedChain.id(node.slot);
-    this.startedMillis = world.nowMillis();
     owners.follow(node.view());
     world.after(0, this::round);
   }
@@ -70,7 +74,8 @@ final class SimulatedClaims {
     if (node.database().isUp()) {
       claim();
     }
-    if (ownOperator().isPresent()) {
+    if (hasAnswered && ownOperator().isPresent()) {
+      firstRoundMillis = OptionalLong.of(firstRoundMillis.orElse(world.nowMillis()));
       rounds++;
       world.operators.forEach(this::exchange);
     }
@@ -95,21 +100,29 @@ final class SimulatedClaims {
     }
   }
 
+  private Claim.Purpose purpose() {
+    if (ownOperator().isEmpty() || firstRoundMillis.isEmpty()) {
+      return Claim.Purpose.CHECK;
+    }
+    Claim.Purpose purpose =
+        Claim.Purpose.after(
+            world.nowMillis() - firstRoundMillis.getAsLong(),
+            responded.size() == world.operators.size(),
+            responded.stream().filter(slot -> slot != node.slot).count(),
+            !hasWaited && !inDoubt.isEmpty());
+    hasWaited |= purpose != Claim.Purpose.CHECK;
+    return purpose;
+  }
+
   private void claim() {
     long now = world.nowMillis();
-    Optional<OperatorId> own = ownOperator();
-    long others = responded.stream().filter(slot -> slot != node.slot).count();
-    Claim.Purpose purpose =
-        own.isPresent()
-            ? Claim.Purpose.after(
-                now - startedMillis, responded.size() == world.operators.size(), others)
-            : Claim.Purpose.CHECK;
+    Claim.Purpose purpose = purpose();
     boolean wasAdmitted = isAdmitted();
-    ClaimAnswer answer =
-        node.database()
-            .answer(new Claim(SimulatedChain.NETWORK, own, purpose, witness.of(operator, now)));
+    Claim claim = witness.claim(node.view(), SimulatedChain.NETWORK, ownOperator(), purpose, now);
+    ClaimAnswer answer = node.database().answer(claim);
     ofDatabase = answer.owner().map(DirectoryOwner::operator);
-    witness.record(operator, answer.heartbeat().stream().toList(), now);
+    witness.onAnswer(claim, answer, now);
+    hasAnswered = true;
     boolean isAccepted =
         purpose != Claim.Purpose.CHECK && answer.verdict() == ClaimAnswer.Verdict.ACCEPTED;
     run = isAccepted ? OptionalLong.of(answer.run()) : OptionalLong.empty();
@@ -125,22 +138,32 @@ final class SimulatedClaims {
       return;
     }
     SimulatedNode asked = candidates.get(rounds % candidates.size());
-    List<Heartbeat> told = witness.of(operator, world.nowMillis());
+    HeartbeatRequest request =
+        witness.request(operator, SimulatedChain.id(asked.slot), world.nowMillis());
     world.send(
         node.slot,
         asked.slot,
         () ->
             asked
                 .claims()
-                .flatMap(theirs ->
-                    theirs.witness.exchange(
-                        asked.view(), node.peer, operator, told, world.nowMillis()))
+                .flatMap(theirs -> theirs.respond(node.peer, request))
                 .ifPresent(
                     known -> world.send(asked.slot, node.slot, () -> answered(asked.slot, known))));
   }
 
-  private void answered(int slot, List<Heartbeat> known) {
+  private Optional<HeartbeatResponse> respond(PeerId caller, HeartbeatRequest request) {
+    return witness.respond(
+        node.view(), ownOperator(), purpose(), caller, request, world.nowMillis());
+  }
+
+  private void answered(int slot, HeartbeatResponse response) {
     responded.add(slot);
-    witness.answered(operator, SimulatedChain.id(slot), known, world.nowMillis());
+    if (response.isInDoubt()) {
+      inDoubt.add(slot);
+    } else {
+      inDoubt.remove(slot);
+    }
+    witness.onTestimony(
+        node.view(), SimulatedChain.id(slot), response.ofCaller(), world.nowMillis());
   }
 }

@@ -264,18 +264,23 @@ class FuzzTest {
     String operator = "11".repeat(20);
     String network = "22".repeat(20) + "05";
     String oneHeartbeat = "01075aac02";
+    String witnessed = "01" + operator + oneHeartbeat;
     add(
         "InstanceCodec.decodeClaim",
         again(InstanceCodec::decodeClaim, InstanceCodec::encodeClaim),
-        List.of(Bytes.fromHex(network + "01" + operator + "02" + oneHeartbeat)));
+        List.of(Bytes.fromHex(network + "01" + operator + "02" + oneHeartbeat + witnessed)));
     add(
         "InstanceCodec.decodeAnswer",
         again(InstanceCodec::decodeAnswer, InstanceCodec::encodeAnswer),
-        List.of(Bytes.fromHex("0201" + network + operator + "07" + oneHeartbeat)));
+        List.of(Bytes.fromHex("0201" + network + operator + "07" + oneHeartbeat + witnessed)));
     add(
-        "InstanceCodec.decodeAnnouncement",
-        again(InstanceCodec::decodeAnnouncement, InstanceCodec::encodeAnnouncement),
-        List.of(Bytes.fromHex(operator + oneHeartbeat)));
+        "InstanceCodec.decodeRequest",
+        again(InstanceCodec::decodeRequest, InstanceCodec::encodeRequest),
+        List.of(Bytes.fromHex(operator + oneHeartbeat + operator + oneHeartbeat)));
+    add(
+        "InstanceCodec.decodeResponse",
+        again(InstanceCodec::decodeResponse, InstanceCodec::encodeResponse),
+        List.of(Bytes.fromHex(operator + oneHeartbeat + "01")));
     add(
         "InstanceCodec.runOf",
         InstanceCodec::runOf,

@@ -9,9 +9,15 @@ import network.wcn.domain.identity.OperatorId;
  *
  * @param operator the node's, if it knows that
  * @param heartbeats the latest that the node knows of any database of its operator
+ * @param witnessed what it remembers of each operator of its view, for the database to keep; empty
+ *     from nodes of 0.4.0
  */
 public record Claim(
-    NetworkId network, Optional<OperatorId> operator, Purpose purpose, List<Heartbeat> heartbeats) {
+    NetworkId network,
+    Optional<OperatorId> operator,
+    Purpose purpose,
+    List<Heartbeat> heartbeats,
+    List<Announcement> witnessed) {
   /** What the node wants. */
   public enum Purpose {
     /** Only to hear whose directory it is; nothing changes. */
@@ -29,16 +35,21 @@ public record Claim(
 
     private static final long WAIT_FOR_TWO_MILLIS = 5_000;
 
+    /** A node in doubt makes its next claim within 2 s, unless it has lost its database. */
+    private static final long WAIT_FOR_DOUBTS_MILLIS = 10_000;
+
     /**
      * Returns what a node may want that has asked others for heartbeats. It waits for them first,
-     * or else a twin would take writes before it knows of its original.
+     * or else a twin would take writes before it knows of its original. It also waits while one of
+     * them is in doubt, or else it could complete a quorum with a snapshot.
      *
      * @param reachedOperators how many other operators have responded
      */
     public static Purpose after(
-        long waitedMillis, boolean haveAllResponded, long reachedOperators) {
+        long waitedMillis, boolean haveAllResponded, long reachedOperators, boolean isAnyInDoubt) {
       long limit = reachedOperators >= 2 ? WAIT_FOR_ALL_MILLIS : WAIT_FOR_TWO_MILLIS;
-      if (!haveAllResponded && waitedMillis < limit) {
+      if ((!haveAllResponded && waitedMillis < limit)
+          || (isAnyInDoubt && waitedMillis < WAIT_FOR_DOUBTS_MILLIS)) {
         return CHECK;
       }
       return reachedOperators > 0 ? USE_AND_BIND : USE;
@@ -47,6 +58,16 @@ public record Claim(
 
   public Claim {
     heartbeats = List.copyOf(heartbeats);
+    witnessed = List.copyOf(witnessed);
+  }
+
+  /** Makes a claim that gives the database nothing to keep. */
+  public Claim(
+      NetworkId network,
+      Optional<OperatorId> operator,
+      Purpose purpose,
+      List<Heartbeat> heartbeats) {
+    this(network, operator, purpose, heartbeats, List.of());
   }
 
   /** Returns a claim that changes nothing. */

@@ -1,5 +1,6 @@
 package network.wcn.domain.instance;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,9 +9,14 @@ import java.util.Optional;
  * @param owner of its directory, if that has one
  * @param run what a node that was accepted adds to its requests
  * @param heartbeat the latest of this run, for the node to pass on
+ * @param witnessed what the operator's nodes have given it to keep
  */
 public record ClaimAnswer(
-    Verdict verdict, Optional<DirectoryOwner> owner, long run, Optional<Heartbeat> heartbeat) {
+    Verdict verdict,
+    Optional<DirectoryOwner> owner,
+    long run,
+    Optional<Heartbeat> heartbeat,
+    List<Announcement> witnessed) {
   /** Whether the node may use the database. */
   public enum Verdict {
     ACCEPTED,
@@ -18,5 +24,15 @@ public record ClaimAnswer(
     WRONG_OWNER,
     /** Another database of the operator is in use. */
     TWIN
+  }
+
+  public ClaimAnswer {
+    witnessed = List.copyOf(witnessed);
+  }
+
+  /** Makes the answer of a database that keeps nothing for its nodes. */
+  public ClaimAnswer(
+      Verdict verdict, Optional<DirectoryOwner> owner, long run, Optional<Heartbeat> heartbeat) {
+    this(verdict, owner, run, heartbeat, List.of());
   }
 }

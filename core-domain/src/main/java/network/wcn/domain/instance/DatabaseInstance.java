@@ -1,7 +1,9 @@
 package network.wcn.domain.instance;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import network.wcn.domain.instance.ClaimAnswer.Verdict;
 import network.wcn.domain.operation.Refusal;
 
@@ -22,6 +24,9 @@ import network.wcn.domain.operation.Refusal;
  *  A:90                  A:97, a minute ago      accepted, but refilled: an outdated copy
  *  A:90                  A:90 and B:4, just now  refused, and refilled later: B is its twin
  * </pre>
+ *
+ * <p>The directory also keeps what the nodes remember of other operators. It is saved with each
+ * heartbeat, and given back in each answer.
  *
  * <p>Not safe for use by several threads. Times in milliseconds are of a monotonic clock.
  *
@@ -45,6 +50,8 @@ public final class DatabaseInstance {
 
   private final long run;
   private final Disk disk;
+  private final HeartbeatMemory witnessed = new HeartbeatMemory();
+  private boolean hasRecalled;
   private DirectoryIdentity identity;
   private OptionalLong heartbeatAtMillis = OptionalLong.empty();
   private boolean wasAccepted;
@@ -118,18 +125,38 @@ public final class DatabaseInstance {
       }
       return answer(Verdict.WRONG_OWNER, nowMillis);
     }
+    recall(nowUnixSeconds, nowMillis);
     if (!isCheck) {
+      keep(claim.witnessed(), nowMillis);
       if (standing.verdict() == Verdict.WRONG_OWNER) {
         standing = new Standing(run, Verdict.ACCEPTED, Long.MIN_VALUE);
       }
       wasAccepted = true;
       claim.heartbeats().forEach(heartbeat -> compare(heartbeat, nowUnixSeconds, nowMillis));
       if (standing.at(nowMillis) == Verdict.ACCEPTED) {
-        beat(claim, nowMillis);
+        beat(claim, nowUnixSeconds, nowMillis);
       }
     }
     return answer(
         standing.at(nowMillis) == Verdict.TWIN ? Verdict.TWIN : Verdict.ACCEPTED, nowMillis);
+  }
+
+  /** Only the wall clock knows how long the server was down; if it was set back, nobody does. */
+  private void recall(long nowUnixSeconds, long nowMillis) {
+    if (!hasRecalled) {
+      hasRecalled = true;
+      DirectoryIdentity.Witnessed saved = identity.witnessed();
+      long downMillis = 1_000 * Math.max(0, nowUnixSeconds - saved.atUnixSeconds());
+      witnessed.addAll(saved.operators(), nowMillis - downMillis);
+    }
+  }
+
+  /** Merges what the nodes have heard, and forgets operators that have left. */
+  private void keep(List<Announcement> told, long nowMillis) {
+    if (!told.isEmpty()) {
+      witnessed.addAll(told, nowMillis);
+      witnessed.retain(told.stream().map(Announcement::operator).collect(Collectors.toSet()));
+    }
   }
 
   private void compare(Heartbeat heartbeat, long nowUnixSeconds, long nowMillis) {
@@ -160,7 +187,7 @@ public final class DatabaseInstance {
   }
 
   /** Makes a heartbeat. A disk that cannot take it takes no writes either, and reads go on. */
-  private void beat(Claim claim, long nowMillis) {
+  private void beat(Claim claim, long nowUnixSeconds, long nowMillis) {
     if (identity.owner().isEmpty() && claim.purpose() == Claim.Purpose.USE_AND_BIND) {
       identity =
           identity.withOwner(claim.operator().map(id -> new DirectoryOwner(claim.network(), id)));
@@ -169,7 +196,10 @@ public final class DatabaseInstance {
       return;
     }
     long count = identity.run(run).map(DirectoryIdentity.Run::count).orElse(0L) + 1;
-    DirectoryIdentity next = identity.with(new DirectoryIdentity.Run(run, count, true));
+    DirectoryIdentity next =
+        identity
+            .with(new DirectoryIdentity.Run(run, count, true))
+            .with(new DirectoryIdentity.Witnessed(nowUnixSeconds, witnessed.all(nowMillis)));
     if (disk.save(next)) {
       identity = next;
       heartbeatAtMillis = OptionalLong.of(nowMillis);
@@ -182,6 +212,11 @@ public final class DatabaseInstance {
             .run(run)
             .filter(_ -> verdict != Verdict.WRONG_OWNER && heartbeatAtMillis.isPresent())
             .map(own -> new Heartbeat(run, own.count(), nowMillis - heartbeatAtMillis.getAsLong()));
-    return new ClaimAnswer(verdict, identity.owner(), run, latest);
+    return new ClaimAnswer(
+        verdict,
+        identity.owner(),
+        run,
+        latest,
+        verdict == Verdict.WRONG_OWNER ? List.of() : witnessed.all(nowMillis));
   }
 }

@@ -11,9 +11,13 @@ import java.util.stream.Stream;
  * @param adoptedAtUnixSeconds when it was created, imported, or last used by a release without
  *     heartbeats. It does not need the heartbeats of other databases from before
  * @param runs the latest {@value #MAX_RUNS}, the newest first
+ * @param witnessed what the operator's nodes remembered of all operators at the latest heartbeat
  */
 public record DirectoryIdentity(
-    Optional<DirectoryOwner> owner, long adoptedAtUnixSeconds, List<Run> runs) {
+    Optional<DirectoryOwner> owner,
+    long adoptedAtUnixSeconds,
+    List<Run> runs,
+    Witnessed witnessed) {
   /** Far more than nodes remember. A run that is forgotten too early costs a refill. */
   static final int MAX_RUNS = 64;
 
@@ -24,17 +28,46 @@ public record DirectoryIdentity(
    */
   public record Run(long id, long count, boolean isOwn) {}
 
+  /**
+   * The memory of the operator's {@linkplain HeartbeatWitness witnesses}.
+   *
+   * @param atUnixSeconds from when the ages of the heartbeats count back
+   */
+  public record Witnessed(long atUnixSeconds, List<Announcement> operators) {
+    public static final Witnessed NOTHING = new Witnessed(0, List.of());
+
+    public Witnessed {
+      operators = List.copyOf(operators);
+    }
+  }
+
   public DirectoryIdentity {
     runs = List.copyOf(runs);
   }
 
   /** Returns the identity of a directory that had none. */
   public static DirectoryIdentity adopted(long lastUsedUnixSeconds) {
-    return new DirectoryIdentity(Optional.empty(), lastUsedUnixSeconds, List.of());
+    return new DirectoryIdentity(
+        Optional.empty(), lastUsedUnixSeconds, List.of(), Witnessed.NOTHING);
   }
 
+  /** Returns it with an owner, or without one: then it forgets what it has witnessed. */
   public DirectoryIdentity withOwner(Optional<DirectoryOwner> next) {
-    return new DirectoryIdentity(next, adoptedAtUnixSeconds, runs);
+    return new DirectoryIdentity(
+        next, adoptedAtUnixSeconds, runs, next.isPresent() ? witnessed : Witnessed.NOTHING);
+  }
+
+  /**
+   * Returns the identity after the operator has decided that the directory votes with what it has.
+   * No heartbeat from before undoes that.
+   */
+  public DirectoryIdentity released(long nowUnixSeconds) {
+    List<Run> former = runs.stream().map(run -> new Run(run.id(), run.count(), false)).toList();
+    return new DirectoryIdentity(owner, nowUnixSeconds, former, witnessed);
+  }
+
+  DirectoryIdentity with(Witnessed next) {
+    return new DirectoryIdentity(owner, adoptedAtUnixSeconds, runs, next);
   }
 
   DirectoryIdentity with(Run run) {
@@ -42,7 +75,8 @@ public record DirectoryIdentity(
     return new DirectoryIdentity(
         owner,
         adoptedAtUnixSeconds,
-        Stream.concat(Stream.of(run), others).limit(MAX_RUNS).toList());
+        Stream.concat(Stream.of(run), others).limit(MAX_RUNS).toList(),
+        witnessed);
   }
 
   Optional<Run> run(long id) {

@@ -1,11 +1,12 @@
 package network.wcn.domain.instance;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
@@ -13,10 +14,17 @@ import network.wcn.domain.membership.ClusterView;
 /**
  * A node's memory of the latest {@linkplain Heartbeat heartbeats} of every operator's databases.
  *
- * <p>A node tells the other nodes what it knows of its own operator, and they answer what they know
- * of it. So an operator that goes back to a snapshot of all its machines still hears what its
- * database has lost. What other operators answer counts once two of them agree: one alone cannot
- * make a database refill.
+ * <p>Two nodes tell each other what they know of their two operators. So an operator that goes back
+ * to a snapshot of all its machines still hears what its database has lost. What other operators
+ * say counts once so many agree that they make a quorum with this one: two of five replicas, or one
+ * of three.
+ *
+ * <p>The memory outlasts the node: each {@link Claim} takes it to the database, which keeps it in
+ * its directory, and each answer brings it back.
+ *
+ * <p>After an outage a snapshot may start first, and hear nobody. That does no harm while it has no
+ * quorum. Those who start later tell it what they remember, and {@linkplain Claim.Purpose#after
+ * wait} with their own votes while it is {@linkplain HeartbeatResponse#isInDoubt in doubt}.
  *
  * <p>Not safe for use by several threads. Times are of a monotonic clock.
  */
@@ -24,88 +32,129 @@ public final class HeartbeatWitness {
   /** How many runs are remembered of one operator, and told in one message. */
   public static final int MAX_RUNS = 4;
 
-  private final Map<OperatorId, Runs> byOperator = new HashMap<>();
+  private final HeartbeatMemory memory = new HeartbeatMemory();
 
-  /** What other operators have answered about ours. */
-  private final Map<OperatorId, Runs> answers = new LinkedHashMap<>();
+  /** What other operators have said about ours, by witness and run. */
+  private final Map<OperatorId, Map<Long, Said>> testimonies = new LinkedHashMap<>();
 
-  private record Heard(long run, long count, long madeAtMillis) {
-    static Heard of(Heartbeat heartbeat, long nowMillis) {
-      return new Heard(heartbeat.run(), heartbeat.count(), nowMillis - heartbeat.ageMillis());
-    }
+  /** The counts that the database saw at the latest claim, by run. */
+  private final Map<Long, Long> shownCounts = new HashMap<>();
 
-    Heard later(Heard other) {
-      return other.count > count ? other : this;
-    }
+  /** The run of the database that has answered last. */
+  private OptionalLong databaseRun = OptionalLong.empty();
 
-    Heard earlier(Heard other) {
-      return other.count < count ? other : this;
-    }
-  }
-
-  /** The last heartbeat of each of the latest runs. */
-  private static final class Runs {
-    private final Map<Long, Heard> byRun = new LinkedHashMap<>();
-
-    void add(Heard heard) {
-      byRun.merge(heard.run(), heard, Heard::later);
-      if (byRun.size() > MAX_RUNS) {
-        byRun.values().stream()
-            .min(Comparator.comparingLong(Heard::madeAtMillis))
-            .ifPresent(oldest -> byRun.remove(oldest.run()));
-      }
-    }
-  }
+  private record Said(Heartbeat heartbeat, long atMillis) {}
 
   /** Returns the heartbeats that count for {@code operator}. */
   public List<Heartbeat> of(OperatorId operator, long nowMillis) {
-    return runsOf(operator).byRun.values().stream()
-        .map(heard ->
-            new Heartbeat(
-                heard.run(), heard.count(), Math.max(0, nowMillis - heard.madeAtMillis())))
-        .toList();
+    return memory.of(operator, nowMillis).heartbeats();
   }
 
-  private Runs runsOf(OperatorId operator) {
-    return byOperator.computeIfAbsent(operator, _ -> new Runs());
+  /** Returns a claim with all that is remembered of the operators of {@code view}. */
+  public Claim claim(
+      ClusterView view,
+      NetworkId network,
+      Optional<OperatorId> own,
+      Claim.Purpose purpose,
+      long nowMillis) {
+    return new Claim(
+        network,
+        own,
+        purpose,
+        own.map(id -> of(id, nowMillis)).orElse(List.of()),
+        view.operators().stream()
+            .flatMap(Optional::stream)
+            .map(operator -> memory.of(operator.id(), nowMillis))
+            .toList());
   }
 
-  /** Notes what a database or node of {@code operator} itself has said. */
-  public void record(OperatorId operator, List<Heartbeat> heartbeats, long nowMillis) {
-    heartbeats.forEach(heartbeat -> runsOf(operator).add(Heard.of(heartbeat, nowMillis)));
+  /** Notes the database's answer to {@code claim}. */
+  public void onAnswer(Claim claim, ClaimAnswer answer, long nowMillis) {
+    memory.addAll(answer.witnessed(), nowMillis);
+    claim
+        .operator()
+        .ifPresent(own -> memory.add(own, answer.heartbeat().stream().toList(), nowMillis));
+    databaseRun = OptionalLong.of(answer.run());
+    shownCounts.clear();
+    if (claim.purpose() != Claim.Purpose.CHECK) {
+      claim.heartbeats().forEach(shown -> shownCounts.put(shown.run(), shown.count()));
+    }
+  }
+
+  /** Notes that the database knows no claims, so that nobody waits for it to judge heartbeats. */
+  public void onNoClaims() {
+    databaseRun = OptionalLong.empty();
+  }
+
+  /** Returns what a node of {@code own} tells one of {@code callee}. */
+  public HeartbeatRequest request(OperatorId own, OperatorId callee, long nowMillis) {
+    return new HeartbeatRequest(
+        memory.of(own, nowMillis), Optional.of(memory.of(callee, nowMillis)));
   }
 
   /**
-   * Notes what the node {@code caller} tells of its operator, and returns the answer: nothing
-   * unless that operator lists it.
+   * Notes what the node {@code caller} tells, and returns the answer: nothing unless the operator
+   * that it names lists it.
+   *
+   * @param own this node's operator, if it knows that
+   * @param purpose what this node would claim now
    */
-  public Optional<List<Heartbeat>> exchange(
-      ClusterView view, PeerId caller, OperatorId operator, List<Heartbeat> told, long nowMillis) {
+  public Optional<HeartbeatResponse> respond(
+      ClusterView view,
+      Optional<OperatorId> own,
+      Claim.Purpose purpose,
+      PeerId caller,
+      HeartbeatRequest request,
+      long nowMillis) {
+    OperatorId operator = request.ofCaller().operator();
     if (view.slotOf(operator).stream().noneMatch(view.slotsOfNode(caller)::contains)) {
       return Optional.empty();
     }
-    record(operator, told, nowMillis);
-    return Optional.of(of(operator, nowMillis));
+    memory.add(operator, request.ofCaller().heartbeats(), nowMillis);
+    Optional<Announcement> ofOurs =
+        request.ofCallee().filter(told -> own.equals(Optional.of(told.operator())));
+    ofOurs.ifPresent(told -> onTestimony(view, operator, told, nowMillis));
+    // A node that only checks will show its database everything before it uses it. The caller's
+    // word alone raises a doubt, since the second witness may have told another node of ours.
+    boolean isInDoubt =
+        purpose != Claim.Purpose.CHECK
+            && ofOurs.stream()
+                .flatMap(told -> told.heartbeats().stream())
+                .anyMatch(this::isUnshown);
+    return Optional.of(new HeartbeatResponse(memory.of(operator, nowMillis), isInDoubt));
   }
 
-  /** Notes what a node of {@code witness} has answered about {@code own}, this node's operator. */
-  public void answered(OperatorId own, OperatorId witness, List<Heartbeat> told, long nowMillis) {
+  /** Heartbeats of the running database keep coming from the operator's other nodes. */
+  private boolean isUnshown(Heartbeat heartbeat) {
+    return databaseRun.isPresent()
+        && heartbeat.run() != databaseRun.getAsLong()
+        && heartbeat.count() > shownCounts.getOrDefault(heartbeat.run(), 0L);
+  }
+
+  /** Notes what a node of {@code witness} has said about this node's operator. */
+  public void onTestimony(ClusterView view, OperatorId witness, Announcement told, long nowMillis) {
+    OperatorId own = told.operator();
     if (witness.equals(own)) {
-      record(own, told, nowMillis);
+      memory.add(own, told.heartbeats(), nowMillis);
       return;
     }
-    answers.remove(witness);
-    Runs answer = new Runs();
-    for (Heartbeat heartbeat : told) {
-      Heard heard = Heard.of(heartbeat, nowMillis);
-      answer.add(heard);
-      for (Runs other : answers.values()) {
-        Heard same = other.byRun.get(heard.run());
-        if (same != null) {
-          runsOf(own).add(heard.earlier(same));
-        }
-      }
+    Map<Long, Said> byRun = new HashMap<>();
+    told.heartbeats().forEach(each -> byRun.put(each.run(), new Said(each, nowMillis)));
+    testimonies.put(witness, byRun);
+    for (Heartbeat heartbeat : told.heartbeats()) {
+      testimonies.values().stream()
+          .flatMap(testimony -> Stream.ofNullable(testimony.get(heartbeat.run())))
+          .sorted((a, b) -> Long.compare(b.heartbeat().count(), a.heartbeat().count()))
+          .skip(witnessesNeeded(view) - 1)
+          .findFirst()
+          .ifPresent(agreed -> memory.add(own, List.of(agreed.heartbeat()), agreed.atMillis()));
     }
-    answers.put(witness, answer);
+  }
+
+  /** A majority less one, of the smaller replica set while their size changes. */
+  private static int witnessesNeeded(ClusterView view) {
+    int replicas = view.primary().replicaCount();
+    int next = view.migration().map(running -> running.target().replicaCount()).orElse(replicas);
+    return Math.min(replicas, next) / 2;
   }
 }

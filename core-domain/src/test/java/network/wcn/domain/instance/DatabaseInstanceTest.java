@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class DatabaseInstanceTest {
   private static final OperatorId OPERATOR = OperatorId.parse("11".repeat(20));
+  private static final OperatorId OTHER = OperatorId.parse("33".repeat(20));
   private static final OperatorId CONTRACT = OperatorId.parse("22".repeat(20));
   private static final NetworkId NETWORK =
       NetworkId.of(CONTRACT, ClusterKey.parse("01".repeat(32)));
@@ -215,5 +216,65 @@ class DatabaseInstanceTest {
 
     assertThrows(IllegalStateException.class, () -> use(outdated, missed));
     assertFalse(servesReferenceNodes(outdated));
+  }
+
+  private void keep(Announcement... witnessed) {
+    answer(
+        database,
+        new Claim(
+            NETWORK, Optional.of(OPERATOR), Purpose.USE_AND_BIND, List.of(), List.of(witnessed)));
+  }
+
+  private List<Announcement> witnessedAfterRestart(long downSeconds, NetworkId network) {
+    long nowSeconds = START_SECONDS + nowMillis / 1_000 + downSeconds;
+    return directory
+        .start(2)
+        .answer(Claim.check(network, Optional.empty()), nowSeconds, 0)
+        .witnessed();
+  }
+
+  private static Announcement ofOther(long count, long ageMillis) {
+    return new Announcement(OTHER, List.of(new Heartbeat(7, count, ageMillis)));
+  }
+
+  @Test
+  void whatNodesHaveWitnessedOutlastsARestartAndAgesMeanwhile() {
+    keep(ofOther(90, 500));
+
+    assertEquals(List.of(ofOther(90, 60_500)), witnessedAfterRestart(60, NETWORK));
+    assertEquals(List.of(ofOther(90, 500)), witnessedAfterRestart(-3_600, NETWORK));
+    assertEquals(List.of(), witnessedAfterRestart(60, SAME_ADDRESS_ON_ANOTHER_CHAIN));
+  }
+
+  @Test
+  void aNodeThatHasHeardLessErasesNothing() {
+    keep(ofOther(90, 0));
+    keep(ofOther(80, 0));
+    keep();
+
+    assertEquals(List.of(ofOther(90, 4_000)), witnessedAfterRestart(0, NETWORK));
+  }
+
+  @Test
+  void anOperatorThatHasLeftIsForgotten() {
+    keep(ofOther(90, 0));
+    keep(new Announcement(OPERATOR, List.of()));
+
+    assertEquals(List.of(), witnessedAfterRestart(0, NETWORK));
+  }
+
+  @Test
+  void aReleaseIsUndoneOnlyByLaterHeartbeats() {
+    use(database);
+    Directory copy = directory.copy();
+    Heartbeat missed = after(MINUTE_MILLIS, beat(database));
+    copy.identity = copy.identity.released(START_SECONDS + nowMillis / 1_000);
+    DatabaseInstance released = copy.start(2);
+
+    assertEquals(Verdict.ACCEPTED, use(released, missed).verdict());
+    assertEquals(0, copy.losses);
+
+    use(released, beat(database));
+    assertEquals(1, copy.losses);
   }
 }

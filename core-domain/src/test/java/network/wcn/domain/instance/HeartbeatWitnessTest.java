@@ -1,42 +1,82 @@
 package network.wcn.domain.instance;
 
+import static network.wcn.domain.membership.ViewFixture.id;
+import static network.wcn.domain.membership.ViewFixture.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim.Purpose;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ViewFixture;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatWitnessTest {
-  private static final OperatorId OWN = operator(1);
+  private static final ClusterView FIVE = ViewFixture.view(ViewFixture.sixOperators());
+  private static final ClusterView THREE = ViewFixture.verifiedWithThreeReplicas();
+  private static final OperatorId OWN = id(1);
+  private static final OperatorId OTHER = id(2);
+  private static final NetworkId NETWORK = new NetworkId(id(9), 1);
+  private static final long RUN = 100;
+  private static final Heartbeat MISSED = new Heartbeat(7, 3, 0);
 
   private final HeartbeatWitness witness = new HeartbeatWitness();
 
-  private static OperatorId operator(int number) {
-    return OperatorId.parse("%040x".formatted(number));
+  private void hear(ClusterView view, OperatorId from, Heartbeat heartbeat, long nowMillis) {
+    witness.onTestimony(view, from, new Announcement(OWN, List.of(heartbeat)), nowMillis);
+  }
+
+  private Claim claim(Announcement... kept) {
+    Claim claim = witness.claim(THREE, NETWORK, Optional.of(OWN), Purpose.USE, 0);
+    witness.onAnswer(
+        claim,
+        new ClaimAnswer(
+            ClaimAnswer.Verdict.ACCEPTED, Optional.empty(), RUN, Optional.empty(), List.of(kept)),
+        0);
+    return claim;
+  }
+
+  /** Lets a node of the other operator tell a heartbeat of {@code subject}. */
+  private HeartbeatResponse tell(Purpose purpose, OperatorId subject, Heartbeat heartbeat) {
+    HeartbeatRequest request =
+        new HeartbeatRequest(
+            new Announcement(OTHER, List.of()),
+            Optional.of(new Announcement(subject, List.of(heartbeat))));
+    return witness.respond(THREE, Optional.of(OWN), purpose, peer(1, 0), request, 0).orElseThrow();
   }
 
   @Test
   void anotherNodeOfTheOperatorIsBelieved() {
-    witness.answered(OWN, OWN, List.of(new Heartbeat(7, 3, 100)), 1_000);
+    hear(FIVE, OWN, new Heartbeat(7, 3, 100), 1_000);
 
     assertEquals(List.of(new Heartbeat(7, 3, 600)), witness.of(OWN, 1_500));
   }
 
   @Test
-  void otherOperatorsAreBelievedAsFarAsTwoAgree() {
-    witness.answered(OWN, operator(2), List.of(new Heartbeat(7, 900, 0)), 0);
-    witness.answered(OWN, operator(2), List.of(new Heartbeat(7, 900, 0)), 0);
+  void ofFiveReplicasOtherOperatorsAreBelievedAsFarAsTwoAgree() {
+    hear(FIVE, OTHER, new Heartbeat(7, 900, 0), 0);
+    hear(FIVE, OTHER, new Heartbeat(7, 900, 0), 0);
     assertEquals(List.of(), witness.of(OWN, 0));
 
-    witness.answered(OWN, operator(3), List.of(new Heartbeat(7, 3, 50)), 0);
+    hear(FIVE, id(3), new Heartbeat(7, 3, 50), 0);
 
     assertEquals(List.of(new Heartbeat(7, 3, 50)), witness.of(OWN, 0));
   }
 
   @Test
+  void ofThreeReplicasOneOtherOperatorIsBelieved() {
+    hear(THREE, OTHER, MISSED, 0);
+
+    assertEquals(List.of(MISSED), witness.of(OWN, 0));
+  }
+
+  @Test
   void aHeartbeatThatIsToldAgainDoesNotGetYounger() {
-    witness.record(OWN, List.of(new Heartbeat(7, 3, 0)), 0);
-    witness.record(OWN, List.of(new Heartbeat(7, 3, 0)), 9_000);
+    hear(FIVE, OWN, new Heartbeat(7, 3, 0), 0);
+    hear(FIVE, OWN, new Heartbeat(7, 3, 0), 9_000);
 
     assertEquals(List.of(new Heartbeat(7, 3, 9_000)), witness.of(OWN, 9_000));
   }
@@ -44,9 +84,69 @@ class HeartbeatWitnessTest {
   @Test
   void theOldestRunsAreForgotten() {
     for (int run = 1; run <= 6; run++) {
-      witness.record(OWN, List.of(new Heartbeat(run, 1, 0)), run);
+      hear(FIVE, OWN, new Heartbeat(run, 1, 0), run);
     }
 
     assertEquals(List.of(3L, 4L, 5L, 6L), witness.of(OWN, 6).stream().map(Heartbeat::run).toList());
+  }
+
+  @Test
+  void whatTheDatabaseHasKeptIsToldToItsOperatorAndClaimedAgain() {
+    Announcement kept = new Announcement(OTHER, List.of(MISSED));
+
+    claim(kept);
+
+    assertEquals(Optional.of(kept), witness.request(OWN, OTHER, 0).ofCallee());
+    assertEquals(kept, tell(Purpose.USE, OWN, MISSED).ofCaller());
+    assertTrue(claim().witnessed().contains(kept));
+  }
+
+  @Test
+  void aNodeIsInDoubtUntilItsDatabaseHasSeenWhatItWasTold() {
+    claim();
+    assertFalse(tell(Purpose.USE, OWN, new Heartbeat(RUN, 5, 0)).isInDoubt());
+
+    assertTrue(tell(Purpose.USE, OWN, MISSED).isInDoubt());
+
+    assertTrue(claim().heartbeats().contains(MISSED));
+    assertFalse(tell(Purpose.USE, OWN, MISSED).isInDoubt());
+  }
+
+  @Test
+  void oneWordRaisesADoubtAlsoWhereItDoesNotCountYet() {
+    claim();
+    HeartbeatRequest request =
+        new HeartbeatRequest(
+            new Announcement(OTHER, List.of()),
+            Optional.of(new Announcement(OWN, List.of(MISSED))));
+
+    HeartbeatResponse response =
+        witness.respond(FIVE, Optional.of(OWN), Purpose.USE, peer(1, 0), request, 0).orElseThrow();
+
+    assertTrue(response.isInDoubt());
+    assertEquals(List.of(), witness.of(OWN, 0));
+  }
+
+  @Test
+  void nobodyWaitsForANodeThatWaitsItselfOrMakesNoClaims() {
+    claim();
+    assertFalse(tell(Purpose.CHECK, OWN, MISSED).isInDoubt());
+
+    witness.onNoClaims();
+    assertFalse(tell(Purpose.USE, OWN, MISSED).isInDoubt());
+  }
+
+  @Test
+  void aNodeThatStartsWaitsForOneInDoubtButNotForEver() {
+    assertEquals(Purpose.CHECK, Purpose.after(9_000, true, 2, true));
+    assertEquals(Purpose.USE_AND_BIND, Purpose.after(10_000, true, 2, true));
+  }
+
+  @Test
+  void whatIsToldOfAThirdOperatorDoesNotCount() {
+    tell(Purpose.USE, id(3), MISSED);
+
+    assertEquals(List.of(), witness.of(OWN, 0));
+    assertEquals(List.of(), witness.of(id(3), 0));
   }
 }

@@ -2,15 +2,20 @@ package network.wcn.wire.storage;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Announcement;
 import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.ClaimAnswer;
 import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.HeartbeatRequest;
+import network.wcn.domain.instance.HeartbeatResponse;
 import network.wcn.domain.instance.HeartbeatWitness;
 import network.wcn.domain.instance.NetworkId;
+import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.FrameHeader;
 import network.wcn.wire.postcard.PostcardReader;
@@ -26,6 +31,7 @@ public final class InstanceCodec {
   private static final Bytes RUN_MARKER = Bytes.of(new byte[] {(byte) 0xf7, 'R', 'U', 'N'});
   private static final int RUN_SIZE_BYTES = RUN_MARKER.size() + Long.BYTES;
   private static final int MIN_HEARTBEAT_SIZE_BYTES = 3;
+  private static final int MIN_ANNOUNCEMENT_SIZE_BYTES = OperatorId.SIZE_BYTES + 1;
   private static final List<Claim.Purpose> PURPOSES =
       List.of(Claim.Purpose.CHECK, Claim.Purpose.USE, Claim.Purpose.USE_AND_BIND);
   private static final List<ClaimAnswer.Verdict> VERDICTS =
@@ -36,9 +42,6 @@ public final class InstanceCodec {
   private static final long MAX_AGE_MILLIS = 1L << 48;
 
   private InstanceCodec() {}
-
-  /** The heartbeats that a node knows of its own operator. */
-  public record Announcement(OperatorId operator, List<Heartbeat> heartbeats) {}
 
   /** Returns a request for a database with its run behind it, if the frame has room for that. */
   public static Bytes withRun(Bytes request, long run) {
@@ -69,6 +72,7 @@ public final class InstanceCodec {
       out.option(claim.operator(), InstanceCodec::writeOperator);
       out.variant(PURPOSES.indexOf(claim.purpose()));
       out.list(claim.heartbeats(), InstanceCodec::writeHeartbeat);
+      writeWitnessed(out, claim.witnessed());
     });
   }
 
@@ -78,7 +82,8 @@ public final class InstanceCodec {
         readNetwork(in),
         in.option(InstanceCodec::readOperator),
         PURPOSES.get(in.variant(PURPOSES.size())),
-        readHeartbeats(in));
+        readHeartbeats(in),
+        readWitnessed(in));
   }
 
   public static Bytes encodeAnswer(ClaimAnswer answer) {
@@ -92,6 +97,7 @@ public final class InstanceCodec {
           });
       out.u64(answer.run());
       out.option(answer.heartbeat(), InstanceCodec::writeHeartbeat);
+      writeWitnessed(out, answer.witnessed());
     });
   }
 
@@ -101,19 +107,65 @@ public final class InstanceCodec {
         VERDICTS.get(in.variant(VERDICTS.size())),
         in.option(from -> new DirectoryOwner(readNetwork(from), readOperator(from))),
         in.u64(),
-        in.option(InstanceCodec::readHeartbeat));
+        in.option(InstanceCodec::readHeartbeat),
+        readWitnessed(in));
   }
 
-  /** Returns the payload of a request of {@code heartbeats}, or of its response. */
-  public static Bytes encodeAnnouncement(Announcement announcement) {
+  /** Returns the payload of a request of {@code heartbeats}. */
+  public static Bytes encodeRequest(HeartbeatRequest request) {
     return PostcardWriter.encode(out -> {
-      writeOperator(out, announcement.operator());
-      out.list(announcement.heartbeats(), InstanceCodec::writeHeartbeat);
+      writeAnnouncement(out, request.ofCaller());
+      request.ofCallee().ifPresent(ofCallee -> writeAnnouncement(out, ofCallee));
     });
   }
 
-  public static Announcement decodeAnnouncement(Bytes payload) {
+  public static HeartbeatRequest decodeRequest(Bytes payload) {
     PostcardReader in = new PostcardReader(payload);
+    return new HeartbeatRequest(
+        readAnnouncement(in),
+        in.remaining() > 0 ? Optional.of(readAnnouncement(in)) : Optional.empty());
+  }
+
+  /** Returns the payload of a response of {@code heartbeats}. */
+  public static Bytes encodeResponse(HeartbeatResponse response) {
+    return PostcardWriter.encode(out -> {
+      writeAnnouncement(out, response.ofCaller());
+      if (response.isInDoubt()) {
+        out.bool(true);
+      }
+    });
+  }
+
+  public static HeartbeatResponse decodeResponse(Bytes payload) {
+    PostcardReader in = new PostcardReader(payload);
+    return new HeartbeatResponse(readAnnouncement(in), in.remaining() > 0 && in.bool());
+  }
+
+  /** It stands at the end of a message, where 0.4.0 neither writes nor reads anything. */
+  private static void writeWitnessed(PostcardWriter out, List<Announcement> witnessed) {
+    if (!witnessed.isEmpty()) {
+      out.list(witnessed, InstanceCodec::writeAnnouncement);
+    }
+  }
+
+  private static List<Announcement> readWitnessed(PostcardReader in) {
+    if (in.remaining() == 0) {
+      return List.of();
+    }
+    List<Announcement> witnessed =
+        in.list(MIN_ANNOUNCEMENT_SIZE_BYTES, InstanceCodec::readAnnouncement);
+    if (witnessed.size() > Keyspace.MAX_OPERATORS) {
+      throw new MalformedMessageException("heartbeats of " + witnessed.size() + " operators");
+    }
+    return witnessed;
+  }
+
+  private static void writeAnnouncement(PostcardWriter out, Announcement announcement) {
+    writeOperator(out, announcement.operator());
+    out.list(announcement.heartbeats(), InstanceCodec::writeHeartbeat);
+  }
+
+  private static Announcement readAnnouncement(PostcardReader in) {
     return new Announcement(readOperator(in), readHeartbeats(in));
   }
 

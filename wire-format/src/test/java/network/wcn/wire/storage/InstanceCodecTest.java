@@ -8,10 +8,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Announcement;
 import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.ClaimAnswer;
 import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.HeartbeatRequest;
+import network.wcn.domain.instance.HeartbeatResponse;
 import network.wcn.domain.instance.NetworkId;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.FrameHeader;
@@ -22,6 +25,9 @@ class InstanceCodecTest {
   private static final String OPERATOR = "11".repeat(20);
   private static final NetworkId NETWORK = new NetworkId(OperatorId.parse(CONTRACT), 5);
   private static final Heartbeat HEARTBEAT = new Heartbeat(7, 90, 300);
+  private static final Announcement ANNOUNCEMENT =
+      new Announcement(OperatorId.parse(OPERATOR), List.of(HEARTBEAT));
+  private static final String ANNOUNCED = OPERATOR + "01075aac02";
 
   @Test
   void aClaimHasTheBytesOfTheProtocol() {
@@ -41,7 +47,8 @@ class InstanceCodecTest {
   void anAnswerHasTheBytesOfTheProtocol() {
     DirectoryOwner owner = new DirectoryOwner(NETWORK, OperatorId.parse(OPERATOR));
     ClaimAnswer answer =
-        new ClaimAnswer(ClaimAnswer.Verdict.TWIN, Optional.of(owner), 7, Optional.of(HEARTBEAT));
+        new ClaimAnswer(
+            ClaimAnswer.Verdict.TWIN, Optional.of(owner), 7, Optional.of(HEARTBEAT), List.of());
     Bytes bytes = Bytes.fromHex("02" + "01" + CONTRACT + "05" + OPERATOR + "07" + "01075aac02");
 
     assertEquals(bytes, InstanceCodec.encodeAnswer(answer));
@@ -49,11 +56,42 @@ class InstanceCodecTest {
   }
 
   @Test
+  void whatIsWitnessedStandsBehindTheBytesOfTheEarlierRelease() {
+    List<Announcement> witnessed = List.of(ANNOUNCEMENT);
+    Claim claim = new Claim(NETWORK, Optional.empty(), Claim.Purpose.USE, List.of(), witnessed);
+    ClaimAnswer answer =
+        new ClaimAnswer(ClaimAnswer.Verdict.TWIN, Optional.empty(), 7, Optional.empty(), witnessed);
+    Bytes ofClaim = Bytes.fromHex(CONTRACT + "05000100" + "01" + ANNOUNCED);
+    Bytes ofAnswer = Bytes.fromHex("02000700" + "01" + ANNOUNCED);
+
+    assertEquals(ofClaim, InstanceCodec.encodeClaim(claim));
+    assertEquals(claim, InstanceCodec.decodeClaim(ofClaim));
+    assertEquals(ofAnswer, InstanceCodec.encodeAnswer(answer));
+    assertEquals(answer, InstanceCodec.decodeAnswer(ofAnswer));
+  }
+
+  @Test
+  void heartbeatsAreExchangedWithAndWithoutTheirLaterParts() {
+    for (boolean isLater : List.of(false, true)) {
+      HeartbeatRequest request =
+          new HeartbeatRequest(ANNOUNCEMENT, Optional.of(ANNOUNCEMENT).filter(_ -> isLater));
+      HeartbeatResponse response = new HeartbeatResponse(ANNOUNCEMENT, isLater);
+      Bytes ofRequest = Bytes.fromHex(ANNOUNCED + (isLater ? ANNOUNCED : ""));
+      Bytes ofResponse = Bytes.fromHex(ANNOUNCED + (isLater ? "01" : ""));
+
+      assertEquals(ofRequest, InstanceCodec.encodeRequest(request));
+      assertEquals(request, InstanceCodec.decodeRequest(ofRequest));
+      assertEquals(ofResponse, InstanceCodec.encodeResponse(response));
+      assertEquals(response, InstanceCodec.decodeResponse(ofResponse));
+    }
+  }
+
+  @Test
   void heartbeatsThatAreTooManyOrImpossibleAreRefused() {
     for (String list : List.of("05" + "070100".repeat(5), "01070000", "0107")) {
       assertThrows(
           MalformedMessageException.class,
-          () -> InstanceCodec.decodeAnnouncement(Bytes.fromHex(OPERATOR + list)));
+          () -> InstanceCodec.decodeRequest(Bytes.fromHex(OPERATOR + list)));
     }
   }
 

@@ -14,6 +14,7 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,8 +50,9 @@ final class ReleaseCommand implements Runnable {
       Optional<RestorableStore> open = database.open();
       if (open.isPresent()) {
         try (RestorableStore store = open.get()) {
+          boolean wasIncomplete = !store.missing().completeness().votes();
           store.missing().release();
-          adoptIfCopy(database.directory());
+          adopt(database.directory(), wasIncomplete);
         }
       } else {
         askServer(database.directory());
@@ -60,12 +62,13 @@ final class ReleaseCommand implements Runnable {
         new JsonObject().put("directory", database.directory()).put("answers_reads", true));
   }
 
-  /** Otherwise the first start of a copy would undo the release. */
-  private static void adoptIfCopy(Path directory) {
+  /** Otherwise the first start of a copy, or a heartbeat that it lacks, would undo the release. */
+  private static void adopt(Path directory, boolean wasIncomplete) {
     IdentityFile file = new IdentityFile(directory);
-    if (file.read() instanceof IdentityFile.Content.Intact intact && intact.isCopy()) {
+    if (file.read() instanceof IdentityFile.Content.Intact intact
+        && (wasIncomplete || intact.isCopy())) {
       try {
-        file.write(intact.identity());
+        file.write(intact.identity().released(WallClock.system().unixSeconds()));
       } catch (IOException e) {
         throw StoreDirectory.failed("adopting " + directory, e);
       }

@@ -13,10 +13,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Announcement;
 import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.instance.DirectoryIdentity.Witnessed;
 import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.instance.Heartbeat;
 import network.wcn.domain.instance.NetworkId;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
@@ -35,6 +39,9 @@ public final class IdentityFile {
 
   /** The version that is written, and the newest that is read. */
   private static final int FORMAT = 1;
+
+  /** The version of the member {@code witnessed}, which 0.4.0 ignores. */
+  private static final int WITNESSED_FORMAT = 1;
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -141,7 +148,43 @@ public final class IdentityFile {
     for (DirectoryIdentity.Run run : identity.runs()) {
       runs.addObject().put("id", run.id()).put("count", run.count()).put("own", run.isOwn());
     }
+    if (!identity.witnessed().operators().isEmpty()) {
+      putWitnessed(root.putObject("witnessed"), identity.witnessed());
+    }
     return root;
+  }
+
+  private static void putWitnessed(ObjectNode object, Witnessed witnessed) {
+    object.put("format", WITNESSED_FORMAT).put("at", witnessed.atUnixSeconds());
+    ObjectNode operators = object.putObject("operators");
+    for (Announcement known : witnessed.operators()) {
+      ArrayNode heartbeats = operators.putArray(known.operator().toString());
+      for (Heartbeat heartbeat : known.heartbeats()) {
+        heartbeats
+            .addArray()
+            .add(heartbeat.run())
+            .add(heartbeat.count())
+            .add(heartbeat.ageMillis());
+      }
+    }
+  }
+
+  /** One of another format is dropped: nodes hear all heartbeats again within seconds. */
+  private static Witnessed witnessedIn(JsonNode object) {
+    if (object.path("format").asInt() != WITNESSED_FORMAT) {
+      return Witnessed.NOTHING;
+    }
+    List<Announcement> operators = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> operator : object.required("operators").properties()) {
+      List<Heartbeat> heartbeats = new ArrayList<>();
+      for (JsonNode each : operator.getValue()) {
+        heartbeats.add(
+            new Heartbeat(
+                each.required(0).asLong(), each.required(1).asLong(), each.required(2).asLong()));
+      }
+      operators.add(new Announcement(OperatorId.parse(operator.getKey()), heartbeats));
+    }
+    return new Witnessed(object.required("at").asLong(), operators);
   }
 
   /** Adds an owner to a JSON object: of this file, or of a backup's manifest. */
@@ -173,6 +216,10 @@ public final class IdentityFile {
               run.required("count").asLong(),
               run.required("own").asBoolean()));
     }
-    return new DirectoryIdentity(ownerIn(root), root.required("adopted_at").asLong(), runs);
+    return new DirectoryIdentity(
+        ownerIn(root),
+        root.required("adopted_at").asLong(),
+        runs,
+        witnessedIn(root.path("witnessed")));
   }
 }

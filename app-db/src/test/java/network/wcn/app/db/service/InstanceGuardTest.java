@@ -16,11 +16,14 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.app.db.store.IdentityFile;
+import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Announcement;
 import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.ClaimAnswer.Verdict;
 import network.wcn.domain.instance.DirectoryIdentity;
 import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.instance.Heartbeat;
 import network.wcn.domain.instance.NetworkId;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.engine.FileTree;
@@ -56,6 +59,11 @@ class InstanceGuardTest {
   }
 
   private static Started start(Path home, NetworkId network) throws IOException {
+    return start(home, network, CLOCK, List.of());
+  }
+
+  private static Started start(Path home, NetworkId network, WallClock clock, List<Heartbeat> known)
+      throws IOException {
     try (TestDatabase database = new TestDatabase(home)) {
       InstanceGuard guard =
           new InstanceGuard(
@@ -63,10 +71,9 @@ class InstanceGuardTest {
               database.store.missing(),
               new Readiness(),
               Metrics.none(),
-              CLOCK,
+              clock,
               Ticker.system());
-      Claim claim =
-          new Claim(network, Optional.of(OPERATOR), Claim.Purpose.USE_AND_BIND, List.of());
+      Claim claim = new Claim(network, Optional.of(OPERATOR), Claim.Purpose.USE_AND_BIND, known);
       return new Started(guard.answer(claim).verdict(), database.store.missing().count() == 0);
     }
   }
@@ -124,6 +131,18 @@ class InstanceGuardTest {
 
     assertEquals(VOTES, start(adopted, NETWORK));
     assertEquals(IS_REFILLED, start(copy(original, directory.resolve("copy")), NETWORK));
+  }
+
+  @Test
+  void heartbeatsThatWitnessesHaveKeptDoNotUndoARelease() throws IOException {
+    Path home = used("restored", NETWORK);
+    new IdentityFile(dataOf(home)).write(DirectoryIdentity.adopted(0)); // As a restore leaves it.
+    MissingShardsFile.mark(dataOf(home));
+
+    assertEquals(ExitStatus.DONE, DatabaseCommand.execute("release", "--dir=" + dataOf(home)));
+
+    assertEquals(
+        VOTES, start(home, NETWORK, WallClock.system(), List.of(new Heartbeat(9, 5, 3_600_000))));
   }
 
   @Test
@@ -207,9 +226,33 @@ class InstanceGuardTest {
         new DirectoryIdentity(
             Optional.of(new DirectoryOwner(NETWORK, OPERATOR)),
             1_800_000_000,
-            List.of(
-                new DirectoryIdentity.Run(7, 90, true), new DirectoryIdentity.Run(5, 3, false)));
+            List.of(new DirectoryIdentity.Run(7, 90, true), new DirectoryIdentity.Run(5, 3, false)),
+            DirectoryIdentity.Witnessed.NOTHING);
     assertEquals(
         new IdentityFile.Content.Intact(expected, true), new IdentityFile(directory).read());
+  }
+
+  @Test
+  void whatWasWitnessedIsReadAndWrittenInItsFirstFormat() throws IOException {
+    try (InputStream fixture =
+        getClass().getResourceAsStream("/formats/identity-1-witnessed-1.json")) {
+      Files.copy(Objects.requireNonNull(fixture), directory.resolve("IDENTITY.json"));
+    }
+    IdentityFile file = new IdentityFile(directory);
+    Announcement known =
+        new Announcement(
+            OperatorId.parse("33".repeat(20)),
+            List.of(new Heartbeat(8, 40, 61_000), new Heartbeat(9, 2, 500)));
+    DirectoryIdentity expected =
+        new DirectoryIdentity(
+            Optional.of(new DirectoryOwner(NETWORK, OPERATOR)),
+            1_800_000_000,
+            List.of(new DirectoryIdentity.Run(7, 90, true)),
+            new DirectoryIdentity.Witnessed(1_800_000_180, List.of(known)));
+    assertEquals(new IdentityFile.Content.Intact(expected, true), file.read());
+
+    file.write(expected);
+
+    assertEquals(new IdentityFile.Content.Intact(expected, false), file.read());
   }
 }

@@ -1,7 +1,6 @@
 package network.wcn.app.node.service.instance;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.Bytes;
@@ -10,7 +9,6 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.ClaimAnswer;
 import network.wcn.domain.instance.DirectoryOwner;
-import network.wcn.domain.instance.Heartbeat;
 import network.wcn.domain.instance.NetworkId;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
@@ -33,6 +31,10 @@ public final class DatabaseClaims {
     this.ticker = ticker;
   }
 
+  NetworkId network() {
+    return network;
+  }
+
   boolean isConnected() {
     return database.isOpen();
   }
@@ -43,13 +45,12 @@ public final class DatabaseClaims {
    *
    * @throws LinkException if it cannot be asked
    */
-  Optional<ClaimAnswer> make(
-      Optional<OperatorId> operator, Claim.Purpose purpose, List<Heartbeat> heartbeats) {
-    Bytes claim = InstanceCodec.encodeClaim(new Claim(network, operator, purpose, heartbeats));
+  Optional<ClaimAnswer> make(Claim claim) {
+    Bytes request = InstanceCodec.encodeClaim(claim);
     try {
       return Optional.of(
           InstanceCodec.decodeAnswer(
-              database.callAndWait(StorageMethod.CLAIM, claim, Deadline.after(ticker, TIMEOUT))));
+              database.callAndWait(StorageMethod.CLAIM, request, Deadline.after(ticker, TIMEOUT))));
     } catch (LinkException fault) {
       if (isUnknownMethod(fault)) {
         return Optional.empty();
@@ -76,8 +77,7 @@ public final class DatabaseClaims {
    * @throws LinkException if it cannot be asked
    */
   public Optional<String> problem(Optional<OperatorId> operator) {
-    return make(operator, Claim.Purpose.CHECK, List.of())
-        .flatMap(answer -> problem(answer, operator));
+    return make(Claim.check(network, operator)).flatMap(answer -> problem(answer, operator));
   }
 
   Optional<String> problem(ClaimAnswer answer, Optional<OperatorId> operator) {
@@ -100,7 +100,7 @@ public final class DatabaseClaims {
    * @throws LinkException if it cannot be asked
    */
   public Optional<OperatorId> operator() {
-    return make(Optional.empty(), Claim.Purpose.CHECK, List.of()).flatMap(this::operator);
+    return make(Claim.check(network, Optional.empty())).flatMap(this::operator);
   }
 
   Optional<OperatorId> operator(ClaimAnswer answer) {

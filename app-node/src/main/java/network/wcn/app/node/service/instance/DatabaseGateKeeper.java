@@ -1,7 +1,6 @@
 package network.wcn.app.node.service.instance;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.app.base.http.Readiness;
@@ -41,6 +40,9 @@ public final class DatabaseGateKeeper implements AutoCloseable {
 
   /** Whether the database has not known claims, and is not asked again while it serves. */
   private boolean lacksClaims;
+
+  /** Whether the database has given back what nodes have witnessed: others must hear all of it. */
+  private boolean hasAnswered;
 
   private volatile Verdict verdict = Verdict.ACCEPTED;
 
@@ -101,7 +103,9 @@ public final class DatabaseGateKeeper implements AutoCloseable {
         log.atDebug().addKeyValue("kind", fault.kind()).log("The database did not answer a claim");
       }
     }
-    operator.slotIn(view).ifPresent(slot -> exchange.round(view, slot));
+    if (hasAnswered) {
+      operator.slotIn(view).ifPresent(slot -> exchange.round(view, slot));
+    }
     boolean isWaiting = mayServe && !gate.isOpen() && verdict == Verdict.ACCEPTED;
     readiness.set(Unready.DB_UNCONFIRMED, isWaiting);
     return isConnected && !isWaiting;
@@ -109,9 +113,10 @@ public final class DatabaseGateKeeper implements AutoCloseable {
 
   private void claim(ClusterView view, boolean mayServe) {
     Optional<OperatorId> own = operator.idIn(view);
-    Claim.Purpose purpose = own.map(exchange::purposeFor).orElse(Claim.Purpose.CHECK);
-    Optional<ClaimAnswer> answered =
-        claims.make(own, purpose, own.map(exchange::known).orElse(List.of()));
+    Claim claim = exchange.claim(view, claims.network(), own);
+    Optional<ClaimAnswer> answered = claims.make(claim);
+    exchange.onAnswer(claim, answered);
+    hasAnswered = true;
     lacksClaims = answered.isEmpty();
     if (answered.isEmpty()) {
       // If it does know claims, it refuses this run, and is asked again.
@@ -126,10 +131,8 @@ public final class DatabaseGateKeeper implements AutoCloseable {
       gate.admit(OptionalLong.empty());
       return; // The directory has told whose node this is: the next claim says so.
     }
-    own.ifPresent(
-        id -> answer.heartbeat().ifPresent(latest -> exchange.recordFromDatabase(id, latest)));
     show(answer.verdict(), claims.problem(answer, own));
-    boolean isChecked = own.isEmpty() || purpose != Claim.Purpose.CHECK;
+    boolean isChecked = own.isEmpty() || claim.purpose() != Claim.Purpose.CHECK;
     boolean opens = mayServe && isChecked && answer.verdict() == Verdict.ACCEPTED;
     gate.admit(opens ? OptionalLong.of(answer.run()) : OptionalLong.empty());
   }

@@ -18,10 +18,14 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.instance.Announcement;
 import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
 import network.wcn.domain.instance.DatabaseInstance;
-import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.HeartbeatRequest;
+import network.wcn.domain.instance.HeartbeatResponse;
 import network.wcn.domain.instance.HeartbeatWitness;
+import network.wcn.domain.instance.NetworkId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.CallOutcome;
@@ -34,7 +38,6 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.InstanceCodec;
-import network.wcn.wire.storage.InstanceCodec.Announcement;
 
 /**
  * Runs a {@link HeartbeatWitness}: exchanges the heartbeats of our database with the operator's
@@ -68,12 +71,17 @@ public final class HeartbeatExchange implements AutoCloseable {
   @GuardedBy("this")
   private long firstRoundNanos;
 
+  /** Whether the first wait is over: a doubt that arises later does not stop this node. */
+  @GuardedBy("this")
+  private boolean hasWaited;
+
   /** Whom we ask. */
   private static final class Peer {
     final OperatorId operator;
     Deadline nextCall;
     int refusals;
     boolean hasResponded;
+    boolean isInDoubt;
 
     Peer(OperatorId operator, Deadline nextCall) {
       this.operator = operator;
@@ -99,26 +107,31 @@ public final class HeartbeatExchange implements AutoCloseable {
 
   /** Answers another node. */
   public void serve(InboundCall call) {
-    Announcement told = InstanceCodec.decodeAnnouncement(call.request());
-    Optional<List<Heartbeat>> known;
+    HeartbeatRequest request = InstanceCodec.decodeRequest(call.request());
+    Optional<HeartbeatResponse> response;
     synchronized (this) {
-      known =
-          witness.exchange(
-              views.view(), call.peer(), told.operator(), told.heartbeats(), nowMillis());
+      response =
+          witness.respond(views.view(), own, purposeFor(own), call.peer(), request, nowMillis());
     }
-    known.ifPresentOrElse(
-        heartbeats ->
-            call.answer(
-                InstanceCodec.encodeAnnouncement(new Announcement(told.operator(), heartbeats))),
-        call::fail);
+    response.map(InstanceCodec::encodeResponse).ifPresentOrElse(call::answer, call::fail);
   }
 
-  synchronized List<Heartbeat> known(OperatorId operator) {
-    return witness.of(operator, nowMillis());
+  /** Returns what a node of {@code operator} tells its database now. */
+  synchronized Claim claim(ClusterView view, NetworkId network, Optional<OperatorId> operator) {
+    return witness.claim(view, network, operator, purposeFor(operator), nowMillis());
   }
 
-  synchronized void recordFromDatabase(OperatorId operator, Heartbeat heartbeat) {
-    witness.record(operator, List.of(heartbeat), nowMillis());
+  /** Notes what the database has answered: nothing if it knows no claims. */
+  synchronized void onAnswer(Claim claim, Optional<ClaimAnswer> answer) {
+    if (answer.isPresent()) {
+      witness.onAnswer(claim, answer.get(), nowMillis());
+    } else {
+      witness.onNoClaims();
+    }
+  }
+
+  private synchronized Bytes request(OperatorId operator, Peer peer) {
+    return InstanceCodec.encodeRequest(witness.request(operator, peer.operator, nowMillis()));
   }
 
   /** Calls all whose turn it is, for the operator of {@code ownSlot}. Never blocks. */
@@ -140,13 +153,12 @@ public final class HeartbeatExchange implements AutoCloseable {
       }
     }
     keep(operator, wanted);
-    Bytes request = InstanceCodec.encodeAnnouncement(new Announcement(operator, known(operator)));
     open.forEach((key, link) ->
         takeTurn(key)
             .ifPresent(peer ->
                 link.call(
                     StorageMethod.HEARTBEATS,
-                    request,
+                    request(operator, peer),
                     Deadline.after(ticker, INTERVAL),
                     new Response(operator, peer))));
   }
@@ -163,6 +175,7 @@ public final class HeartbeatExchange implements AutoCloseable {
     if (!own.equals(Optional.of(operator))) {
       own = Optional.of(operator);
       firstRoundNanos = ticker.nanos();
+      hasWaited = false;
       peers.clear();
     }
     peers
@@ -190,15 +203,17 @@ public final class HeartbeatExchange implements AutoCloseable {
 
     @Override
     public void answered(Bytes response) {
-      List<Heartbeat> told;
+      HeartbeatResponse told;
       try {
-        told = InstanceCodec.decodeAnnouncement(response).heartbeats();
+        told = InstanceCodec.decodeResponse(response);
       } catch (MalformedMessageException _) {
         refused();
         return;
       }
       synchronized (HeartbeatExchange.this) {
-        witness.answered(operator, peer.operator, told, nowMillis());
+        Announcement ofOurs = new Announcement(operator, told.ofCaller().heartbeats());
+        witness.onTestimony(views.view(), peer.operator, ofOurs, nowMillis());
+        peer.isInDoubt = told.isInDoubt();
         peer.hasResponded = true;
         peer.refusals = 0;
       }
@@ -220,15 +235,20 @@ public final class HeartbeatExchange implements AutoCloseable {
   }
 
   /** Returns what a node of {@code operator} may ask of its database by now. */
-  synchronized Claim.Purpose purposeFor(OperatorId operator) {
-    if (!own.equals(Optional.of(operator))) {
+  private synchronized Claim.Purpose purposeFor(Optional<OperatorId> operator) {
+    if (own.isEmpty() || !own.equals(operator)) {
       return Claim.Purpose.CHECK;
     }
+    OperatorId id = own.get();
     List<Peer> responded = peers.values().stream().filter(peer -> peer.hasResponded).toList();
-    return Claim.Purpose.after(
-        TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - firstRoundNanos),
-        responded.size() == peers.size(),
-        responded.stream().filter(peer -> !peer.operator.equals(operator)).count());
+    Claim.Purpose purpose =
+        Claim.Purpose.after(
+            TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - firstRoundNanos),
+            responded.size() == peers.size(),
+            responded.stream().filter(peer -> !peer.operator.equals(id)).count(),
+            !hasWaited && responded.stream().anyMatch(peer -> peer.isInDoubt));
+    hasWaited |= purpose != Claim.Purpose.CHECK;
+    return purpose;
   }
 
   private long nowMillis() {

@@ -191,6 +191,54 @@ class OneVoteIT {
     });
   }
 
+  /** Returns whether the directory of {@code witness} keeps a heartbeat that {@code copy} lacks. */
+  private boolean remembersMore(int witness, Path copy) {
+    List<Long> held = identityOf(copy).runs().stream().map(DirectoryIdentity.Run::id).toList();
+    return identityOf(network.directoryOf(witness)).witnessed().operators().stream()
+        .filter(known -> known.operator().equals(TestNetwork.operator(SLOT)))
+        .flatMap(known -> known.heartbeats().stream())
+        .anyMatch(heartbeat -> !held.contains(heartbeat.run()));
+  }
+
+  private void stopAll() {
+    for (int slot = 0; slot < 5; slot++) {
+      network.stop("node" + slot, "db" + slot);
+    }
+  }
+
+  /** Starts operators on their own directories. */
+  private void startOperators(int... slots) throws IOException {
+    for (int slot : slots) {
+      network.startDatabase(slot, network.directoryOf(slot));
+      network.startNode(slot);
+    }
+  }
+
+  private void awaitConfirmed(int slot) {
+    await(() -> !network.reasons("node" + slot).contains(Unready.DB_UNCONFIRMED));
+  }
+
+  @Test
+  void aSnapshotThatStartsFirstAfterAllWereOffHasNoVoteOnceOthersHaveOne() throws IOException {
+    Path copy = snapshotWithout("key");
+    await(() -> remembersMore(0, copy) && remembersMore(1, copy));
+    stopAll();
+    network.startDatabase(SLOT, copy);
+    network.startNode(SLOT);
+    awaitConfirmed(SLOT);
+
+    startOperators(0, 1);
+    awaitConfirmed(0);
+    awaitConfirmed(1);
+
+    assertNotEquals(Optional.of(false), voteOn("key"));
+    startOperators(3, 4);
+    await(() -> voteOn("key").equals(Optional.of(true)));
+    for (int slot : List.of(0, 1, 3, 4)) {
+      assertEquals(List.of(), network.reasons("db" + slot), "an intact directory is not refilled");
+    }
+  }
+
   @Test
   void aBorrowedNodeCountsForItsOwnOperatorOnly() throws IOException {
     network.stop("node3", "db3", "node4", "db4");

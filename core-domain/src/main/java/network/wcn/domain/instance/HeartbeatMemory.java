@@ -1,0 +1,63 @@
+package network.wcn.domain.instance;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import network.wcn.domain.identity.OperatorId;
+
+/**
+ * The last heartbeat of each of the latest {@value HeartbeatWitness#MAX_RUNS} runs, by operator.
+ * Not safe for use by several threads. Times are of a monotonic clock.
+ */
+final class HeartbeatMemory {
+  private final Map<OperatorId, Map<Long, Heard>> byOperator = new LinkedHashMap<>();
+
+  private record Heard(long run, long count, long madeAtMillis) {
+    Heard later(Heard other) {
+      return other.count > count ? other : this;
+    }
+
+    Heartbeat at(long nowMillis) {
+      return new Heartbeat(run, count, Math.max(0, nowMillis - madeAtMillis));
+    }
+  }
+
+  /** Notes heartbeats whose ages count back from {@code atMillis}. */
+  void add(OperatorId operator, List<Heartbeat> heartbeats, long atMillis) {
+    Map<Long, Heard> byRun = byOperator.computeIfAbsent(operator, _ -> new LinkedHashMap<>());
+    for (Heartbeat heartbeat : heartbeats) {
+      Heard heard = new Heard(heartbeat.run(), heartbeat.count(), atMillis - heartbeat.ageMillis());
+      byRun.merge(heard.run(), heard, Heard::later);
+      if (byRun.size() > HeartbeatWitness.MAX_RUNS) {
+        byRun.values().stream()
+            .min(Comparator.comparingLong(Heard::madeAtMillis))
+            .ifPresent(oldest -> byRun.remove(oldest.run()));
+      }
+    }
+  }
+
+  void addAll(Collection<Announcement> announcements, long atMillis) {
+    announcements.forEach(each -> add(each.operator(), each.heartbeats(), atMillis));
+  }
+
+  /** Forgets all other operators. */
+  void retain(Set<OperatorId> operators) {
+    byOperator.keySet().retainAll(operators);
+  }
+
+  Announcement of(OperatorId operator, long nowMillis) {
+    Collection<Heard> runs = byOperator.getOrDefault(operator, Map.of()).values();
+    return new Announcement(operator, runs.stream().map(heard -> heard.at(nowMillis)).toList());
+  }
+
+  /** Leaves out the operators of which no heartbeat is known. */
+  List<Announcement> all(long nowMillis) {
+    return byOperator.keySet().stream()
+        .map(operator -> of(operator, nowMillis))
+        .filter(known -> !known.heartbeats().isEmpty())
+        .toList();
+  }
+}
