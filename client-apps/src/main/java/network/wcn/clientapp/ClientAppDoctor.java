@@ -96,7 +96,7 @@ public final class ClientAppDoctor {
       checkup.recommend(
           "clock",
           correction.isZero(),
-          correction.isZero() ? "agrees with the nodes" : correction.toMillis() + " ms from theirs",
+          correction.isZero() ? "needs no correction" : correction.toMillis() + " ms from theirs",
           "set it: timedatectl set-ntp true");
     } catch (OperationException e) {
       checkup.require(
