@@ -14,8 +14,8 @@
 #endif
 #define LEAVERS (ONLY(JOINERS) - 1)
 #define ALL_JOINERS (LEAVERS << 5)
-#define OLD_SET FIVE
-#define NEW_SET ((FIVE & ~LEAVERS) | ALL_JOINERS)
+#define OLD_SET ALL
+#define NEW_SET ((ALL & ~LEAVERS) | ALL_JOINERS)
 
 /*
  * before     replicas accept only the old keyspace version
