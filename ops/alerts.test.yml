@@ -67,6 +67,21 @@ tests:
             exp_annotations:
               summary: db has made no backup for two days, or its clock is wrong. Its log says why.
 
+  - name: a refill that waits names the operator, and the command that accepts the loss
+    interval: 1m
+    input_series:
+      - {series: 'wcn_node_refill_awaits{instance="a", operator="0x03", name="10.0.0.3"}', values: "1x5 0x5"}
+    alert_rule_test:
+      - alertname: WcnRefillWaits
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {instance: a, operator: "0x03", name: 10.0.0.3}
+            exp_annotations:
+              summary: >-
+                The database of a has lost data, and waits for 10.0.0.3, which may hold the only copy of some records.
+                Start that, or accept the loss with wcn db release. See docs/runbooks.md, After everything was off.
+      - {alertname: WcnRefillWaits, eval_time: 8m}
+
   - name: a missing backup is told after an hour, since a new database has none at first
     interval: 1m
     input_series:

@@ -65,6 +65,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has made no backup for two days, or its clock is wrong. Its log says why."
 
+      - alert: WcnRefillWaits
+        expr: wcn_node_refill_awaits == 1
+        for: 2m
+        annotations:
+          summary: >-
+            The database of {{ $labels.instance }} has lost data, and waits for {{ $labels.name }}, which may hold the only copy of some records.
+            Start that, or accept the loss with wcn db release. See docs/runbooks.md, After everything was off.
       - alert: WcnIsolated
         expr: wcn_isolated == 1
         for: 2m

@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.devnet.ProjectDirectory;
+import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.SeededBugs;
 import network.wcn.simulator.Simulation;
 import network.wcn.simulator.SimulationReport;
@@ -69,21 +70,39 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       description = "Simulate a verified namespace, in networks in which one operator lies.")
   private boolean hasLiar;
 
+  @Option(
+      names = "--outages",
+      description = "Simulate networks that are off as a whole, and come back with any disks.")
+  private boolean hasOutages;
+
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
       throw new ParameterException(spec.commandLine(), "--seeds must be 1 or more, got " + seeds);
+    }
+    if (hasLiar && hasOutages) {
+      throw new ParameterException(spec.commandLine(), "give either --liar or --outages");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());
       output.warnUnused("--seeds", "with --bugs");
       output.warnUnused("--from", "with --bugs");
       output.warnUnused("--liar", "with --bugs");
+      output.warnUnused("--outages", "with --bugs");
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
     long first = from != null ? from : ThreadLocalRandom.current().nextLong(MAX_NEW_SEEDS);
     return run(first, new PrintStream(System.out, true, StandardCharsets.UTF_8)) == 0 ? 0 : 1;
+  }
+
+  private SimulationReport simulate(long seed) {
+    if (hasOutages) {
+      return OutageSimulation.run(seed, OutageSimulation.SETTINGS);
+    }
+    return hasLiar
+        ? VerifiedSimulation.run(seed, VerifiedSimulation.SETTINGS)
+        : Simulation.run(seed, SimulationSettings.DEFAULT);
   }
 
   /** Runs the seeds from {@code first} on and returns how many failed. */
@@ -96,17 +115,17 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     for (long done = 1; done <= seeds; done++) {
       long seed = first + done - 1;
       try {
-        SimulationReport report =
-            hasLiar
-                ? VerifiedSimulation.run(seed, VerifiedSimulation.SETTINGS)
-                : Simulation.run(seed, SimulationSettings.DEFAULT);
+        SimulationReport report = simulate(seed);
         virtualNanos += report.virtualNanos();
         answered += report.answered();
       } catch (RuntimeException broken) {
         failed++;
         out.println("seed " + seed + " failed: " + broken.getMessage());
         out.println(
-            "  replay: ./wcn simulate --seeds 1 --from " + seed + (hasLiar ? " --liar" : ""));
+            "  replay: ./wcn simulate --seeds 1 --from "
+                + seed
+                + (hasLiar ? " --liar" : "")
+                + (hasOutages ? " --outages" : ""));
       }
       if (done % PROGRESS_EVERY == 0 && done < seeds) {
         out.println(done + " of " + seeds + " seeds, " + answered + " operations answered");

@@ -3,8 +3,10 @@ package network.wcn.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.ClientResult;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.MapKey;
@@ -18,13 +20,22 @@ record FinalReads(Workload workload, History history, SimulationSettings setting
   private static final int PAGE = 3;
 
   void read(Scenario.ReadKind way) {
+    read(way, _ -> true, Promise.ANSWERS_COME_IN_TIME);
+  }
+
+  /** Reads the keys of some shards; a read that fails breaks {@code promise}. */
+  void read(Scenario.ReadKind way, Predicate<ShardId> shards, Promise promise) {
     for (int k = 0; k < settings.keys(); k++) {
       MapKey map = new MapKey(Workload.NAMESPACE, Workload.key(k));
+      if (!shards.test(ShardId.of(map.key()))) {
+        continue;
+      }
       switch (way) {
-        case RECORDS -> records(map).forEach(record -> read(new Operation.Get(record)));
-        case EXPIRATIONS -> records(map).forEach(record -> read(new Operation.GetExp(record)));
-        case PAGES -> readPages(map, Optional.empty());
-        case SIZES -> read(new Operation.HCard(map));
+        case RECORDS -> records(map).forEach(record -> read(new Operation.Get(record), promise));
+        case EXPIRATIONS ->
+            records(map).forEach(record -> read(new Operation.GetExp(record), promise));
+        case PAGES -> readPages(map, Optional.empty(), promise);
+        case SIZES -> read(new Operation.HCard(map), promise);
         case NONE -> {}
       }
     }
@@ -38,28 +49,27 @@ record FinalReads(Workload workload, History history, SimulationSettings setting
     return records;
   }
 
-  private void read(Operation operation) {
-    workload.run(operation, result -> answerOf(operation, result));
+  private void read(Operation operation, Promise promise) {
+    workload.run(operation, result -> answerOf(operation, result, promise));
   }
 
-  private void readPages(MapKey map, Optional<Bytes> cursor) {
+  private void readPages(MapKey map, Optional<Bytes> cursor, Promise promise) {
     Operation scan = new Operation.HScan(map, PAGE, cursor);
     workload.run(
         scan,
         result -> {
-          if (answerOf(scan, result) instanceof Answer.Page(var page) && page.hasNext()) {
-            readPages(map, Optional.of(page.entries().getLast().field()));
+          if (answerOf(scan, result, promise) instanceof Answer.Page(var page) && page.hasNext()) {
+            readPages(map, Optional.of(page.entries().getLast().field()), promise);
           }
         });
   }
 
-  private static Answer answerOf(Operation operation, ClientResult result) {
+  private static Answer answerOf(Operation operation, ClientResult result, Promise promise) {
     return switch (result) {
       case ClientResult.Answered(Answer answer) -> answer;
       case ClientResult.GivenUp(var failure, int attempts) ->
           throw new SimulationException(
-              Promise.ANSWERS_COME_IN_TIME,
-              operation + " failed " + attempts + " times in a whole network: " + failure);
+              promise, operation + " failed " + attempts + " times without a reason: " + failure);
     };
   }
 }

@@ -2,11 +2,13 @@ package network.wcn.simulator;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
@@ -104,6 +106,21 @@ final class History {
   /** Returns what every read of {@code key} that begins now has to know. */
   Optional<StoredRecord> known(RecordKey key) {
     return isStrict(key) ? past(key).known() : Optional.empty();
+  }
+
+  /** Returns whether any write was acknowledged or read. */
+  boolean knowsAnything() {
+    return keys().stream().anyMatch(key -> known(key).isPresent());
+  }
+
+  boolean knowsAnythingOf(ShardId shard) {
+    return keys().stream()
+        .anyMatch(key -> ShardId.of(key.key()).equals(shard) && known(key).isPresent());
+  }
+
+  /** Notes that disks were lost, and that only {@code stored} is left of {@code key}. */
+  void keepOnly(RecordKey key, List<StoredRecord> stored) {
+    past(key).keepOnly(stored);
   }
 
   Collection<RecordKey> keys() {

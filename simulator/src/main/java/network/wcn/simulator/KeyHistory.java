@@ -36,6 +36,9 @@ final class KeyHistory {
 
   private Optional<StoredRecord> known = Optional.empty();
 
+  /** All that {@link #known} has been, the latest last. */
+  private final List<StoredRecord> knownEarlier = new ArrayList<>();
+
   /**
    * Versions of values that had been expired so long when their expiration was changed that their
    * payload may be gone: they may live again, or not.
@@ -109,6 +112,14 @@ final class KeyHistory {
 
   void acknowledge(StoredRecord record) {
     known = Optional.of(known.map(k -> merge(k, record)).orElse(record));
+    knownEarlier.add(known.get());
+  }
+
+  /** Goes back to the latest that was known and is in one of {@code stored}. */
+  void keepOnly(List<StoredRecord> stored) {
+    knownEarlier.removeIf(
+        record -> stored.stream().noneMatch(one -> merge(one, record).equals(one)));
+    known = knownEarlier.reversed().stream().findFirst();
   }
 
   /** Returns what every read that begins now has to know. */

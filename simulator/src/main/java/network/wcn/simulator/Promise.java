@@ -11,6 +11,8 @@ enum Promise {
   ANSWERS_ARE_TRUE("every answer is one that the writes allow"),
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),
   ANSWERS_COME_IN_TIME("every request is answered once, by its deadline"),
+  MAJORITY_SERVES("a majority with intact disks serves without help"),
+  REFILLS_NAME_WHOM_THEY_AWAIT("a refill that cannot end names the operators that it waits for"),
   CUTS_ARE_BYPASSED("a node serves while another operator can forward its calls"),
   UPGRADES_KEEP_DATA("a directory of an earlier release needs no refill"),
   LISTINGS_HARM_NOBODY("a node counts for its operator, whoever else lists it"),

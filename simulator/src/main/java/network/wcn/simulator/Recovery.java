@@ -58,6 +58,9 @@ record Recovery(World world, History history, Workload workload, Faults faults) 
 
   /** What a database could forget, but still has, keeps older records of other replicas away. */
   private void compact() {
-    world.operators.forEach(operator -> operator.database.compact());
+    for (SimulatedOperator operator : world.operators) {
+      operator.database.endPause();
+      operator.database.compact();
+    }
   }
 }

@@ -82,10 +82,8 @@ record Scenario(
             : Optional.empty());
   }
 
-  /**
-   * Returns this scenario with five replicas, all of them ours, and no wrong clock but the liar's.
-   */
-  Scenario besideLiar() {
+  /** Returns this scenario without replicas of the reference, and without wrong clocks. */
+  Scenario withOurReplicas(Optional<Geography> regions) {
     return new Scenario(
         Set.of(),
         way,
@@ -96,7 +94,7 @@ record Scenario(
         propagationSeconds,
         replacesMost,
         breaksDisks,
-        Optional.empty());
+        regions);
   }
 
   /** Returns whether some replicas can tell one version only. */

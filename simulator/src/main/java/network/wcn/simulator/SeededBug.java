@@ -37,7 +37,7 @@ import javax.tools.ToolProvider;
  * @param line code that occurs in it exactly once
  * @param broken what stands there instead
  * @param settings of networks in which it matters often
- * @param hasLiar whether it takes a {@link VerifiedSimulation} to notice it
+ * @param kind the simulation that notices it
  */
 record SeededBug(
     String name,
@@ -46,17 +46,21 @@ record SeededBug(
     String line,
     String broken,
     SimulationSettings settings,
-    boolean hasLiar) {
+    World.Kind kind) {
   private static final int MAX_SEEDS = 1_000;
 
   /** Returns the same mistake in other networks. */
   SeededBug in(SimulationSettings other) {
-    return new SeededBug(name, seed, file, line, broken, other, hasLiar);
+    return new SeededBug(name, seed, file, line, broken, other, kind);
   }
 
   /** Runs a seed in this bug's networks, with the code as it is. */
   SimulationReport runWithoutIt(long seed) {
-    return hasLiar ? VerifiedSimulation.run(seed, settings) : Simulation.run(seed, settings);
+    return switch (kind) {
+      case PLAIN -> Simulation.run(seed, settings);
+      case WITH_LIAR -> VerifiedSimulation.run(seed, settings);
+      case WITH_OUTAGES -> OutageSimulation.run(seed, settings);
+    };
   }
 
   /**
@@ -83,7 +87,7 @@ record SeededBug(
       Object copy = copySettings(changed);
       Method run =
           changed
-              .loadClass((hasLiar ? VerifiedSimulation.class : Simulation.class).getName())
+              .loadClass(kind.simulation.getName())
               .getMethod("run", long.class, copy.getClass());
       for (long seed = first; seed < first + seeds; seed++) {
         try {

@@ -89,7 +89,7 @@ public final class SeededBugs {
   }
 
   private static SeededBug bug(String name, int seed, String file, String line, String broken) {
-    return new SeededBug(name, seed, file, line, broken, UNIFORM, /* hasLiar= */ false);
+    return new SeededBug(name, seed, file, line, broken, UNIFORM, World.Kind.PLAIN);
   }
 
   private static final List<SeededBug> WITHOUT_LIAR =
@@ -147,14 +147,14 @@ public final class SeededBugs {
                   "readersOverlookTombstones",
                   110,
                   "ReplicaState",
-                  "if (!header.isRemembered(nowUnixSeconds)) {",
+                  "if (!header.isRemembered(nowUnixSeconds, forgottenBy)) {",
                   "if (!header.isLive(nowUnixSeconds)) {")
               .in(FEW_RECORDS),
           bug(
                   "oldValuesAreCopiedWhoeverLacksThem",
                   86,
                   "ReplicaState",
-                  "if (!isOldValue(newest, nowUnixSeconds)) {",
+                  "if (!isOldValue(newest, forgottenBy)) {",
                   "if (newest != null) {")
               .in(MANY_RECORDS),
           bug(
@@ -518,5 +518,5 @@ public final class SeededBugs {
           bug("repairsNeverEnd", 0, "DelayedMapRepair", "context.budget().end();", ""));
 
   static final List<SeededBug> ALL =
-      Stream.concat(WITHOUT_LIAR.stream(), VerifiedBugs.ALL.stream()).toList();
+      Stream.of(WITHOUT_LIAR, VerifiedBugs.ALL, OutageBugs.ALL).flatMap(List::stream).toList();
 }

@@ -41,8 +41,10 @@ final class SimulatedClient {
     this.clock = clock;
     SplittableRandom random = world.splitRandom();
     List<List<SimulatedNode>> known = new ArrayList<>();
-    // Where regions are lost, it has to know nodes in all of them.
-    int fewest = world.traits.geography().isPresent() ? world.operators.size() : 2;
+    // Where regions or most machines are lost, it has to know the others.
+    boolean knowsAll =
+        world.traits.geography().isPresent() || world.kind == World.Kind.WITH_OUTAGES;
+    int fewest = knowsAll ? world.operators.size() : 2;
     int few = random.nextInt(fewest, world.operators.size() + 1);
     int first = random.nextInt(world.operators.size());
     for (int i = 0; i < few; i++) {

@@ -17,6 +17,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -58,7 +59,9 @@ final class SimulatedDatabase {
   private DatabaseInstance instance;
   private boolean up = true;
   private long downSinceNanos;
-  private long downSinceSeconds;
+  private long lastUseSeconds;
+  private boolean hasCutPauseShort;
+  private Optional<ForgettingPause> pause = Optional.empty();
   private long latestCompactionSeconds;
   private boolean slow;
   private boolean isFull;
@@ -70,7 +73,9 @@ final class SimulatedDatabase {
     this.clock = world.clocks.ofProcess();
     this.store =
         new SimulatedStore(isOfReference ? SimulatedDatabase::newer : SimulatedDatabase::merged);
-    this.reads = new StorageReads(store, SMALL_PAGES, () -> completeness.missing(), () -> false);
+    this.reads =
+        new StorageReads(
+            store, SMALL_PAGES, () -> completeness.missing(), () -> false, _ -> true, this::pause);
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
     this.instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
   }
@@ -102,12 +107,28 @@ final class SimulatedDatabase {
 
   void restartOn(SimulatedDirectory directory) {
     crash();
+    replaceBy(directory);
+    restart();
+  }
+
+  /** Puts a backup in the place of what this database has. */
+  void restore(SimulatedDirectory backup) {
+    Completeness before = completeness;
+    replaceBy(backup);
+    completeness = before.afterLoss(clock.unixMicros());
+  }
+
+  /** Votes with what it has. */
+  void release() {
+    completeness = completeness.afterRelease();
+  }
+
+  private void replaceBy(SimulatedDirectory directory) {
     store.forget(_ -> true);
     load(directory.records());
     completeness = directory.completeness();
     transferRecord = directory.transferRecord();
     identity = directory.identity();
-    restart();
   }
 
   boolean isUp() {
@@ -120,9 +141,11 @@ final class SimulatedDatabase {
   }
 
   void crash() {
+    if (up && pause().isEmpty()) {
+      lastUseSeconds = clock.unixSeconds();
+    }
     up = false;
     downSinceNanos = world.nowNanos();
-    downSinceSeconds = clock.unixSeconds();
     incarnation++;
     store.crash();
     waitingForSync.clear();
@@ -130,10 +153,30 @@ final class SimulatedDatabase {
 
   void restart() {
     if (!up && !isOfReference) {
-      completeness = completeness.afterDowntime(downSinceSeconds, clock.unixMicros());
+      hasCutPauseShort = false;
+      long forgottenBy = Math.max(lastUseSeconds, latestCompactionSeconds);
+      pause =
+          ForgettingPause.atStart(forgottenBy, clock.unixSeconds())
+              .filter(_ -> completeness.votes());
       instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
     }
     up = true;
+  }
+
+  private Optional<ForgettingPause> pause() {
+    pause = pause.filter(running -> completeness.votes() && !running.isOver(clock.unixSeconds()));
+    return pause;
+  }
+
+  /** Notes that records of other operators have come, who may have forgotten more. */
+  void endPause() {
+    hasCutPauseShort |= pause().isPresent();
+    pause = Optional.empty();
+  }
+
+  /** Returns whether a pause has ended early since the last start. */
+  boolean hasCutPauseShort() {
+    return hasCutPauseShort;
   }
 
   /** Lets every sync take long from now on, or no longer. */
@@ -253,6 +296,7 @@ final class SimulatedDatabase {
       store.forget(_ -> true);
       transferRecord = Optional.empty();
     }
+    endPause();
     completeness = completeness.afterLoss(clock.unixMicros());
   }
 
@@ -281,6 +325,9 @@ final class SimulatedDatabase {
 
   /** Forgets what may be forgotten, as a compaction does. */
   void compact() {
+    if (pause().isPresent()) {
+      return;
+    }
     // Clients write other records all the time.
     long confirmed = Retention.confirmedSeconds(clock.unixSeconds(), world.clocks.unixSeconds());
     latestCompactionSeconds = Math.max(latestCompactionSeconds, confirmed);

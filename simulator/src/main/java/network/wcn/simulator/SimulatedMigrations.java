@@ -69,12 +69,21 @@ final class SimulatedMigrations {
     wake(++wakes);
   }
 
+  List<Integer> awaitedOperators() {
+    return List.copyOf(driver.status(node.clock.unixNanos()).awaited());
+  }
+
+  boolean takesWrites() {
+    return driver.takesWrites();
+  }
+
   /** Runs the driver now, and then regularly: more often during a migration. */
   private void wake(int wake) {
     if (wake == wakes && node.isUp()) {
       goOn();
       boolean isRunning =
           node.view().migration().isPresent()
+              || !takesWrites()
               || (node.database().isUp() && node.database().lacks(scope));
       long running = Math.clamp(world.restNanos(), World.SECOND, RESTING_NANOS);
       world.after(isRunning ? running : IDLE_NANOS, () -> wake(wake));
@@ -126,6 +135,9 @@ final class SimulatedMigrations {
                   driver.failed("the chain does not answer", node.clock.unixNanos());
                   return;
                 }
+                if (driver.status(node.clock.unixNanos()).shards() > 0) {
+                  node.database().endPause();
+                }
                 ContractCall call = new ContractCall.CompleteMigration(migration);
                 world.chain.call(SimulatedChain.id(node.slot), call);
                 driver.completed(node.clock.unixNanos());
@@ -141,9 +153,13 @@ final class SimulatedMigrations {
         100,
         () -> {
           Optional<Refusal> refusal =
-              refusal(probe.source(), probe.shards(), effect.keyspaceVersion());
+              refusal(probe.source(), probe.shards(), effect.keyspaceVersion(), false);
           if (refusal.isPresent()) {
             TransferSchedule.Miss miss = TransferSchedule.Miss.of(refusal.get());
+            if (miss == TransferSchedule.Miss.LACKS_THEM
+                && export(probe.source(), probe.shards()).isEmpty()) {
+              miss = TransferSchedule.Miss.HAS_NOTHING;
+            }
             driver.probeMissed(effect, refusal.toString(), miss, node.clock.unixNanos());
           } else {
             boolean isEmpty = export(probe.source(), probe.shards()).isEmpty();
@@ -208,7 +224,8 @@ final class SimulatedMigrations {
     private void read(ShardCopy.Pass pass) {
       int slot = pass.source().orElse(node.slot);
       if (pass instanceof ShardCopy.Pass.Copy) {
-        Optional<Refusal> refusal = refusal(slot, attempt.shards(), effect.keyspaceVersion());
+        Optional<Refusal> refusal =
+            refusal(slot, attempt.shards(), effect.keyspaceVersion(), copy.allowsIncomplete(pass));
         if (refusal.isPresent()) {
           TransferSchedule.Miss miss = TransferSchedule.Miss.of(refusal.get());
           driver.copyMissed(effect, slot, refusal.toString(), miss, node.clock.unixNanos());
@@ -233,6 +250,9 @@ final class SimulatedMigrations {
         return; // The migration is over, and the links are closed.
       }
       if (node.mayUseDatabase()) {
+        if (!records.isEmpty()) {
+          node.database().endPause();
+        }
         node.database().load(records);
         next();
       } else {
@@ -242,7 +262,8 @@ final class SimulatedMigrations {
   }
 
   /** Returns why an operator does not let us have some shards, if so. */
-  private Optional<Refusal> refusal(int slot, ShardSet shards, long keyspaceVersion) {
+  private Optional<Refusal> refusal(
+      int slot, ShardSet shards, long keyspaceVersion, boolean allowsIncomplete) {
     Optional<SimulatedNode> asked = nodeOf(slot);
     if (asked.isEmpty() || !asked.get().mayUseDatabase()) {
       return Optional.of(Refusal.network("away"));
@@ -251,7 +272,7 @@ final class SimulatedMigrations {
     Optional<Refusal> refusal =
         NodeRights.refusalOfCopy(view, self, shards, keyspaceVersion, asked.get().clock.unixNanos())
             .or(() -> NodeRights.refusalAsSource(view, OptionalInt.of(slot), shards));
-    if (refusal.isEmpty() && asked.get().database().lacks(shards)) {
+    if (refusal.isEmpty() && !allowsIncomplete && asked.get().database().lacks(shards)) {
       return Optional.of(Refusal.refilling());
     }
     return refusal.or(() ->

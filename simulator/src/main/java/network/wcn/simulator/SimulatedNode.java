@@ -173,6 +173,18 @@ final class SimulatedNode {
     migrations.ifPresent(SimulatedMigrations::restart);
   }
 
+  /** Only nodes that sign are simulated with a driver; the others follow their operator's first. */
+  private boolean takesWrites() {
+    return migrations
+        .map(SimulatedMigrations::takesWrites)
+        .orElseGet(() -> world.operator(slot).nodes.getFirst().takesWrites());
+  }
+
+  /** Returns the operators without which this node cannot refill its database. */
+  List<Integer> awaitedOperators() {
+    return migrations.map(SimulatedMigrations::awaitedOperators).orElse(List.of());
+  }
+
   /** Returns whether this node has been up all the time since {@code nanos}. */
   boolean upSince(long nanos) {
     return up && changedNanos <= nanos;
@@ -315,7 +327,9 @@ final class SimulatedNode {
           slot,
           slot,
           () -> {
-            if (mayUseDatabase()) {
+            if (request.operation() instanceof Operation.Write && !takesWrites()) {
+              answer.accept(StorageResponse.of(Refusal.newNetwork()));
+            } else if (mayUseDatabase()) {
               database.serve(request, answer);
             } else if (database.isUp()) {
               answer.accept(StorageResponse.of(DatabaseInstance.OTHER_RUN));

@@ -54,8 +54,8 @@ final class VerifiedBugs {
               "aJoinerBelievesOneSource",
               12,
               "ShardTransfer",
-              "purpose, majority() - 1)",
-              "purpose, 0)"),
+              "purpose, majority() - 1,",
+              "purpose, 0,"),
           bug("oneNodeTellsTheView", 0, "ViewVote", "Math.max(MIN_VOTES, voters / 2 + 1)", "1"),
           bug("oneNodeTellsTheTime", 0, "AgreedClock", "MIN_OPERATORS = 3;", "MIN_OPERATORS = 1;"),
           bug(
@@ -69,6 +69,6 @@ final class VerifiedBugs {
 
   private static SeededBug bug(String name, int seed, String file, String line, String broken) {
     return new SeededBug(
-        name, seed, file, line, broken, VerifiedSimulation.SETTINGS, /* hasLiar= */ true);
+        name, seed, file, line, broken, VerifiedSimulation.SETTINGS, World.Kind.WITH_LIAR);
   }
 }

@@ -36,7 +36,7 @@ public final class VerifiedSimulation {
   private final Faults faults;
 
   private VerifiedSimulation(long seed, SimulationSettings settings) {
-    this.world = new World(seed, settings, /* hasLiar= */ true);
+    this.world = new World(seed, settings, World.Kind.WITH_LIAR);
     this.liar = world.liar.orElseThrow();
     this.random = world.splitRandom();
     this.workload = new VerifiedWorkload(world, liar);

@@ -115,6 +115,11 @@ final class Workload {
     }
   }
 
+  /** Lets clients begin no more operations. */
+  void stop() {
+    untilNanos = world.nowNanos();
+  }
+
   private void next(SimulatedClient client) {
     if (world.nowNanos() < untilNanos) {
       run(

@@ -14,6 +14,7 @@ final class World {
   static final long DETECTION_NANOS = SECOND / 4;
 
   final SimulationSettings settings;
+  final Kind kind;
   private final SplittableRandom random;
   final EventQueue queue = new EventQueue();
   final Clocks clocks;
@@ -43,18 +44,40 @@ final class World {
   private long restUntilNanos;
   private boolean readsAskAll;
 
-  World(long seed, SimulationSettings settings) {
-    this(seed, settings, /* hasLiar= */ false);
+  /** The simulations, each of which has networks of its own. */
+  enum Kind {
+    PLAIN(Simulation.class),
+    WITH_LIAR(VerifiedSimulation.class),
+    WITH_OUTAGES(OutageSimulation.class);
+
+    final Class<?> simulation;
+
+    Kind(Class<?> simulation) {
+      this.simulation = simulation;
+    }
   }
 
-  World(long seed, SimulationSettings settings, boolean hasLiar) {
+  World(long seed, SimulationSettings settings) {
+    this(seed, settings, Kind.PLAIN);
+  }
+
+  World(long seed, SimulationSettings settings, Kind kind) {
     this.settings = settings;
+    this.kind = kind;
     this.random = new SplittableRandom(seed);
     this.routeRandom = new SplittableRandom(~seed);
     this.hasDirectCalls = routeRandom.nextInt(100) < settings.directPercent();
     Scenario drawn = Scenario.draw(random.split(), settings);
-    this.traits = hasLiar ? drawn.besideLiar() : drawn;
-    this.liar = hasLiar ? Optional.of(new LyingOperator(this, random.split())) : Optional.empty();
+    this.traits =
+        switch (kind) {
+          case PLAIN -> drawn;
+          case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
+          case WITH_OUTAGES -> drawn.withOurReplicas(drawn.geography());
+        };
+    this.liar =
+        kind == Kind.WITH_LIAR
+            ? Optional.of(new LyingOperator(this, random.split()))
+            : Optional.empty();
     this.endsWithMistake =
         Math.floorMod(seed, 100) < settings.mistakePercent() && !traits.isMixed();
     this.clocks = new Clocks(queue, random.split());

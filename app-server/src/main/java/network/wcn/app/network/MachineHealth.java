@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import network.wcn.app.base.doctor.AwaitedReplicas;
 
 /**
  * What a machine says about itself on its HTTP port.
@@ -96,8 +97,13 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     return missing > 0 || isEmpty ? Optional.of("incomplete" + lack) : Optional.empty();
   }
 
-  /** Returns {@link #problem} as a sentence with the machine's name. */
+  /** Returns for whom its refill waits and what to do then, or else {@link #problem}. */
+  Optional<String> explainedProblem() {
+    return AwaitedReplicas.of(status).advice(AwaitedReplicas.RELEASE_ON_MACHINE).or(this::problem);
+  }
+
+  /** Returns {@link #explainedProblem} as a sentence with the machine's name. */
   Optional<String> namedProblem() {
-    return problem().map(problem -> machine.host() + ": " + problem);
+    return explainedProblem().map(problem -> machine.host() + ": " + problem);
   }
 }

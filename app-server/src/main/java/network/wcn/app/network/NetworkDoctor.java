@@ -80,7 +80,7 @@ final class NetworkDoctor {
     checkup.require(
         health.machine().host(),
         health.problem().isEmpty(),
-        health.problem().orElse("ready"),
+        health.explainedProblem().orElse("ready"),
         health.answers()
             ? "wcn-server doctor on that machine says more"
             : "start it, or open that port to this machine");

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.cli.contract.Amounts;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.cli.contract.VoterTable;
@@ -161,6 +162,7 @@ record NetworkStatus(
         .put("stage", machine.stage().name().toLowerCase(Locale.ROOT))
         .put("ready", health.problem().isEmpty())
         .put("problem", health.problem())
+        .put(AwaitedReplicas.MEMBER, AwaitedReplicas.of(health.status()).names())
         .put("voter", voterState(machine))
         .put("version", Optional.ofNullable(operator.at("/nodes/0/version").textValue()))
         .put("shards", number(operator.path("shards")))

@@ -69,6 +69,11 @@ final class LocalMachines implements AutoCloseable {
     return wcn("network %s --dir %s", words, directory);
   }
 
+  /** Runs a command of {@code wcn server} with the folder of a machine. */
+  Commands.Result server(int machine, String words) {
+    return wcn("server --dir %s %s", folder(machine), words);
+  }
+
   /** Runs a command of {@code wcn client} with a file in the network's directory. */
   Commands.Result client(String file, String words) {
     return wcn("client %s --config %s", words, directory.resolve(file));

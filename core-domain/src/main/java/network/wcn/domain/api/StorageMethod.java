@@ -53,6 +53,9 @@ public final class StorageMethod {
   public static final List<RpcMethod> OPERATIONS =
       List.of(GET, SET, DEL, SET_EXP, GET_EXP, HGET, HSET, HDEL, HSET_EXP, HGET_EXP, HCARD, HSCAN);
 
+  /** Those of the twelve that change a record. */
+  public static final List<RpcMethod> WRITES = List.of(SET, DEL, SET_EXP, HSET, HDEL, HSET_EXP);
+
   static final List<RpcMethod> ALL =
       Stream.concat(OPERATIONS.stream(), Stream.of(READ_DATA, WRITE_DATA)).toList();
 

@@ -128,9 +128,9 @@ public final class DirectRights {
     }
     boolean isScopeAllowed =
         switch (read) {
-          case Operation.RecordRead _ -> true;
+          case Operation.RecordRead _ -> asked.scope() != RequestTrailer.Scope.RETAINED;
           case Operation.HCard _ -> asked.scope() == RequestTrailer.Scope.COUNT;
-          case Operation.HScan _ -> asked.scope() != RequestTrailer.Scope.ALL;
+          case Operation.HScan _ -> !asked.scope().showsExpiredValues();
         };
     return isScopeAllowed
         ? new Verdict.Serve(slot, request)

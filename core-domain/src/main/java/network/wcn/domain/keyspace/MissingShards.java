@@ -6,7 +6,7 @@ import network.wcn.domain.Checks;
 
 /**
  * The shards of which a database may lack acknowledged writes: all of them once it has lost its
- * data, was restored from a backup, or was away for too long.
+ * data, was copied, or was restored from a backup.
  *
  * <p>It takes writes of these shards but answers no reads, until they are copied again from the
  * other operators.

@@ -55,6 +55,11 @@ public record Refusal(Code code, Optional<String> message) {
     return network("refilling");
   }
 
+  /** Returns the refusal of a write that could not outlast a machine yet. */
+  public static Refusal newNetwork() {
+    return network("a new network takes writes when all of its databases have found each other");
+  }
+
   /** Returns the refusal of a node that was asked to forward a call, and did not get through. */
   public static Refusal noRoute() {
     return network("no route to the replica");

@@ -66,6 +66,14 @@ public sealed interface ReplicaMetadata {
   }
 
   /**
+   * The metadata of a replica in a {@link network.wcn.domain.record.ForgettingPause}; only told for
+   * {@link RequestTrailer.Scope#RETAINED}.
+   *
+   * @param forgottenByUnixSeconds it still has every dead record that was remembered then
+   */
+  record Paused(ReplicaMetadata retained, long forgottenByUnixSeconds) implements ReplicaMetadata {}
+
+  /**
    * A field of a map and the header of its record.
    *
    * @param hiddenPayload as in {@link OfRecord}

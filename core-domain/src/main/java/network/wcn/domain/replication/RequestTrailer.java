@@ -48,6 +48,16 @@ public sealed interface RequestTrailer {
     /** Expired values are neither sent nor counted as bytes of a page; their headers are. */
     LIVE,
     /** Only a digest of headers is wanted, over at most {@link PageLimits#maxCounted} fields. */
-    COUNT
+    COUNT,
+    /**
+     * As {@link #ALL}, but a replica that has paused forgetting also shows the dead records that it
+     * would have forgotten, in a {@link ReplicaMetadata.Paused}.
+     */
+    RETAINED;
+
+    /** Returns whether expired values are sent. */
+    public boolean showsExpiredValues() {
+      return this == ALL || this == RETAINED;
+    }
   }
 }

@@ -3,7 +3,6 @@ package network.wcn.domain.transfer;
 import java.util.OptionalLong;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.record.Retention;
 
 /**
  * Decides when a database may vote in reads: only for shards of which it holds every write that it
@@ -11,13 +10,15 @@ import network.wcn.domain.record.Retention;
  *
  * <p>A read quorum and a write quorum always share a replica. If that replica has lost the write
  * and answers "nothing", the write is hidden. So a database that may have lost writes still takes
- * new ones, but refuses to read or export its {@linkplain #missing missing shards}. It votes again
- * when it was filled, or when its operator releases it. No transition depends on time passing.
+ * new ones, but refuses to read its {@linkplain #missing missing shards}. What it still holds of
+ * them it sends only to those who ask for a partial copy. It votes again when it was filled, or
+ * when its operator releases it. No transition depends on time passing: a database that was
+ * switched off has lost nothing.
  *
  * <pre>
  *  from            event                                               to
  *  (no directory)  it is created                                       NEW
- *  any             restored, or unused for longer than tombstones live INCOMPLETE
+ *  any             it is restored, copied or has lost files            INCOMPLETE
  *  NEW             the first request comes                             UNDECIDED
  *  UNDECIDED       a request of another keyspace version comes         INCOMPLETE
  *  NEW, UNDECIDED  a node of the reference delivers a migration's data COMPLETE
@@ -38,7 +39,6 @@ import network.wcn.domain.record.Retention;
  * @see "docs/runbooks.md#refilling-a-database"
  */
 public record Completeness(State state, MissingShards missing, OptionalLong keyspaceVersion) {
-  private static final long MICROS_PER_SECOND = 1_000_000;
 
   /** What a database knows about its own data. */
   public enum State {
@@ -86,17 +86,6 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
     boolean isNew = state == State.NEW && missing.shards().equals(ShardSet.ALL);
     boolean isReleased = state == State.RELEASED && missing.shards().isEmpty();
     return isNew || isReleased ? of(state, missing) : lacking(missing);
-  }
-
-  /**
-   * Returns the state after a downtime. Once tombstones may have expired, the database could hold
-   * records of whose deletion nobody can tell it any more, and has missed many writes.
-   */
-  public Completeness afterDowntime(long lastUsedUnixSeconds, long nowUnixMicros) {
-    long downtimeSeconds = nowUnixMicros / MICROS_PER_SECOND - lastUsedUnixSeconds;
-    return downtimeSeconds > Retention.TOMBSTONE_TTL_SECONDS && state != State.NEW
-        ? afterLoss(nowUnixMicros)
-        : this;
   }
 
   /** Returns the state after any write may have been lost. Reports of before no longer count. */

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import network.wcn.domain.Backoff;
 import network.wcn.domain.InvariantException;
@@ -67,6 +69,7 @@ public final class MigrationDriver {
   private static final int MAX_MIGRATION_COPIES = 64;
 
   private final TransferState progress;
+  private final FirstWrites firstWrites = new FirstWrites();
   private final boolean signs;
   private final Function<ClusterView, OptionalInt> ownSlot;
   private final ShardSet scope;
@@ -155,14 +158,17 @@ public final class MigrationDriver {
       step = nextStep(nowUnixNanos);
       step.ifPresent(effects::add);
     }
+    ContractView contract = view.orElseThrow().contract();
+    long version = contract.keyspaceVersion();
+    boolean mayBeNewNetwork = contract.migration().id() == 0;
+    for (TransferSchedule.Probe probe : firstWrites.nextProbes(nowUnixNanos)) {
+      effects.add(
+          new MigrationEffect.Probe(FirstWrites.SCHEDULE_ID, probe, version, mayBeNewNetwork));
+    }
     if (advance(nowUnixNanos) == MigrationState.COPYING) {
-      ContractView contract = view.orElseThrow().contract();
-      long version = contract.keyspaceVersion();
-      boolean mayBeNewNetwork = contract.migration().id() == 0;
-      planned()
-          .nextProbes(nowUnixNanos)
-          .forEach(probe ->
-              effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork)));
+      for (TransferSchedule.Probe probe : planned().nextProbes(nowUnixNanos)) {
+        effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork));
+      }
       planned()
           .next(nowUnixNanos)
           .forEach(attempt -> effects.add(new MigrationEffect.Copy(scheduleId, attempt, version)));
@@ -299,6 +305,7 @@ public final class MigrationDriver {
       schedule = Optional.empty();
     }
     progress.miss(new MissingShards(answer.since(), shards().toRefill(answer)));
+    firstWrites.checked(progress.isRefilling(), shards());
     refusedShards = answer.shards().count();
     nextCheckAt = nowUnixNanos + (answer.shards().isEmpty() ? CHECK_INTERVAL : SECOND);
   }
@@ -354,16 +361,23 @@ public final class MigrationDriver {
     step = Optional.empty();
     problem = Optional.of(why);
     nextStepAt = nowUnixNanos + BACKOFF.after(++failures).toNanos();
-    nextCheckAt = Math.max(nextCheckAt, Math.min(nextStepAt, nowUnixNanos + CHECK_INTERVAL));
+    long checkInterval = takesWrites() ? CHECK_INTERVAL : SECOND;
+    nextCheckAt = Math.max(nextCheckAt, Math.min(nextStepAt, nowUnixNanos + checkInterval));
   }
 
   /** A probe was answered. */
   public void probed(MigrationEffect.Probe probe, Finding finding) {
+    if (probe.scheduleId() == FirstWrites.SCHEDULE_ID) {
+      firstWrites.probed(probe.probe(), finding);
+    }
     scheduleOf(probe).ifPresent(running -> running.probed(probe.probe(), finding));
   }
 
   /** A probe failed; it is repeated after a pause. */
   public void probeMissed(MigrationEffect.Probe probe, String why, Miss miss, long nowUnixNanos) {
+    if (probe.scheduleId() == FirstWrites.SCHEDULE_ID) {
+      firstWrites.probeMissed(probe.probe(), why, miss, nowUnixNanos);
+    }
     scheduleOf(probe)
         .ifPresent(running -> running.probeMissed(probe.probe(), why, miss, nowUnixNanos));
   }
@@ -396,6 +410,11 @@ public final class MigrationDriver {
     return schedule.filter(_ -> effect.scheduleId() == scheduleId);
   }
 
+  /** Returns whether this node passes writes on to its database: see {@link FirstWrites}. */
+  public boolean takesWrites() {
+    return firstWrites.state() == MigrationStatus.Writes.TAKEN;
+  }
+
   /** Returns how many shards the database does not answer reads of, as far as we know. */
   private int missingCount() {
     if (view.isPresent() && slot().isEmpty()) {
@@ -410,25 +429,32 @@ public final class MigrationDriver {
   /** Returns how far the operator has come. */
   public MigrationStatus status(long nowUnixNanos) {
     Optional<PeerId> other = progress.otherDriver(nowUnixNanos);
+    SortedSet<Integer> awaited =
+        schedule
+            .filter(_ -> state == MigrationState.COPYING)
+            .map(TransferSchedule::awaited)
+            .orElseGet(TreeSet::new);
     return new MigrationStatus(
-        phase(nowUnixNanos, other.isPresent()),
+        phase(nowUnixNanos, other.isPresent(), !awaited.isEmpty()),
         missingCount(),
         schedule.map(running -> copiedBefore + running.shardCount()).orElse(0),
         schedule.map(running -> copiedBefore + running.completeCount()).orElse(0),
         schedule.map(TransferSchedule::completeCount).orElse(0),
         schedule.map(TransferSchedule::sources).orElseGet(TreeMap::new),
+        awaited,
+        firstWrites.state(),
         other,
         progress.isBehind()
             ? Optional.of("another node of this operator knows of a later migration")
             : problem);
   }
 
-  private Phase phase(long now, boolean isStandingBy) {
+  private Phase phase(long now, boolean isStandingBy, boolean awaitsOthers) {
     if (!progress.isMigrating() || !signs) {
       if (!progress.isRefilling()) {
         return Phase.IDLE;
       }
-      return schedule.filter(TransferSchedule::isBlocked).isPresent()
+      return awaitsOthers || schedule.filter(TransferSchedule::isBlocked).isPresent()
           ? Phase.UNFILLED
           : Phase.REFILLING;
     }

@@ -2,7 +2,9 @@ package network.wcn.domain.transfer;
 
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.wcn.domain.identity.PeerId;
 
 /**
@@ -15,6 +17,8 @@ import network.wcn.domain.identity.PeerId;
  * @param copied how many of them are on disk
  * @param copiedNow how many of those were copied by this driver
  * @param sources what has come from other operators, by slot
+ * @param awaited slots of the operators without which the refill cannot end
+ * @param writes whether the node passes writes on to its database
  * @param otherDriver the node that drives the migration instead of this one
  * @param problem why our own database or the contract fails, if one does
  */
@@ -25,6 +29,8 @@ public record MigrationStatus(
     int copied,
     int copiedNow,
     SortedMap<Integer, TransferSchedule.Sent> sources,
+    SortedSet<Integer> awaited,
+    Writes writes,
     Optional<PeerId> otherDriver,
     Optional<String> problem) {
   /** What an operator does. */
@@ -33,7 +39,7 @@ public record MigrationStatus(
     IDLE,
     /** No migration runs, but the database has lost data, which is copied again. */
     REFILLING,
-    /** The same, but too few operators send it: the operator has to act. */
+    /** The same, but too few operators send it: somebody has to act. */
     UNFILLED,
     /** Another node of the operator does the work. */
     STANDING_BY,
@@ -46,7 +52,22 @@ public record MigrationStatus(
     DONE
   }
 
+  /** What a node does with writes; it moves only downwards in this list. */
+  public enum Writes {
+    /** The database has not said yet whether it is complete. */
+    UNDECIDED,
+    /** The network may be new, and a write could not outlast a machine yet. */
+    HELD_BACK,
+    TAKEN
+  }
+
+  /** Returns whether the node passes writes on to its database. */
+  public boolean takesWrites() {
+    return writes == Writes.TAKEN;
+  }
+
   public MigrationStatus {
     sources = new TreeMap<>(sources);
+    awaited = new TreeSet<>(awaited);
   }
 }

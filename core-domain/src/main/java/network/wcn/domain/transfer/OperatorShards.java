@@ -56,6 +56,15 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
         .filter(shard -> isHeld(shard) || (!areBrought && willBeHeld(shard)));
   }
 
+  /** Returns the transfers that would refill all that the operator holds, or is about to. */
+  List<ShardTransfer> refillOfAll() {
+    return refillOf(scope.filter(shard -> isHeld(shard) || willBeHeld(shard)));
+  }
+
+  private List<ShardTransfer> refillOf(ShardSet lost) {
+    return ShardTransfer.ofRefill(view.primary(), target().orElse(view.primary()), slot, lost);
+  }
+
   /**
    * Returns what has to be copied.
    *
@@ -65,8 +74,7 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
    */
   List<ShardTransfer> toCopy(ShardSet lost, ShardSet there, long cleanedAt) {
     ShardSet toRefill = isCopying() ? lost.filter(this::isHeld) : lost;
-    List<ShardTransfer> transfers =
-        new ArrayList<>(ShardTransfer.ofRefill(view.primary(), slot, toRefill));
+    List<ShardTransfer> transfers = new ArrayList<>(refillOf(toRefill));
     if (isCopying()) {
       MigrationPlan plan = new MigrationPlan(view.primary(), target().orElseThrow());
       // A lost shard comes from a majority. A copy from one leaver must not pass for its refill.

@@ -26,7 +26,10 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * Example: four of five replicas are read, so a value needs two holders, and is stored from its
  * second holder on. Leaving out the first loses nothing: at most two replicas missed an
  * acknowledged write, so at least two of the four have it. With three replicas to read, one holder
- * is enough: in doubt a value is kept.
+ * is enough: in doubt a value is kept. So a partial copy, which has one source, takes everything.
+ *
+ * <p>An expired value is always stored. Else it could be left out as the first holder's, and the
+ * second may have missed the change of its expiration.
  *
  * <p>There is no vote on the records of verified namespaces: their deletions outlive all values,
  * and a liar would have a say.
@@ -38,6 +41,7 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
 public final class ShardCopy {
   private final List<Pass> passes = new ArrayList<>();
   private final List<Integer> witnesses;
+  private final boolean isPartial;
   private final int minHolders;
   private final long nowUnixSeconds;
 
@@ -71,6 +75,7 @@ public final class ShardCopy {
     }
     attempt.sources().forEach(slot -> passes.add(new Pass.Copy(slot)));
     this.witnesses = attempt.witnesses();
+    this.isPartial = attempt.isPartial();
     this.minHolders = passes.size() - witnesses.size() - attempt.transfer().majority() + 1;
     this.nowUnixSeconds = nowUnixSeconds;
     // A joiner has removed what it had of the shards.
@@ -82,6 +87,16 @@ public final class ShardCopy {
   /** Returns what is to be read, in this order. A pass begins when the one before is complete. */
   public List<Pass> passes() {
     return List.copyOf(passes);
+  }
+
+  /** Returns whether the one source sends what it has, because no majority is complete. */
+  public boolean isPartial() {
+    return isPartial;
+  }
+
+  /** Returns whether {@code pass} takes what a database has, even if that is incomplete. */
+  public boolean allowsIncomplete(Pass pass) {
+    return isPartial || pass instanceof Pass.Sweep;
   }
 
   /** Returns whether {@code pass} is for the records of verified namespaces only. */
@@ -106,7 +121,7 @@ public final class ShardCopy {
         yield Optional.empty();
       }
       case Pass.Copy _ ->
-          !isVotedOn || countHolder(pass, key) >= minHolders
+          !isVotedOn || countHolder(pass, key) >= minHolders || !header.isLive(nowUnixSeconds)
               ? Optional.of(record)
               : Optional.empty();
       case Pass.Sweep _ ->

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.MigrationPlan;
 import network.wcn.domain.keyspace.ReplicaSet;
@@ -29,6 +30,8 @@ import network.wcn.domain.keyspace.ShardSet;
  * @param others slots of the other operators that hold the shards, the one to ask first first
  * @param witnesses how many of the others send their verified records beside the one that is enough
  *     for all other records
+ * @param joiners slots of the operators that get the shards in a running migration. They take
+ *     writes already, so a refill that has to read all replicas reads them, too
  * @see "docs/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public record ShardTransfer(
@@ -36,7 +39,8 @@ public record ShardTransfer(
     OptionalInt replaced,
     List<Integer> others,
     Purpose purpose,
-    int witnesses) {
+    int witnesses,
+    List<Integer> joiners) {
   /** How many transfers an operator gets from another one at once while no migration runs. */
   public static final int MAX_CONCURRENT_REFILLS = 8;
 
@@ -59,12 +63,13 @@ public record ShardTransfer(
   public ShardTransfer {
     ranges = List.copyOf(ranges);
     others = List.copyOf(others);
+    joiners = List.copyOf(joiners);
   }
 
   /** Makes a transfer without witnesses. */
   public ShardTransfer(
       List<ShardSet.Range> ranges, OptionalInt replaced, List<Integer> others, Purpose purpose) {
-    this(ranges, replaced, others, purpose, 0);
+    this(ranges, replaced, others, purpose, 0, List.of());
   }
 
   /** Makes the transfer of a joiner if an operator is {@code replaced}, else that of a refill. */
@@ -92,7 +97,11 @@ public record ShardTransfer(
   ShardTransfer withWitnesses() {
     return replaced.isEmpty()
         ? this
-        : new ShardTransfer(ranges, replaced, others, purpose, majority() - 1);
+        : new ShardTransfer(ranges, replaced, others, purpose, majority() - 1, joiners);
+  }
+
+  List<Integer> othersAndJoiners() {
+    return joiners.isEmpty() ? others : Stream.concat(others.stream(), joiners.stream()).toList();
   }
 
   public ShardSet shards() {
@@ -165,14 +174,24 @@ public record ShardTransfer(
    * acknowledged in some shards, by ascending shard.
    */
   public static List<ShardTransfer> ofRefill(Keyspace keyspace, int operator, ShardSet lost) {
+    return ofRefill(keyspace, keyspace, operator, lost);
+  }
+
+  /** Returns the same while a migration leads to {@code target}. */
+  static List<ShardTransfer> ofRefill(
+      Keyspace keyspace, Keyspace target, int operator, ShardSet lost) {
     return joined(
         lost,
-        shard ->
-            Optional.of(
-                new Sources(
-                    OptionalInt.empty(),
-                    othersThan(operator, keyspace.replicas(shard)),
-                    Purpose.REFILL)));
+        shard -> {
+          ReplicaSet holders = keyspace.replicas(shard);
+          List<Integer> joiners =
+              othersThan(operator, target.replicas(shard)).stream()
+                  .filter(slot -> !holders.contains(slot))
+                  .toList();
+          return Optional.of(
+              new Sources(
+                  OptionalInt.empty(), othersThan(operator, holders), Purpose.REFILL, joiners));
+        });
   }
 
   private static List<Integer> othersThan(int one, ReplicaSet holders) {
@@ -180,9 +199,14 @@ public record ShardTransfer(
   }
 
   /** Who sends a shard; the order of the others does not matter. */
-  private record Sources(OptionalInt replaced, List<Integer> others, Purpose purpose) {
-    Set<Integer> anyOrder() {
-      return Set.copyOf(others);
+  private record Sources(
+      OptionalInt replaced, List<Integer> others, Purpose purpose, List<Integer> joiners) {
+    Sources(OptionalInt replaced, List<Integer> others, Purpose purpose) {
+      this(replaced, others, purpose, List.of());
+    }
+
+    List<Set<Integer>> anyOrder() {
+      return List.of(Set.copyOf(others), Set.copyOf(joiners));
     }
   }
 
@@ -210,7 +234,9 @@ public record ShardTransfer(
               ShardSet.EMPTY.with(ranges).ranges(),
               from.replaced(),
               from.others(),
-              from.purpose()));
+              from.purpose(),
+              0,
+              from.joiners()));
     });
     return List.copyOf(transfers);
   }

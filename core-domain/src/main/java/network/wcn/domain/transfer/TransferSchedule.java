@@ -7,15 +7,14 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.transfer.TransferSource.State;
+import network.wcn.domain.transfer.ShardTransfer.Purpose;
 
 /**
  * Decides which shards are copied next, from whom, and when a shard has arrived.
@@ -23,10 +22,11 @@ import network.wcn.domain.transfer.TransferSource.State;
  * <p>In a migration the operator that is replaced is asked first, and is enough. If it keeps
  * failing, its shards come from a majority of the others.
  *
- * <p>In a refill a shard has arrived when a majority of the other replicas have sent it: one of
- * them holds any acknowledged write. Fewer are enough only if all the rest say that they have lost
- * their data, too, so that nobody has more. An operator that is silent or refuses may hold the only
- * copy, and is waited for without a time limit.
+ * <p>In a refill a shard has arrived when a majority of the other replicas have sent all of it: one
+ * of them holds any acknowledged write. Without such a majority it has arrived when every other
+ * replica has sent what it has, also those that have lost data themselves. An operator that is
+ * silent or refuses may hold the only copy, and is {@linkplain #awaited awaited} without a time
+ * limit. The others are read meanwhile, so that a release gives up only what that one alone holds.
  *
  * <p>Where one operator is not enough, a copy asks all that answer, so that {@link ShardCopy} has
  * their votes on old values.
@@ -51,11 +51,7 @@ public final class TransferSchedule {
   private final List<TransferTask> held = new ArrayList<>();
 
   private final Map<Integer, Running> inFlight = new HashMap<>();
-  private final SortedMap<Integer, TransferSource> sources = new TreeMap<>();
-
-  /** What each operator that is probed could send. */
-  private final SortedMap<Integer, ShardSet> toProbe = new TreeMap<>();
-
+  private final TransferSources sources;
   private ShardSet complete = ShardSet.EMPTY;
   private final int shardCount;
   private int completeShards;
@@ -74,33 +70,22 @@ public final class TransferSchedule {
    * @throws IllegalArgumentException if {@code maxCopies} is less than 1
    */
   public TransferSchedule(Collection<ShardTransfer> plan, int maxCopies) {
-    this(plan, maxCopies, State.HOLDS_DATA);
+    this(plan, maxCopies, TransferSources.unprobed(plan));
   }
 
-  private TransferSchedule(Collection<ShardTransfer> plan, int maxCopies, State ofSources) {
+  private TransferSchedule(Collection<ShardTransfer> plan, int maxCopies, TransferSources sources) {
     if (maxCopies < 1) {
       throw new IllegalArgumentException("at least 1 copy has to run, got " + maxCopies);
     }
     this.maxCopies = maxCopies;
     this.shardCount = plan.stream().mapToInt(ShardTransfer::count).sum();
-    for (ShardTransfer transfer : plan) {
-      waiting.add(new TransferTask(transfer, this::source));
-      Stream.concat(transfer.replaced().stream().boxed(), transfer.others().stream())
-          .forEach(slot -> sources.computeIfAbsent(slot, _ -> new TransferSource(ofSources)));
-    }
+    this.sources = sources;
+    plan.forEach(transfer -> waiting.add(new TransferTask(transfer, sources::get)));
   }
 
   /** Returns a schedule that copies from an operator only once a probe has found data there. */
   public static TransferSchedule ofRefill(Collection<ShardTransfer> plan, int maxCopies) {
-    TransferSchedule schedule = new TransferSchedule(plan, maxCopies, State.UNKNOWN);
-    Map<Integer, List<ShardSet.Range>> ranges = new TreeMap<>();
-    for (ShardTransfer transfer : plan) {
-      for (int slot : transfer.others()) {
-        ranges.computeIfAbsent(slot, _ -> new ArrayList<>()).addAll(transfer.ranges());
-      }
-    }
-    ranges.forEach((slot, all) -> schedule.toProbe.put(slot, ShardSet.EMPTY.with(all)));
-    return schedule;
+    return new TransferSchedule(plan, maxCopies, TransferSources.toProbe(plan));
   }
 
   /** The question whether the operator of slot {@code source} holds any record of some shards. */
@@ -122,10 +107,17 @@ public final class TransferSchedule {
   /**
    * A transfer to be copied from the operators of the slots {@code sources}, one after another, as
    * {@link ShardCopy} says.
+   *
+   * @param isPartial whether its one source sends what it has, even if its database is incomplete
    */
-  public record Attempt(int id, ShardTransfer transfer, List<Integer> sources) {
+  public record Attempt(int id, ShardTransfer transfer, List<Integer> sources, boolean isPartial) {
     public Attempt {
       sources = List.copyOf(sources);
+    }
+
+    /** Makes an attempt whose sources have to be complete. */
+    public Attempt(int id, ShardTransfer transfer, List<Integer> sources) {
+      this(id, transfer, sources, false);
     }
 
     public ShardSet shards() {
@@ -139,7 +131,7 @@ public final class TransferSchedule {
     }
   }
 
-  private record Running(TransferTask task, List<Integer> sources) {}
+  private record Running(TransferTask task, List<Integer> sources, boolean isPartial) {}
 
   /** Why an operator did not send shards. */
   public enum Miss {
@@ -147,8 +139,10 @@ public final class TransferSchedule {
     FAILED,
     /** It refused. Nodes of the reference do so for ever, unless a migration runs. */
     REFUSED,
-    /** Its database has lost them, too, and is being refilled. */
+    /** Its database is being refilled, too, and may hold a part of them. */
     LACKS_THEM,
+    /** The same, but a probe has found no record of them there. */
+    HAS_NOTHING,
     /** It sent what cannot be stored, and would do so again. */
     UNUSABLE;
 
@@ -171,25 +165,12 @@ public final class TransferSchedule {
 
   /** Returns the probes that are due; each must be reported as probed or missed. */
   public List<Probe> nextProbes(long nowNanos) {
-    List<Probe> begun = new ArrayList<>();
-    toProbe.forEach((slot, shards) -> {
-      if (source(slot).beginProbe(nowNanos)) {
-        begun.add(new Probe(shards, slot));
-      }
-    });
-    return begun;
+    return sources.nextProbes(nowNanos);
   }
 
   /** A probe was answered. */
   public void probed(Probe probe, Finding finding) {
-    source(probe.source())
-        .found(
-            switch (finding) {
-              case EMPTY -> State.EMPTY;
-              case UNWRITTEN -> State.UNWRITTEN;
-              case HOLDS_DATA -> State.HOLDS_DATA;
-            });
-    markUnwritten();
+    sources.probed(probe, finding);
     hasNews = true;
     isBlocked = false;
     if (finding == Finding.HOLDS_DATA) {
@@ -199,31 +180,14 @@ public final class TransferSchedule {
 
   /** A probe failed; it is repeated after a pause. */
   public void probeMissed(Probe probe, String why, Miss miss, long nowNanos) {
-    TransferSource source = source(probe.source());
-    boolean wasKnown = miss == Miss.LACKS_THEM ? source.hasLostItsData() : source.keepsRefusing();
-    source.probeMissed(why, miss, nowNanos);
-    hasNews |= !wasKnown && (source.hasLostItsData() || source.keepsRefusing());
-    markUnwritten();
-  }
-
-  /** A database that has restarted has counted no write either: data elsewhere shows that. */
-  private void markUnwritten() {
-    boolean isDataKnown = sources.values().stream().anyMatch(one -> one.is(State.HOLDS_DATA));
-    if (isDataKnown || sources.values().stream().allMatch(TransferSource::hasAnswered)) {
-      for (TransferSource source : sources.values()) {
-        if (source.is(State.UNWRITTEN)) {
-          source.found(isDataKnown ? State.HOLDS_DATA : State.PRESUMED_EMPTY);
-          hasNews = true;
-        }
-      }
-    }
+    hasNews |= sources.probeMissed(probe, why, miss, nowNanos);
   }
 
   /** Returns what is to be copied now; each must be reported as copied or missed. */
   public List<Attempt> next(long nowNanos) {
     if (nowNanos - lookAgainNanos >= 0) {
       lookAgainNanos = nowNanos + SECOND;
-      if (hasNews || sources.values().stream().anyMatch(one -> one.mayBeAsked(nowNanos))) {
+      if (hasNews || sources.stream().anyMatch(one -> one.mayBeAsked(nowNanos))) {
         lookAgain();
       }
     }
@@ -236,15 +200,17 @@ public final class TransferSchedule {
         complete(task);
         continue;
       }
-      List<Integer> asked = task.sourcesToAsk(nowNanos);
+      List<Integer> whole = task.sourcesToAsk(nowNanos);
+      boolean isPartial = whole.isEmpty();
+      List<Integer> asked = isPartial ? task.partialSource(nowNanos).stream().toList() : whole;
       if (asked.isEmpty()) {
         held.add(task);
         isBlocked = isBlocked || task.isBlocked();
         continue;
       }
       asked.forEach(slot -> source(slot).beginCopy());
-      inFlight.put(++attempts, new Running(task, asked));
-      begun.add(new Attempt(attempts, task.transfer, asked));
+      inFlight.put(++attempts, new Running(task, asked, isPartial));
+      begun.add(new Attempt(attempts, task.transfer, asked, isPartial));
     }
     return begun;
   }
@@ -264,7 +230,7 @@ public final class TransferSchedule {
   }
 
   private TransferSource source(int slot) {
-    return Objects.requireNonNull(sources.get(slot));
+    return sources.get(slot);
   }
 
   private void complete(TransferTask task) {
@@ -280,15 +246,29 @@ public final class TransferSchedule {
 
   /** All passes of a copy are complete, and what they stored is on our disk. */
   public void copied(int id) {
-    end(id)
-        .ifPresent(running -> {
-          if (running.sources.stream().anyMatch(slot -> source(slot).hasFailed())) {
-            isBlocked = false;
-            lookAgain();
-          }
-          running.sources.forEach(slot -> source(slot).sent(running.task.transfer.count()));
-          complete(running.task);
-        });
+    end(id).ifPresent(this::copied);
+  }
+
+  private void copied(Running running) {
+    for (int slot : running.sources) {
+      TransferSource source = source(slot);
+      source.sent(running.task.transfer.count());
+      // A partial copy does not show that a database is complete again.
+      if (running.isPartial && source.hasLostItsData()) {
+        continue;
+      }
+      if (source.hasFailed()) {
+        isBlocked = false;
+        lookAgain();
+      }
+      source.recover();
+    }
+    if (running.isPartial) {
+      running.task.markRead(running.sources.getFirst());
+      waiting.addFirst(running.task);
+    } else {
+      complete(running.task);
+    }
   }
 
   /** A copy failed because of the operator of slot {@code failed}; those before it answered. */
@@ -298,7 +278,9 @@ public final class TransferSchedule {
           running.sources.stream()
               .takeWhile(slot -> slot != failed)
               .forEach(slot -> source(slot).recover());
-          source(failed).copyMissed(why, miss, nowNanos);
+          // A database of an early release refuses even a partial copy.
+          boolean refusesParts = running.isPartial && miss == Miss.LACKS_THEM;
+          source(failed).copyMissed(why, refusesParts ? Miss.FAILED : miss, nowNanos);
           if (miss == Miss.UNUSABLE) {
             running.task.markUnusable(failed);
           }
@@ -318,6 +300,26 @@ public final class TransferSchedule {
    */
   public boolean isBlocked() {
     return isBlocked && !isComplete();
+  }
+
+  /**
+   * Returns the slots of the operators without which a refill cannot end; none while anything can
+   * still be copied from others.
+   */
+  public SortedSet<Integer> awaited() {
+    SortedSet<Integer> awaited = new TreeSet<>();
+    List<TransferTask> running = inFlight.values().stream().map(Running::task).toList();
+    for (Collection<TransferTask> tasks : List.of(running, waiting, held)) {
+      for (TransferTask task : tasks) {
+        if (task.transfer.purpose() == Purpose.REFILL) {
+          if (!task.isStuck()) {
+            return new TreeSet<>();
+          }
+          awaited.addAll(task.unread());
+        }
+      }
+    }
+    return awaited;
   }
 
   public boolean isComplete() {
@@ -341,8 +343,6 @@ public final class TransferSchedule {
 
   /** Returns what has come from each operator that can be asked, by slot. */
   public SortedMap<Integer, Sent> sources() {
-    SortedMap<Integer, Sent> sent = new TreeMap<>();
-    sources.forEach((slot, source) -> sent.put(slot, source.report()));
-    return sent;
+    return sources.report();
   }
 }

@@ -85,7 +85,8 @@ final class TransferSource {
     state = State.UNKNOWN;
     problem = Optional.of(why);
     latestMiss = Optional.of(miss);
-    retryNanos = nowNanos + PROBE_BACKOFF.after(++failures).toNanos();
+    failures = miss == Miss.HAS_NOTHING ? 1 : failures + 1;
+    retryNanos = nowNanos + PROBE_BACKOFF.after(failures).toNanos();
   }
 
   /** After a failure one copy finds out whether it answers again. */
@@ -114,7 +115,6 @@ final class TransferSource {
   /** Notes shards that have come. */
   void sent(int shards) {
     sentShards += shards;
-    recover();
   }
 
   /** Notes that the operator has answered. */
@@ -138,7 +138,22 @@ final class TransferSource {
 
   /** Returns whether its database has said that it lost its data, too. */
   boolean hasLostItsData() {
-    return latestMiss.equals(Optional.of(Miss.LACKS_THEM));
+    return latestMiss.equals(Optional.of(Miss.LACKS_THEM)) || isLostAndEmpty();
+  }
+
+  /** Returns whether it has lost its data, and has kept no record at all. */
+  boolean isLostAndEmpty() {
+    return latestMiss.equals(Optional.of(Miss.HAS_NOTHING));
+  }
+
+  /** Returns whether it has failed for some time, or refuses. */
+  boolean isAway() {
+    return isGivenUp() && !hasLostItsData();
+  }
+
+  /** Returns the latest miss, unless it may be a passing one. */
+  Optional<Miss> lastingMiss() {
+    return latestMiss.filter(_ -> hasLostItsData() || isGivenUp());
   }
 
   /** Returns whether it refuses again and again, as nodes of the reference do. */

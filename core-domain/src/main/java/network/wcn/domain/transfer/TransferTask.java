@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -17,17 +18,56 @@ final class TransferTask {
   /** Operators that sent what cannot be stored. */
   private final Set<Integer> unusable = new HashSet<>();
 
+  /** Operators that have sent what they have, in a partial copy. */
+  private final Set<Integer> read = new HashSet<>();
+
   TransferTask(ShardTransfer transfer, IntFunction<TransferSource> sources) {
     this.transfer = transfer;
     this.sources = sources;
   }
 
-  /** Returns whether so many operators hold nothing that there is nothing to copy. */
+  /** Returns whether a majority holds nothing, or a refill has read all replicas. */
   boolean needsNoCopy() {
-    return areEnough(List.of());
+    return areEnough(List.of()) || (transfer.purpose() == Purpose.REFILL && unread().isEmpty());
   }
 
-  /** Returns the operators to copy from now; none if the transfer has to wait. */
+  /** Returns the replicas that may hold records which have not come. */
+  List<Integer> unread() {
+    return transfer.othersAndJoiners().stream()
+        .filter(slot -> !read.contains(slot))
+        .filter(slot -> !sources.apply(slot).isEmpty() && !sources.apply(slot).isLostAndEmpty())
+        .toList();
+  }
+
+  /** Returns who is to send what it has, in a refill that finds no complete majority. */
+  Optional<Integer> partialSource(long nowNanos) {
+    if (transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos)) {
+      return Optional.empty();
+    }
+    return unread().stream()
+        .filter(slot -> !unusable.contains(slot))
+        .filter(slot ->
+            sources.apply(slot).mayBeAsked(nowNanos) || sources.apply(slot).hasLostItsData())
+        .findFirst();
+  }
+
+  void markRead(int slot) {
+    read.add(slot);
+  }
+
+  /** Returns whether all replicas that are still to be read are away, or of no use. */
+  boolean isStuck() {
+    return unread().stream()
+        .allMatch(slot -> unusable.contains(slot) || sources.apply(slot).isAway());
+  }
+
+  private boolean isWorthWaiting(long nowNanos) {
+    return count(
+            slot -> !unusable.contains(slot) && sources.apply(slot).isWorthWaitingFor(nowNanos))
+        > 0;
+  }
+
+  /** Returns the operators that together have all of the shards; none if too few can be asked. */
   List<Integer> sourcesToAsk(long nowNanos) {
     if (transfer.replaced().isPresent() && !unusable.contains(transfer.replaced().getAsInt())) {
       int slot = transfer.replaced().getAsInt();
@@ -44,7 +84,7 @@ final class TransferTask {
       unusable.clear(); // A migration cannot do without.
       return List.of();
     }
-    if (usable.stream().anyMatch(slot -> sources.apply(slot).isWorthWaitingFor(nowNanos))) {
+    if (isWorthWaiting(nowNanos)) {
       return List.of();
     }
     // A failure ends the whole copy, so who may fail again comes first.
@@ -71,11 +111,8 @@ final class TransferTask {
   }
 
   private boolean areEnough(List<Integer> asked) {
-    IntPredicate delivers = slot -> asked.contains(slot) || sources.apply(slot).isEmpty();
-    int delivered = count(delivers);
-    int lost = count(slot -> !delivers.test(slot) && sources.apply(slot).hasLostItsData());
-    return delivered >= transfer.sourcesNeeded()
-        || (transfer.purpose() == Purpose.REFILL && delivered + lost == transfer.others().size());
+    return count(slot -> asked.contains(slot) || sources.apply(slot).isEmpty())
+        >= transfer.sourcesNeeded();
   }
 
   void markUnusable(int slot) {

@@ -200,6 +200,8 @@ class DirectRightsTest {
     assertInstanceOf(Verdict.Serve.class, check(scan, at(NOW, Scope.LIVE)));
     assertRefused(DirectRefusal.SCOPE, check(count, at(NOW, Scope.LIVE)));
     assertRefused(DirectRefusal.SCOPE, check(scan, at(NOW, Scope.ALL)));
+    assertRefused(DirectRefusal.SCOPE, check(scan, at(NOW, Scope.RETAINED)));
+    assertRefused(DirectRefusal.SCOPE, check(GET, at(NOW, Scope.RETAINED)));
   }
 
   @Test

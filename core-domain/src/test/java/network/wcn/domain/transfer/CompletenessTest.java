@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /** Checks when a database that was empty may vote. */
 class CompletenessTest {
-  private static final long DAY_SECONDS = 86_400;
   private static final long NOW_SECONDS = 1_800_000_000;
   private static final long NOW = NOW_SECONDS * 1_000_000;
   private static final Completeness CREATED = Completeness.created(NOW);
@@ -63,13 +62,5 @@ class CompletenessTest {
     assertEquals(State.RELEASED, released.state());
 
     assertEquals(ShardSet.ALL, released.afterLoss(NOW).missing().shards());
-  }
-
-  @Test
-  void aDatabaseStopsVotingAfterMoreThanADayOfDowntime() {
-    Completeness complete = CREATED.afterImport();
-
-    assertTrue(complete.afterDowntime(NOW_SECONDS - DAY_SECONDS, NOW).votes());
-    assertFalse(complete.afterDowntime(NOW_SECONDS - DAY_SECONDS - 1, NOW).votes());
   }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -56,6 +58,8 @@ class MigrationDriverTest {
   private long forgettingNanos;
   private long readingNanos;
   private boolean mayBeNewNetwork;
+  private TransferSchedule.Finding finding = TransferSchedule.Finding.HOLDS_DATA;
+  private final Map<Integer, TransferSchedule.Miss> probeMisses = new HashMap<>();
   private int copied;
   private int mostCopies = Integer.MAX_VALUE;
   private long now = 1_000 * SECOND;
@@ -149,7 +153,11 @@ class MigrationDriverTest {
       }
       case MigrationEffect.Probe probe -> {
         mayBeNewNetwork = probe.mayBeNewNetwork();
-        driver.probed(probe, TransferSchedule.Finding.HOLDS_DATA);
+        if (probeMisses.get(probe.probe().source()) instanceof TransferSchedule.Miss miss) {
+          driver.probeMissed(probe, "not now", miss, now);
+        } else {
+          driver.probed(probe, finding);
+        }
       }
       case MigrationEffect.Copy copy -> {
         copies.add(copy);
@@ -572,9 +580,10 @@ class MigrationDriverTest {
 
   @Test
   void aStepThatFailsIsRepeatedAfterLongerAndLongerPauses() {
+    MigrationDriver driver = driver(JOINER, NODE);
+    run(driver, 11);
     startMigration(SIX);
     isDatabaseUp = false;
-    MigrationDriver driver = driver(JOINER, NODE);
     assertEquals(4, run(driver, 8).size(), "after 0, 1, 3 and 7 s");
     assertEquals(Optional.of("the database is down"), driver.status(now).problem());
 
@@ -613,5 +622,62 @@ class MigrationDriverTest {
     missing = MissingShards.all(now);
     run(driver(2, ViewFixture.peer(2, 0)), 10);
     assertFalse(mayBeNewNetwork);
+  }
+
+  private MigrationDriver driverOfNewNetwork() {
+    missing = MissingShards.all(now);
+    finding = TransferSchedule.Finding.EMPTY;
+    List.of(1, 2, 3, 4).forEach(slot -> probeMisses.put(slot, TransferSchedule.Miss.HAS_NOTHING));
+    return driver(0, ViewFixture.peer(0, 0));
+  }
+
+  @Test
+  void aNewNetworkTakesWritesOnlyWhenTheLastDatabaseIsComplete() {
+    MigrationDriver driver = driverOfNewNetwork();
+    List.of(1, 2, 3).forEach(probeMisses::remove);
+    run(driver, 60);
+    assertEquals(ShardSet.EMPTY, missing.shards());
+    assertEquals(MigrationStatus.Writes.HELD_BACK, driver.status(now).writes());
+
+    probeMisses.clear();
+    run(driver, 2);
+
+    assertTrue(driver.takesWrites());
+  }
+
+  @Test
+  void aNewNetworkThatLacksAMachineTakesNoWritesAndNamesIt() {
+    MigrationDriver driver = driverOfNewNetwork();
+    probeMisses.put(4, TransferSchedule.Miss.FAILED);
+
+    run(driver, 600);
+
+    assertFalse(driver.takesWrites());
+    assertEquals(Set.of(4), driver.status(now).awaited());
+    assertEquals(Phase.UNFILLED, driver.status(now).phase());
+  }
+
+  @Test
+  void aMachineThatFailsOnceTheOthersAreCompleteHoldsNoWritesBack() {
+    MigrationDriver driver = driverOfNewNetwork();
+    run(driver, 10);
+    probeMisses.clear();
+    probeMisses.put(4, TransferSchedule.Miss.FAILED);
+
+    run(driver, 15);
+
+    assertTrue(driver.takesWrites());
+  }
+
+  @Test
+  void anEmptyDatabaseOfANetworkWithDataTakesWritesWhileItIsRefilled() {
+    missing = MissingShards.all(now);
+    mostCopies = 0;
+    MigrationDriver driver = driver(0, ViewFixture.peer(0, 0));
+    assertEquals(MigrationStatus.Writes.UNDECIDED, driver.status(now).writes());
+
+    run(driver, 1);
+
+    assertTrue(driver.takesWrites());
   }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Checks what a database holds after a copy. Replicas are written as one letter each, ours first:
  * {@code o} an old value, {@code O} a later old value, {@code y} a young one, {@code d} one of 23
- * and a half hours, and {@code -} nothing.
+ * and a half hours, {@code x} an old value whose lifetime was cut short, and {@code -} nothing.
  */
 class ShardCopyTest {
   private static final long NOW = 1_800_000_000;
@@ -40,6 +40,13 @@ class ShardCopyTest {
       case 'o' -> Optional.of(valueAged(72 * HOUR));
       case 'O' -> Optional.of(valueAged(48 * HOUR));
       case 'd' -> Optional.of(valueAged(47 * HOUR / 2));
+      case 'x' ->
+          Optional.of(
+              valueAged(72 * HOUR)
+                  .merge(
+                      StoredRecord.bareExpiration(
+                          new Expiration(NOW - 48 * HOUR),
+                          valueAged(71 * HOUR).header().version())));
       case 'y' -> Optional.of(valueAged(HOUR));
       default -> Optional.empty();
     };
@@ -90,6 +97,7 @@ class ShardCopyTest {
     "STAY,   o--oo,  o, of which it may be a part",
     "JOIN,   -o,     o, a joiner takes everything from a single source",
     "JOIN,   -oo---, -, but from five only what three have",
+    "JOIN,   -xxo--, -, a value that has expired is not taken from the one that missed that",
   })
   void theMajorityDecidesOnOldValues(Purpose purpose, String replicas, char expected, String why) {
     assertEquals(record(expected), afterCopy(purpose, replicas), why);

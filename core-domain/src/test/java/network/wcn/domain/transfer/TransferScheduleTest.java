@@ -30,6 +30,9 @@ class TransferScheduleTest {
 
   private long now;
 
+  /** The incomplete databases that have sent what they have. */
+  private final List<Integer> parts = new ArrayList<>();
+
   private static ShardTransfer transfer(int shard, OptionalInt replaced, Integer... others) {
     ShardId only = new ShardId(shard);
     return new ShardTransfer(List.of(new ShardSet.Range(only, only)), replaced, List.of(others));
@@ -75,7 +78,10 @@ class TransferScheduleTest {
       TransferSchedule schedule, Attempt attempt, Map<Integer, Miss> misses, List<Integer> asked) {
     for (int source : attempt.sources()) {
       asked.add(source);
-      if (misses.containsKey(source)) {
+      boolean sendsPart = attempt.isPartial() && misses.get(source) == Miss.LACKS_THEM;
+      if (sendsPart) {
+        parts.add(source);
+      } else if (misses.containsKey(source)) {
         schedule.missed(attempt.id(), source, "away", misses.get(source), now);
         return;
       }
@@ -200,10 +206,12 @@ class TransferScheduleTest {
   }
 
   @Test
-  void whoLostTheirDataTogetherDoNotWaitForEachOther() {
+  void whoLostTheirDataTogetherReadEachOther() {
     TransferSchedule schedule = new TransferSchedule(lost(2), 10);
     run(schedule, 3, Map.of(1, Miss.LACKS_THEM, 2, Miss.LACKS_THEM));
+
     assertTrue(schedule.isComplete());
+    assertEquals(List.of(1, 1, 2, 2), parts.stream().sorted().toList());
   }
 
   @Test
@@ -215,6 +223,56 @@ class TransferScheduleTest {
     run(schedule, 86_400, nobodyHasAnything);
 
     assertFalse(schedule.isComplete(), "the fourth may hold data");
+    assertEquals(Set.of(3), schedule.awaited());
+    assertEquals(
+        List.of(1, 1, 2, 2, 4, 4), parts.stream().sorted().toList(), "the others are read once");
+  }
+
+  @Test
+  void nobodyIsAwaitedWhileOthersAreStillCopied() {
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+    Attempt partial = null;
+    for (; partial == null; now += SECOND) {
+      for (Attempt attempt : schedule.next(now)) {
+        if (attempt.isPartial() && attempt.sources().contains(4)) {
+          partial = attempt;
+        } else {
+          carryOut(schedule, attempt, Map.of(1, Miss.FAILED, 2, Miss.FAILED), new ArrayList<>());
+        }
+      }
+    }
+    assertEquals(Set.of(), schedule.awaited());
+
+    schedule.copied(partial.id());
+
+    assertEquals(Set.of(1, 2), schedule.awaited());
+  }
+
+  @Test
+  void aRefillThatReadsAllReplicasReadsTheJoinersToo() {
+    Keyspace before = Keyspace.of(List.of(0, 1, 2, 3, 4));
+    Keyspace after = Keyspace.of(List.of(0, 1, 2, 3, 5));
+    ShardSet one = ShardSet.ALL.filter(shard -> shard.index() == 0);
+    TransferSchedule schedule =
+        new TransferSchedule(ShardTransfer.ofRefill(before, after, 0, one), 1);
+
+    run(schedule, 60, Map.of(1, Miss.LACKS_THEM, 2, Miss.LACKS_THEM, 5, Miss.FAILED));
+
+    assertEquals(Set.of(5), schedule.awaited());
+  }
+
+  @Test
+  void anIncompleteDatabaseThatSendsNoPartDoesNotCountAsRead() {
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+
+    for (; now < 600 * SECOND; now += SECOND) {
+      for (Attempt attempt : schedule.next(now)) {
+        schedule.missed(
+            attempt.id(), attempt.sources().getFirst(), "refilling", Miss.LACKS_THEM, now);
+      }
+    }
+
+    assertFalse(schedule.isComplete());
   }
 
   @ParameterizedTest
@@ -235,13 +293,13 @@ class TransferScheduleTest {
     assertTrue(schedule.isComplete());
   }
 
-  /** Answers probes for a while; operators without a finding have lost their data, too. */
+  /** Answers probes for a while; operators without a finding are new, too. */
   private void probe(TransferSchedule schedule, int seconds, Map<Integer, Finding> findings) {
     for (int i = 0; i < seconds; i++) {
       for (TransferSchedule.Probe probe : schedule.nextProbes(now)) {
         Finding finding = findings.get(probe.source());
         if (finding == null) {
-          schedule.probeMissed(probe, "refilling", Miss.LACKS_THEM, now);
+          schedule.probeMissed(probe, "refilling", Miss.HAS_NOTHING, now);
         } else {
           schedule.probed(probe, finding);
         }

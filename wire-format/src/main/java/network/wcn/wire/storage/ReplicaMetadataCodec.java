@@ -24,6 +24,7 @@ final class ReplicaMetadataCodec {
   private static final int OF_RECORD = 0;
   private static final int OF_PAGE = 1;
   private static final int OF_DIGEST = 2;
+  private static final int PAUSED = 3;
 
   /** Nothing is known of the record. */
   private static final int ABSENT = 0;
@@ -73,6 +74,11 @@ final class ReplicaMetadataCodec {
         out.option(coveredUntil, PostcardWriter::bytes);
         writeFlag(out, endsAtDeadField);
       }
+      case ReplicaMetadata.Paused(var retained, long forgottenByUnixSeconds) -> {
+        out.variant(PAUSED);
+        out.u64(forgottenByUnixSeconds);
+        write(out, retained, answer);
+      }
     }
   }
 
@@ -109,7 +115,16 @@ final class ReplicaMetadataCodec {
   }
 
   static ReplicaMetadata read(PostcardReader in, Answer answer) {
-    return switch (in.variant(3)) {
+    int kind = in.variant(PAUSED + 1);
+    if (kind != PAUSED) {
+      return read(in, kind, answer);
+    }
+    long forgottenByUnixSeconds = in.u64();
+    return new ReplicaMetadata.Paused(read(in, in.variant(PAUSED), answer), forgottenByUnixSeconds);
+  }
+
+  private static ReplicaMetadata read(PostcardReader in, int kind, Answer answer) {
+    return switch (kind) {
       case OF_RECORD -> readRecord(in, answered(answer));
       case OF_PAGE -> new ReplicaMetadata.OfPage(readFields(in, entries(answer)), readFlag(in));
       default ->

@@ -24,7 +24,8 @@ final class RequestCodec {
   private static final List<Detail> DETAILS = List.of(Detail.FULL, Detail.HEADERS, Detail.DIGEST);
 
   /** The index of a scope is its number on the wire; the first is told by leaving it out. */
-  private static final List<Scope> SCOPES = List.of(Scope.ALL, Scope.LIVE, Scope.COUNT);
+  private static final List<Scope> SCOPES =
+      List.of(Scope.ALL, Scope.LIVE, Scope.COUNT, Scope.RETAINED);
 
   private RequestCodec() {}
 

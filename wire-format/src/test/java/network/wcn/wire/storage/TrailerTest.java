@@ -130,7 +130,15 @@ class TrailerTest {
   @Test
   void aScopeIsOneByteBehindWhatEarlierReleasesRead() {
     Operation get = new Operation.Get(new RecordKey.Single(any.namespace(), Bytes.empty()));
-    Map.of(Scope.ALL, "0300020a", Scope.LIVE, "0400020a01", Scope.COUNT, "0400020a02")
+    Map.of(
+            Scope.ALL,
+            "0300020a",
+            Scope.LIVE,
+            "0400020a01",
+            Scope.COUNT,
+            "0400020a02",
+            Scope.RETAINED,
+            "0400020a03")
         .forEach((scope, body) -> {
           StorageRequest request = with(get, new RequestTrailer.Read(Detail.DIGEST, 10, scope));
 
@@ -153,5 +161,19 @@ class TrailerTest {
           assertTrue(encoded.toHex().endsWith("f757434e01" + body), encoded.toHex());
           assertEquals(response, StorageCodec.decodeResponse(StorageMethod.HSCAN, encoded));
         });
+  }
+
+  @Test
+  void aPauseStandsBeforeTheMetadataThatItBelongsTo() {
+    ReplicaMetadata nothing = new ReplicaMetadata.OfRecord(Optional.empty(), Optional.empty());
+    StorageResponse response =
+        new StorageResponse.Succeeded(
+            new Answer.Found(Optional.empty()),
+            Optional.of(new ReplicaMetadata.Paused(nothing, 10)));
+
+    Bytes encoded = StorageCodec.encodeResponse(response);
+
+    assertTrue(encoded.toHex().endsWith("f757434e0104030a0000"), encoded.toHex());
+    assertEquals(response, StorageCodec.decodeResponse(StorageMethod.GET, encoded));
   }
 }

@@ -11,8 +11,8 @@ public enum Unready {
   DB_UNREACHABLE("start the database; if it runs, wcn node doctor says what is in the way"),
   REFILLING("wait: the other operators send what the database lacks"),
   UNFILLED(
-      "nobody sends what the database lacks: see docs/runbooks.md, Refilling a database,"
-          + " for wcn db import and wcn db release"),
+      "nobody sends what the database lacks: wcn node doctor says whom it waits for; see"
+          + " docs/runbooks.md, Refilling a database"),
   CLOCK_WRONG("set the clock: timedatectl set-ntp true"),
   VIEW_STALE("run wcn node doctor: no provider of the chain answers"),
   NO_QUORUM("run wcn voter doctor: this voter has no majority behind it"),

@@ -53,6 +53,11 @@ final class CompletenessTracker implements FillListener {
 
   @Override
   public void imported() {
+    file.endPause(); // Their sender may have forgotten more than this database.
+    noteProgress();
+  }
+
+  private void noteProgress() {
     refillingUntil = Optional.of(Deadline.after(ticker, MAX_SILENCE));
   }
 
@@ -66,7 +71,7 @@ final class CompletenessTracker implements FillListener {
     MissingShards missing = file.merge(known);
     if (!missing.equals(reported)) {
       reported = missing;
-      imported();
+      noteProgress();
     }
     isInUse = true;
     show();

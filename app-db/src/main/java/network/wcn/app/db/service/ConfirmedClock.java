@@ -1,6 +1,7 @@
 package network.wcn.app.db.service;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.port.time.WallClock;
@@ -15,9 +16,15 @@ import network.wcn.port.time.WallClock;
 public final class ConfirmedClock implements WallClock {
   private final WallClock clock;
   private final AtomicLong newestWriteSeconds = new AtomicLong();
+  private volatile BooleanSupplier isPaused = () -> false;
 
   public ConfirmedClock(WallClock clock) {
     this.clock = clock;
+  }
+
+  /** Lets nothing be deleted while {@code condition} holds. Call it before the first write. */
+  void pauseWhile(BooleanSupplier condition) {
+    isPaused = condition;
   }
 
   /** Notes a write. */
@@ -31,6 +38,7 @@ public final class ConfirmedClock implements WallClock {
 
   @Override
   public long unixMicros() {
-    return 1_000_000 * Retention.confirmedSeconds(clock.unixSeconds(), newestWriteSeconds.get());
+    long seconds = Retention.confirmedSeconds(clock.unixSeconds(), newestWriteSeconds.get());
+    return 1_000_000 * (isPaused.getAsBoolean() ? Retention.FORGET_NOTHING : seconds);
   }
 }

@@ -112,8 +112,8 @@ final class DataImport {
     private Optional<Refusal> flush() {
       Optional<Refusal> refusal = awaitAllBut(MAX_BATCHES_IN_FLIGHT - 1);
       if (refusal.isEmpty()) {
-        inFlight.add(committer.submitAll(batch));
         listener.imported();
+        inFlight.add(committer.submitAll(batch));
       }
       batch.clear();
       batchBytes = 0;

@@ -101,6 +101,7 @@ public final class DatabaseServer {
     requireServable();
     RestorableStore store = openStore(watch);
     lifecycle.onClose("store", store);
+    retention.pauseWhile(() -> store.missing().pause().isPresent());
     lifecycle.onClose("store watch", watch);
     InstanceGuard guard = guard(store, readiness);
     CompletenessTracker fill = new CompletenessTracker(store.missing(), readiness, ticker);
@@ -136,7 +137,8 @@ public final class DatabaseServer {
                 PageLimits.DEFAULT,
                 store.missing()::forRead,
                 () -> false,
-                live::knowsDeletions),
+                live::knowsDeletions,
+                store.missing()::pause),
             readers,
             committer,
             signatures,
@@ -218,6 +220,7 @@ public final class DatabaseServer {
 
   private void exportGauges(RestorableStore store) {
     metrics.gauge("wcn_db_missing_shards", () -> store.missing().count());
+    metrics.gauge("wcn_db_forgetting_paused", () -> store.missing().pause().isPresent() ? 1 : 0);
     SystemGauges.register(metrics);
     DiskGauges ofDisk = new DiskGauges(metrics);
     SystemGauges.registerDisk(ofDisk, settings.storage().directory());

@@ -9,7 +9,7 @@ interface FillListener {
   /** A read or write has come. Must not block, except at most twice in a database's life. */
   default void requested(OptionalLong keyspaceVersion) {}
 
-  /** A batch of another operator's records has come. */
+  /** A batch of another operator's records is about to be stored; it may be empty. */
   default void imported() {}
 
   /** A node that does not report missing shards has delivered a whole transfer. */

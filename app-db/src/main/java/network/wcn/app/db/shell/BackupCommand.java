@@ -152,7 +152,9 @@ final class BackupCommand extends CommandGroup {
         "Through the admin port if a process has it open, else in the directory itself. What was",
         "there is kept beside it until the next backup.",
         "Take the maintenance permit first. The operator's nodes then copy what is newer from the",
-        "other operators. Never restore more than two operators of a network at the same time."
+        "other operators, who decide which values older than 23 hours stay.",
+        "To bring back a whole network, stop all databases, and restore them before you start any.",
+        "They then keep all that any backup holds, so records that were deleted may come back."
       })
   void restore(
       @Mixin DatabaseOptions options,
@@ -183,6 +185,9 @@ final class BackupCommand extends CommandGroup {
     if (discards) {
       consent.add(Restoration.Consent.DISCARD_DATABASE);
     }
+    output.note(
+        "Warning: a majority of intact replicas removes the values older than 23 hours that it lacks."
+            + " Without one, all of the backup is kept, and deleted records may come back");
     String restored = output.during("Restoring", () -> restore(database, dump, consent));
     output.answer("Restored " + restored, new JsonObject().put(PATH, restored));
   }

@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
     name = "release",
     description = {
       "Lets a database answer reads although it may lack records.",
-      "Safe in a new network. Otherwise it can hide acknowledged writes until they are",
-      "repaired: prefer wcn db import, or let the nodes refill it, and release at most one",
-      "database of a network at a time. Works whether a server has the directory open or not."
+      "Safe in a new network. Otherwise it accepts the loss of what the database lacks. Use it when",
+      "the doctor says that the refill waits for operators who will not come back: it has copied",
+      "all others by then. Works whether a server has the directory open or not."
     })
 final class ReleaseCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.transfer.Completeness;
 import network.wcn.domain.transfer.Completeness.State;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.RetentionClock;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
@@ -27,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *  MISSING        when the database was last in use (8 bytes, Unix seconds), then its {@link
- *                 MissingShards}; written once a minute. Empty in a restored database
+ *                 MissingShards}; written once a minute, but not during a {@link ForgettingPause},
+ *                 which so outlasts a restart. Empty in a restored database
  *  MISSING.state  the name of its {@link State}; only NEW and RELEASED add to what MISSING says
  *  MISSING.since  shows that one of the two is lost or an older copy, see {@link LatestLoss}
  *  RELEASE        the operator's request to a running server, see {@link #requestRelease}
@@ -54,6 +57,8 @@ public final class MissingShardsFile {
   /** Read without the lock, because its holder may be writing to the disk. */
   private volatile Completeness completeness;
 
+  private volatile Optional<ForgettingPause> pause = Optional.empty();
+
   /**
    * Reads the files in {@code directory}. That does not count as using the database.
    *
@@ -69,12 +74,15 @@ public final class MissingShardsFile {
       long usedAt = firstReleaseUsedAt.orElse(clock.unixSeconds());
       completeness =
           firstReleaseUsedAt.isPresent()
-              ? Completeness.lacking(MissingShards.NONE).afterDowntime(usedAt, clock.unixMicros())
+              ? Completeness.lacking(MissingShards.NONE)
               : Completeness.created(clock.unixMicros());
       // Before the first record is written: it would make this a directory of the first release.
       trySave(usedAt);
     }
     lastUseBeforeOpening = readLastUse();
+    if (completeness.votes()) {
+      pause = ForgettingPause.atStart(readForgottenBy(), clock.unixSeconds());
+    }
     withdrawRelease(directory); // It was meant for an earlier process.
   }
 
@@ -83,6 +91,29 @@ public final class MissingShardsFile {
       return ByteBuffer.wrap(Files.readAllBytes(directory.resolve(SHARDS_FILE))).getLong();
     } catch (IOException | BufferUnderflowException _) {
       return clock.unixSeconds(); // Then it lacks everything, and is refilled from now on.
+    }
+  }
+
+  /** A command that opens the directory may have let the engine forget since its last use. */
+  private long readForgottenBy() {
+    try {
+      return Math.max(lastUseBeforeOpening, RetentionClock.savedSeconds(directory));
+    } catch (IOException _) {
+      return clock.unixSeconds();
+    }
+  }
+
+  /** Returns the pause in which the engine must forget nothing, if there is one. */
+  public Optional<ForgettingPause> pause() {
+    return pause;
+  }
+
+  /** Lets the engine forget again. */
+  public void endPause() {
+    if (pause.isPresent()) {
+      synchronized (this) {
+        trySave(clock.unixSeconds());
+      }
     }
   }
 
@@ -150,21 +181,11 @@ public final class MissingShardsFile {
                 + " is damaged");
         return lost;
       }
-      return afterDowntime(saved, ByteBuffer.wrap(form.toArray()).getLong());
+      return saved;
     } catch (IOException | RuntimeException e) {
       log.atWarn().addKeyValue("file", file).setCause(e).log("It is not known what is missing");
       return Completeness.lacking(MissingShards.all(now));
     }
-  }
-
-  private Completeness afterDowntime(Completeness saved, long usedAtSeconds) {
-    Completeness current = saved.afterDowntime(usedAtSeconds, clock.unixMicros());
-    if (!current.equals(saved)) {
-      log.atWarn()
-          .addKeyValue("hours", (clock.unixSeconds() - usedAtSeconds) / 3_600)
-          .log("The database was away for too long: it may lack records of every shard");
-    }
-    return current;
   }
 
   private State readState() throws IOException {
@@ -287,8 +308,10 @@ public final class MissingShardsFile {
       release();
       withdrawRelease(directory);
     }
-    if (Math.abs(clock.unixSeconds() - savedAtSeconds) >= SAVE_INTERVAL_SECONDS) {
-      trySave(clock.unixSeconds());
+    long now = clock.unixSeconds();
+    boolean isPaused = pause.filter(running -> !running.isOver(now)).isPresent();
+    if (!isPaused && Math.abs(now - savedAtSeconds) >= SAVE_INTERVAL_SECONDS) {
+      trySave(now);
     }
   }
 
@@ -320,9 +343,13 @@ public final class MissingShardsFile {
     }
   }
 
-  /** The state comes first: without the shards that belong to it, it has no effect. */
+  /**
+   * The state comes first: without the shards that belong to it, it has no effect. A pause ends
+   * here, also on a disk that is too full to note that.
+   */
   @GuardedBy("this")
   private void save(Completeness saved, long usedAtSeconds) throws IOException {
+    pause = Optional.empty();
     if (readState() != saved.state()) {
       FileTree.replace(directory.resolve(STATE_FILE), textOf(saved.state()));
     }

@@ -321,6 +321,7 @@ public final class RestorableStore implements CopyableStore {
   /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
   @Override
   public void purge() {
+    missing.endPause();
     reportingFailure(() -> {
       current.purge();
       return this;
@@ -330,6 +331,7 @@ public final class RestorableStore implements CopyableStore {
   /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
   @Override
   public void reclaim() {
+    missing.endPause();
     reportingFailure(() -> {
       current.reclaim();
       return this;

@@ -76,7 +76,7 @@ public final class LocalDatabase implements CopyTarget {
       throw new CopyException(
           CopyException.Kind.INCOMPLETE_SOURCE,
           name()
-              + " may lack data: it is new, was restored, or was not in use for more than a day."
+              + " may lack data: it is new, is a copy, or was restored."
               + " Start it, and wait until its nodes are ready");
     }
   }

@@ -11,7 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.transfer.Completeness;
+import network.wcn.port.storage.engine.RetentionClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,25 +44,73 @@ class MissingShardsFileTest {
     assertEquals(0, open().count());
   }
 
-  @Test
-  void aDatabaseThatWasAwayForLongerThanDeletionsAreRememberedLacksEverything() {
-    copy(open(), ShardSet.ALL);
-    nowSeconds.addAndGet(DAY_SECONDS - 60);
-    open().touch();
-    nowSeconds.addAndGet(DAY_SECONDS - 60);
-    assertEquals(0, open().count());
-
-    nowSeconds.addAndGet(DAY_SECONDS + 60);
-    assertEquals(ShardId.COUNT, open().count());
+  private OptionalLong forgottenBy(MissingShardsFile file) {
+    return file.pause().stream().mapToLong(ForgettingPause::forgottenByUnixSeconds).findFirst();
   }
 
   @Test
-  void aCommandThatOpensADatabaseMeanwhileDoesNotUseIt() {
+  void aDatabaseThatWasOffForWeeksVotesAndForgetsNothingForHalfADay() {
     copy(open(), ShardSet.ALL);
-    nowSeconds.addAndGet(DAY_SECONDS - 60);
-    MissingShardsFile _ = open();
-    nowSeconds.addAndGet(120);
-    assertEquals(ShardId.COUNT, open().count());
+    long switchedOff = nowSeconds.getAndAdd(21 * DAY_SECONDS);
+
+    MissingShardsFile file = open();
+    nowSeconds.addAndGet(DAY_SECONDS / 2);
+    file.touch();
+    assertEquals(0, file.count());
+    assertEquals(OptionalLong.of(switchedOff), forgottenBy(file));
+
+    nowSeconds.addAndGet(3_600);
+    file.touch();
+    assertEquals(OptionalLong.empty(), forgottenBy(file));
+    assertEquals(OptionalLong.empty(), forgottenBy(open()), "after a restart");
+  }
+
+  @Test
+  void aRestartMakesNoPauseAndEndsNone() {
+    copy(open(), ShardSet.ALL);
+    long switchedOff = nowSeconds.getAndAdd(3_600);
+    assertEquals(OptionalLong.empty(), forgottenBy(open()));
+
+    nowSeconds.addAndGet(DAY_SECONDS);
+    open().touch();
+
+    assertEquals(OptionalLong.of(switchedOff), forgottenBy(open()));
+  }
+
+  @Test
+  void whatACommandHasForgottenMeanwhileCounts() throws IOException {
+    copy(open(), ShardSet.ALL);
+    long compacted = nowSeconds.addAndGet(DAY_SECONDS);
+    RetentionClock.load(directory, () -> compacted * 1_000_000).save();
+
+    nowSeconds.addAndGet(DAY_SECONDS);
+
+    assertEquals(OptionalLong.of(compacted), forgottenBy(open()));
+  }
+
+  @Test
+  void aLossEndsAPauseAndAnIncompleteDatabaseMakesNone() {
+    copy(open(), ShardSet.ALL);
+    nowSeconds.addAndGet(DAY_SECONDS);
+    MissingShardsFile file = open();
+
+    file.markIncomplete();
+    assertEquals(OptionalLong.empty(), forgottenBy(file));
+
+    nowSeconds.addAndGet(DAY_SECONDS);
+    assertEquals(OptionalLong.empty(), forgottenBy(open()));
+  }
+
+  @Test
+  void aPauseEndsIfTheClockIsSetBack() {
+    copy(open(), ShardSet.ALL);
+    nowSeconds.addAndGet(365 * DAY_SECONDS);
+    MissingShardsFile file = open();
+
+    nowSeconds.addAndGet(-365 * DAY_SECONDS);
+    file.touch();
+
+    assertEquals(OptionalLong.empty(), forgottenBy(file));
   }
 
   @Test

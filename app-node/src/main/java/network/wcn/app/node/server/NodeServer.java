@@ -16,6 +16,7 @@ import network.wcn.app.node.service.instance.DatabaseGateKeeper;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.status.AwaitedGauges;
 import network.wcn.app.node.service.status.HttpPages;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.settings.NodeSettings;
@@ -85,6 +86,8 @@ public final class NodeServer {
     metrics.gauge("wcn_node_migration_shards", () -> migration.progress().status().shards());
     metrics.gauge("wcn_node_migration_shards_done", () -> migration.progress().status().copied());
     migration.start();
+    new AwaitedGauges(parts.tracker(), () -> migration.progress().status().awaited(), metrics)
+        .start(parts.timer());
     parts.maintenance().start(parts.timer());
     parts.antiEntropy().start();
   }

@@ -209,7 +209,9 @@ final class ServicesModule {
             disputes,
             clockCheck,
             timeouts(TransferTimeouts.OF_SHARDS, timer, ticker));
-    return lifecycle.closing("migration", new MigrationService(driver, parts));
+    MigrationService service = new MigrationService(driver, parts);
+    database.decideWritesBy(() -> service.progress().status().writes());
+    return lifecycle.closing("migration", service);
   }
 
   /** Returns what ends stalled streams by itself. */

@@ -8,6 +8,7 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.doctor.SupportBundle;
@@ -90,7 +91,9 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand {
       CommonSettings server = settings.common();
       boolean isRunning =
           shared.ports(server.metricsPort(), server.primaryPort(), server.secondaryPort());
-      new NodeDoctor(NodeComponent.of(settings)).examine(checkup, isRunning);
+      NodeDoctor doctor = new NodeDoctor(NodeComponent.of(settings));
+      doctor.examine(checkup, isRunning);
+      doctor.examineRefill(checkup, AwaitedReplicas.RELEASE);
     }
     return checkup;
   }

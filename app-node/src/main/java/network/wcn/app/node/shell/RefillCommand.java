@@ -22,9 +22,9 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Copies everything again that the operator's database has to hold.",
       "Shows which operator sent how much. The operator's nodes need not run.",
-      "Nodes do the same by themselves when the database is empty, was restored from a backup,",
-      "or was away for a day. Use this if it lost data in another way. Until it has ended,",
-      "the other operators answer reads. Nothing is removed."
+      "Nodes do the same by themselves when the database is empty, was copied, or was restored from",
+      "a backup. Use this if it lost data in another way. Until it has ended, the other",
+      "operators answer reads."
     })
 final class RefillCommand implements Callable<Integer> {
   private static final double NANOS_PER_SECOND = 1e9;

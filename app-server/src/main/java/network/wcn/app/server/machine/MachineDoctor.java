@@ -1,6 +1,7 @@
 package network.wcn.app.server.machine;
 
 import java.util.Map;
+import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
@@ -60,7 +61,9 @@ public final class MachineDoctor {
           .ifPresent(checkup::addAll);
       NodeAdapters adapters = NodeComponent.of(settings.node());
       var _ = KnownVoters.load(settings.folder(), adapters.contracts().get());
-      new NodeDoctor(adapters).examine(checkup, true);
+      NodeDoctor doctor = new NodeDoctor(adapters);
+      doctor.examine(checkup, true);
+      doctor.examineRefill(checkup, AwaitedReplicas.RELEASE_ON_MACHINE);
     }
     return checkup;
   }

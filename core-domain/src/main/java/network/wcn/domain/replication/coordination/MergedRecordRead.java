@@ -24,15 +24,20 @@ import network.wcn.domain.replication.quorum.Quorum;
  *
  * <p>Where less than a quorum holds the merged record it is written back first, so that no later
  * read returns an older record. Replicas that answer late are repaired after the answer.
+ *
+ * <p>If the answers do not decide on an old value, the replicas are asked once more, for
+ * {@linkplain Scope#RETAINED all that they retain}.
  */
 final class MergedRecordRead {
   /** Apart from the calls of {@link RecordReadCoordination}. */
-  private static final int ROUND = 100;
+  private static final int FIRST_ROUND = 100;
 
   private final Operation.RecordRead read;
   private final CoordinationContext context;
   private final PendingCalls calls;
-  private final Failures failures;
+  private final PausedReplicas paused;
+  private int round = FIRST_ROUND;
+  private Failures failures;
 
   private final Map<Integer, ReplicaState> states = new LinkedHashMap<>(8);
   private Optional<StoredRecord> merged = Optional.empty();
@@ -46,20 +51,25 @@ final class MergedRecordRead {
     this.read = read;
     this.context = calls.context();
     this.calls = calls;
+    this.paused = new PausedReplicas(context.nowUnixSeconds());
     this.failures = new Failures(context.quorum().replicas().size());
   }
 
   void begin() {
+    ask(Scope.ALL);
+  }
+
+  private void ask(Scope scope) {
     Operation.Get whole = new Operation.Get(read.recordKey());
     calls.askAll(
         context.quorum().replicas(),
         Purpose.QUERY,
-        ROUND,
-        calls.request(whole, Detail.FULL, Scope.ALL));
+        round,
+        calls.request(whole, Detail.FULL, scope));
   }
 
   void onReply(PendingCalls.Pending pending, ReplicaReply reply) {
-    if (pending.round() != ROUND) {
+    if (pending.round() != round) {
       return;
     }
     if (pending.purpose() == Purpose.QUERY) {
@@ -75,7 +85,11 @@ final class MergedRecordRead {
   private void onAnswered(int replica, ReplicaReply reply) {
     Optional<ReplicaState> state =
         reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Found found, var m))
-            ? ReplicaState.of(found.record(), m, context.nowUnixSeconds())
+            ? ReplicaState.of(
+                found.record(),
+                paused.unwrap(replica, m),
+                context.nowUnixSeconds(),
+                paused.forgottenBy(replica))
             : Optional.of(ReplicaState.NOTHING).filter(_ -> context.isStillEmpty(replica, reply));
     if (state.isEmpty()) {
       failures.add(reply);
@@ -91,8 +105,7 @@ final class MergedRecordRead {
   private boolean resolve() {
     Optional<ReplicaState.Resolution> resolution =
         ValueVote.settle(states, context.quorum().primary())
-            .flatMap(settled ->
-                ReplicaState.resolve(settled, context.quorum(), context.nowUnixSeconds()));
+            .flatMap(settled -> paused.resolve(settled, context.quorum()));
     resolution.ifPresent(decided -> {
       merged = decided.record();
       states.forEach(this::bringUpToDate);
@@ -105,7 +118,7 @@ final class MergedRecordRead {
     if (merged.isEmpty() || state.holds(merged, context.nowUnixSeconds())) {
       holders.add(replica);
     } else if (!merged.equals(sent.put(replica, merged))) {
-      calls.repair(replica, ROUND, read.recordKey(), merged.get());
+      calls.repair(replica, round, read.recordKey(), merged.get());
     }
   }
 
@@ -124,10 +137,15 @@ final class MergedRecordRead {
                   : new Answer.Expires(answer.map(LiveRecord::expiration))));
       return;
     }
-    Set<Integer> candidates = calls.awaited(ROUND);
+    Set<Integer> candidates = calls.awaited(round);
     boolean isLastReply = candidates.isEmpty();
     candidates.addAll(resolved ? holders : states.keySet());
-    if (!quorum.isReachedBy(candidates) || (!resolved && isLastReply)) {
+    if (!resolved && isLastReply && areEnough && round == FIRST_ROUND) {
+      round++;
+      states.clear();
+      failures = new Failures(quorum.replicas().size());
+      ask(Scope.RETAINED);
+    } else if (!quorum.isReachedBy(candidates) || (!resolved && isLastReply)) {
       conclude(
           StorageResponse.of(
               areEnough

@@ -27,7 +27,8 @@ record PageDigest(ReplicaMetadata.OfDigest digest, @Nullable MapPage page) {
               && answer instanceof Answer.Page(MapPage shown)
               && PageMetadataCheck.isSound(page, shown, scan, Scope.LIVE, nowUnixSeconds) ->
           Optional.of(new PageDigest(digest(page, shown, nowUnixSeconds), shown));
-      case ReplicaMetadata.OfPage _, ReplicaMetadata.OfRecord _ -> Optional.empty();
+      case ReplicaMetadata.OfPage _, ReplicaMetadata.OfRecord _, ReplicaMetadata.Paused _ ->
+          Optional.empty();
     };
   }
 

@@ -57,8 +57,8 @@ final class PageMetadataCheck {
         if (next == entries.size() || !agree(field, entries.get(next++), nowUnixSeconds)) {
           return false;
         }
-      } else if (!field.header().isRemembered(nowUnixSeconds)
-          || (scope == Scope.ALL
+      } else if ((scope != Scope.RETAINED && !field.header().isRemembered(nowUnixSeconds))
+          || (scope.showsExpiredValues()
               && field.header().kind() == PayloadKind.VALUE
               && field.hiddenPayload().isEmpty())) {
         return false;

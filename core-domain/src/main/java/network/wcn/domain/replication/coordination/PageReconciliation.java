@@ -37,6 +37,7 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
  * <pre>
  * READING   -> REPAIRING    enough pages have come, and every field is decided
  * READING   -> READING      a merge needs an expired value: the same fields again, with such values
+ * READING   -> READING      an old field is undecided: the same fields again, with all that is retained
  * READING   -> NO_METADATA  too few replicas are left, and one answered without metadata
  * READING   -> FAILED       too few replicas are left, or too few to decide on an old field
  * REPAIRING -> READING      all repairs have ended: the next fields, or the same ones again if
@@ -90,7 +91,8 @@ final class PageReconciliation {
   /** One page from each participant, and the repairs that follow. */
   private final class Round {
     private final int number = calls.newRound();
-    private final ReplicaPages pages = new ReplicaPages(context.nowUnixSeconds());
+    private final PausedReplicas paused = new PausedReplicas(context.nowUnixSeconds());
+    private final ReplicaPages pages = new ReplicaPages(context.nowUnixSeconds(), paused);
     private final Failures failures = new Failures(participants.size());
 
     /** Replicas that have sent their page or still may. */
@@ -170,7 +172,8 @@ final class PageReconciliation {
     if (reply
             instanceof
             ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Page(var shown), var metadata))
-        && metadata.orElse(null) instanceof ReplicaMetadata.OfPage page
+        && round.paused.unwrap(replica, metadata).orElse(null)
+            instanceof ReplicaMetadata.OfPage page
         && PageMetadataCheck.isSound(
             page, shown, round.scan, round.scope, context.nowUnixSeconds())) {
       round.pages.add(replica, page, shown);
@@ -207,14 +210,20 @@ final class PageReconciliation {
     Map<Bytes, Map<Integer, ReplicaState>> fields = round.pages.states();
     Map<Bytes, ReplicaState.Resolution> decided = new LinkedHashMap<>();
     fields.forEach((field, states) ->
-        ReplicaState.resolve(states, context.quorum(), context.nowUnixSeconds())
+        round
+            .paused
+            .resolve(states, context.quorum())
             .ifPresent(resolution -> decided.put(field, resolution)));
     boolean isDecided = decided.size() == fields.size();
     if (!isDecided && calls.outstanding(Purpose.QUERY, round.number) > 0) {
       return; // The next page may decide.
     }
     if (!isDecided && !calls.isAnswered()) {
-      fail(Refusal.network("it takes more replicas to tell whether old fields were deleted"));
+      if (round.scope == Scope.RETAINED) {
+        fail(Refusal.network("it takes more replicas to tell whether old fields were deleted"));
+      } else {
+        read(round.scan.cursor(), Scope.RETAINED);
+      }
       return;
     }
     state = State.REPAIRING;

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaPages {
   private final long nowUnixSeconds;
+  private final PausedReplicas paused;
   private final Set<Integer> senders = new HashSet<>();
   private final NavigableMap<Bytes, Map<Integer, Copy>> fields = new TreeMap<>(FieldOrder.INSTANCE);
 
@@ -41,7 +42,8 @@ final class ReplicaPages {
     }
   }
 
-  ReplicaPages(long nowUnixSeconds) {
+  ReplicaPages(long nowUnixSeconds, PausedReplicas paused) {
+    this.paused = paused;
     this.nowUnixSeconds = nowUnixSeconds;
   }
 
@@ -108,7 +110,7 @@ final class ReplicaPages {
     covered()
         .forEach((field, copies) -> {
           Map<Integer, ReplicaState> ofField = new LinkedHashMap<>(8);
-          senders.forEach(replica -> ofField.put(replica, stateOf(copies.get(replica))));
+          senders.forEach(replica -> ofField.put(replica, stateOf(replica, copies.get(replica))));
           states.put(field, ofField);
         });
     return states;
@@ -119,13 +121,14 @@ final class ReplicaPages {
   }
 
   /** A value that was withheld counts like one that its replica has dropped already. */
-  private ReplicaState stateOf(@Nullable Copy copy) {
+  private ReplicaState stateOf(int replica, @Nullable Copy copy) {
     if (copy == null) {
       return ReplicaState.NOTHING;
     }
     RecordHeader header =
         copy.withholdsPayload() ? Retention.withoutPayload(copy.header) : copy.header;
-    return ReplicaState.exact(header, copy.live, copy.expired, nowUnixSeconds)
+    return ReplicaState.exact(
+            header, copy.live, copy.expired, nowUnixSeconds, paused.forgottenBy(replica))
         .orElse(ReplicaState.NOTHING);
   }
 

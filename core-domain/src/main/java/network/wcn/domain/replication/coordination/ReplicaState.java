@@ -32,13 +32,16 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
    * @return nothing if the metadata contradicts the answer: such a replica told nothing
    */
   static Optional<ReplicaState> of(
-      Optional<LiveRecord> answer, Optional<ReplicaMetadata> metadata, long nowUnixSeconds) {
+      Optional<LiveRecord> answer,
+      Optional<ReplicaMetadata> metadata,
+      long nowUnixSeconds,
+      long forgottenBy) {
     if (metadata.isEmpty()) {
       return Optional.of(inexact(answer));
     }
     if (metadata.get() instanceof ReplicaMetadata.OfRecord(var header, var hiddenPayload)) {
       if (header.isPresent()) {
-        return exact(header.get(), answer, hiddenPayload, nowUnixSeconds);
+        return exact(header.get(), answer, hiddenPayload, nowUnixSeconds, forgottenBy);
       }
       return answer.isPresent() ? Optional.empty() : Optional.of(NOTHING);
     }
@@ -54,11 +57,12 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
       RecordHeader header,
       Optional<LiveRecord> answer,
       Optional<Bytes> hiddenPayload,
-      long nowUnixSeconds) {
+      long nowUnixSeconds,
+      long forgottenBy) {
     if (!agree(header, answer, nowUnixSeconds)) {
       return Optional.empty();
     }
-    if (!header.isRemembered(nowUnixSeconds)) {
+    if (!header.isRemembered(nowUnixSeconds, forgottenBy)) {
       return Optional.of(NOTHING);
     }
     if (header.kind() != PayloadKind.VALUE) {
@@ -122,19 +126,21 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
    * move is over.
    *
    * @param heard by replica
+   * @param forgottenBy the time at which the age of values and tombstones is taken: now, unless the
+   *     replicas have {@linkplain PausedReplicas paused}
    * @return nothing if it takes the answers of more replicas to decide
    */
   static Optional<Resolution> resolve(
-      Map<Integer, ReplicaState> heard, Quorum quorum, long nowUnixSeconds) {
+      Map<Integer, ReplicaState> heard, Quorum quorum, long nowUnixSeconds, long forgottenBy) {
     List<Integer> replicas = quorum.primary().replicas();
     List<ReplicaState> states =
         replicas.stream().filter(heard::containsKey).map(heard::get).toList();
     Optional<StoredRecord> ofAll = merge(heard.values());
     Optional<StoredRecord> newest =
-        isOldValue(ofAll, nowUnixSeconds)
+        isOldValue(ofAll, forgottenBy)
             ? merge(states).map(record -> withExpiration(record, ofAll.get()))
             : ofAll;
-    if (!isOldValue(newest, nowUnixSeconds)) {
+    if (!isOldValue(newest, forgottenBy)) {
       if (newest.isPresent() && newest.get().isLive(nowUnixSeconds)) {
         return resolveYoungValue(newest.get(), heard, quorum);
       }
@@ -145,16 +151,16 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
     }
     RecordHeader header = newest.orElseThrow().header();
     List<ReplicaState> lacking =
-        states.stream().filter(state -> state.hasNoPayload(nowUnixSeconds)).toList();
+        states.stream().filter(state -> state.hasNoPayload(forgottenBy)).toList();
     int majority = quorum.primary().required();
     if (lacking.size() >= majority) {
       // A reader whose clock is behind may be copying the value, so it is left alone for a while.
       boolean mayRemove =
           quorum instanceof MajorityQuorum
-              && OldValues.isForgotten(header.payloadVersion(), nowUnixSeconds);
+              && OldValues.isForgotten(header.payloadVersion(), forgottenBy);
       return Optional.of(
           new Resolution(
-              mayRemove ? Optional.of(OldValues.removal(header, nowUnixSeconds)) : merge(lacking)));
+              mayRemove ? Optional.of(OldValues.removal(header, forgottenBy)) : merge(lacking)));
     }
     int mayLack = replicas.size() - (states.size() - lacking.size());
     return mayLack < majority ? Optional.of(new Resolution(newest)) : Optional.empty();
@@ -210,6 +216,10 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
       count += state != null && such.test(state) ? 1 : 0;
     }
     return count;
+  }
+
+  boolean isLive(long nowUnixSeconds) {
+    return record.isPresent() && record.get().isLive(nowUnixSeconds);
   }
 
   private boolean mayHideDeletion() {

@@ -30,6 +30,7 @@ final class PageBuilder implements FieldVisitor {
   private final int count;
   private final PageLimits limits;
   private final long nowUnixSeconds;
+  private final long forgottenByUnixSeconds;
   private final @Nullable Detail detail;
   private final Scope scope;
 
@@ -47,13 +48,19 @@ final class PageBuilder implements FieldVisitor {
    * Begins a page.
    *
    * @param count live entries at most
+   * @param forgottenByUnixSeconds dead fields are shown if they were remembered then
    * @param asked what a node of ours asked for; nothing for a plain request
    */
   PageBuilder(
-      int count, PageLimits limits, long nowUnixSeconds, Optional<RequestTrailer.Read> asked) {
+      int count,
+      PageLimits limits,
+      long nowUnixSeconds,
+      long forgottenByUnixSeconds,
+      Optional<RequestTrailer.Read> asked) {
     this.count = count;
     this.limits = limits;
     this.nowUnixSeconds = nowUnixSeconds;
+    this.forgottenByUnixSeconds = forgottenByUnixSeconds;
     this.detail = asked.map(RequestTrailer.Read::detail).orElse(null);
     this.scope = asked.map(RequestTrailer.Read::scope).orElse(Scope.ALL);
   }
@@ -62,10 +69,11 @@ final class PageBuilder implements FieldVisitor {
   public boolean visit(
       Bytes field, RecordHeader header, int payloadSizeBytes, Supplier<Bytes> payload) {
     boolean alive = header.isLive(nowUnixSeconds);
-    if (!alive && (detail == null || !header.isRemembered(nowUnixSeconds))) {
+    if (!alive
+        && (detail == null || !header.isRemembered(nowUnixSeconds, forgottenByUnixSeconds))) {
       return true;
     }
-    long size = (long) field.size() + (alive || scope == Scope.ALL ? payloadSizeBytes : 0);
+    long size = (long) field.size() + (alive || scope.showsExpiredValues() ? payloadSizeBytes : 0);
     boolean full = live + dead > 0 && bytes + size > limits.maxBytes();
     if (full || (alive && live == count) || (!alive && dead == limits.maxEntries())) {
       cut = true;
@@ -93,17 +101,18 @@ final class PageBuilder implements FieldVisitor {
     if (detail == Detail.DIGEST) {
       digest.add(field, header, alive ? payload.get() : Bytes.empty(), nowUnixSeconds);
     } else if (detail != null) {
-      boolean hidden = values && !alive && scope == Scope.ALL && header.kind() == PayloadKind.VALUE;
+      boolean hidden =
+          values && !alive && scope.showsExpiredValues() && header.kind() == PayloadKind.VALUE;
       headers.add(
           new ReplicaMetadata.FieldHeader(
               field, header, hidden ? Optional.of(payload.get()) : Optional.empty()));
     }
   }
 
-  StorageResponse build() {
+  StorageResponse.Succeeded build() {
     Answer answer = new Answer.Page(new MapPage(entries, cut));
     if (detail == null) {
-      return StorageResponse.of(answer);
+      return new StorageResponse.Succeeded(answer, Optional.empty());
     }
     Optional<Bytes> until = cut ? Optional.ofNullable(last) : Optional.empty();
     ReplicaMetadata metadata =

@@ -15,6 +15,7 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -35,25 +36,27 @@ import network.wcn.domain.replication.StorageResponse;
  * @param knowsDeletions whether at that second the database has the tombstones of all deletions
  *     that it acknowledged. If not, it answers as the reference does, whose "nothing" may hide one;
  *     only of a live record with a newer expiration it still tells both versions
+ * @param pause present while the database forgets nothing
  */
 public record StorageReads(
     RecordReader records,
     PageLimits limits,
     Supplier<MissingShards> missing,
     BooleanSupplier isOverdue,
-    LongPredicate knowsDeletions) {
-  /** Makes the reads of a database that was not imported in the last day. */
+    LongPredicate knowsDeletions,
+    Supplier<Optional<ForgettingPause>> pause) {
+  /** Makes the reads of a database that was neither imported nor off in the last day. */
   public StorageReads(
       RecordReader records,
       PageLimits limits,
       Supplier<MissingShards> missing,
       BooleanSupplier isOverdue) {
-    this(records, limits, missing, isOverdue, _ -> true);
+    this(records, limits, missing, isOverdue, _ -> true, Optional::empty);
   }
 
   /** Returns the same for one call, with another reader of the same database. */
   public StorageReads from(RecordReader other, BooleanSupplier isCallOverdue) {
-    return new StorageReads(other, limits, missing, isCallOverdue, knowsDeletions);
+    return new StorageReads(other, limits, missing, isCallOverdue, knowsDeletions, pause);
   }
 
   /**
@@ -71,6 +74,20 @@ public record StorageReads(
     long now = asked.map(RequestTrailer.Read::nowUnixSeconds).orElse(clockUnixSeconds);
     Optional<RequestTrailer.Read> granted =
         knowsDeletions.test(now) || hasTwoVersions(read, now) ? asked : Optional.empty();
+    boolean wantsRetained = granted.isPresent() && granted.get().scope() == Scope.RETAINED;
+    Optional<ForgettingPause> paused = wantsRetained ? pause.get() : Optional.empty();
+    long forgottenBy = paused.isPresent() ? paused.get().forgottenByUnixSeconds() : now;
+    StorageResponse.Succeeded response = answer(read, granted, now, forgottenBy);
+    // If the pause has ended meanwhile, records may be gone that the answer should show.
+    return paused.isPresent() && paused.equals(pause.get())
+        ? new StorageResponse.Succeeded(
+            response.answer(),
+            response.metadata().map(retained -> new ReplicaMetadata.Paused(retained, forgottenBy)))
+        : response;
+  }
+
+  private StorageResponse.Succeeded answer(
+      Operation.Read read, Optional<RequestTrailer.Read> granted, long now, long forgottenBy) {
     Optional<Detail> detail = granted.map(RequestTrailer.Read::detail);
     Scope scope = granted.map(RequestTrailer.Read::scope).orElse(Scope.ALL);
     return switch (read) {
@@ -78,7 +95,7 @@ public record StorageReads(
       case Operation.GetExp getExp -> expiration(getExp, detail, now);
       case Operation.HCard hcard -> count(hcard, detail.isPresent(), scope, now);
       case Operation.HScan hscan when scope == Scope.COUNT -> countOn(hscan, now);
-      case Operation.HScan hscan -> page(hscan, granted, now);
+      case Operation.HScan hscan -> page(hscan, granted, now, forgottenBy);
     };
   }
 
@@ -98,7 +115,7 @@ public record StorageReads(
         && !read.namespace().equals(Namespace.OF_NODES);
   }
 
-  private StorageResponse record(
+  private StorageResponse.Succeeded record(
       Operation.RecordRead read, Optional<Detail> detail, Scope scope, long nowUnixSeconds) {
     Optional<StoredRecord> stored = records.read(read.recordKey());
     if (detail.isPresent() && detail.get() != Detail.FULL) {
@@ -113,19 +130,19 @@ public record StorageReads(
     }
     Answer answer = new Answer.Found(stored.flatMap(r -> LiveRecord.of(r, nowUnixSeconds)));
     if (detail.isEmpty()) {
-      return StorageResponse.of(answer);
+      return new StorageResponse.Succeeded(answer, Optional.empty());
     }
     ReplicaMetadata metadata =
         new ReplicaMetadata.OfRecord(
             stored.map(StoredRecord::header),
             stored
-                .filter(_ -> scope == Scope.ALL)
+                .filter(_ -> scope.showsExpiredValues())
                 .filter(r -> r.header().kind() == PayloadKind.VALUE && !r.isLive(nowUnixSeconds))
                 .map(StoredRecord::payload));
     return new StorageResponse.Succeeded(answer, Optional.of(metadata));
   }
 
-  private StorageResponse expiration(
+  private StorageResponse.Succeeded expiration(
       Operation.RecordRead read, Optional<Detail> detail, long nowUnixSeconds) {
     Optional<RecordHeader> header = records.readHeader(read.recordKey());
     Answer answer =
@@ -135,7 +152,7 @@ public record StorageReads(
         answer, detail.map(_ -> new ReplicaMetadata.OfRecord(header, Optional.empty())));
   }
 
-  private StorageResponse count(
+  private StorageResponse.Succeeded count(
       Operation.HCard hcard, boolean wantsDigest, Scope scope, long nowUnixSeconds) {
     long maxFields = scope == Scope.COUNT ? limits.maxCounted() : Long.MAX_VALUE;
     FieldCounter counter = new FieldCounter(maxFields, nowUnixSeconds, wantsDigest);
@@ -147,7 +164,7 @@ public record StorageReads(
   }
 
   /** Counts a later segment of a map, which is asked for as a scan. */
-  private StorageResponse countOn(Operation.HScan hscan, long nowUnixSeconds) {
+  private StorageResponse.Succeeded countOn(Operation.HScan hscan, long nowUnixSeconds) {
     FieldCounter counter = new FieldCounter(limits.maxCounted(), nowUnixSeconds, true);
     visit(hscan.mapKey(), hscan.cursor(), counter);
     ReplicaMetadata.OfDigest digest = counter.digest();
@@ -156,9 +173,13 @@ public record StorageReads(
         Optional.of(digest));
   }
 
-  private StorageResponse page(
-      Operation.HScan hscan, Optional<RequestTrailer.Read> asked, long nowUnixSeconds) {
-    PageBuilder page = new PageBuilder(limits.entriesOf(hscan), limits, nowUnixSeconds, asked);
+  private StorageResponse.Succeeded page(
+      Operation.HScan hscan,
+      Optional<RequestTrailer.Read> asked,
+      long nowUnixSeconds,
+      long forgottenBy) {
+    PageBuilder page =
+        new PageBuilder(limits.entriesOf(hscan), limits, nowUnixSeconds, forgottenBy, asked);
     visit(hscan.mapKey(), hscan.cursor(), page);
     return page.build();
   }

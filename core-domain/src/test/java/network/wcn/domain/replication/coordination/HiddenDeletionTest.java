@@ -92,7 +92,8 @@ class HiddenDeletionTest {
             PageLimits.DEFAULT,
             () -> MissingShards.NONE,
             () -> false,
-            _ -> false);
+            _ -> false,
+            Optional::empty);
     List<Operation.Read> reads =
         List.of(
             new Operation.Get(single()),

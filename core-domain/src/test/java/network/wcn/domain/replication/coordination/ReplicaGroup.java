@@ -23,6 +23,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
@@ -169,6 +170,15 @@ public final class ReplicaGroup {
 
   private final Set<Integer> imported = new HashSet<>();
 
+  /** Lets replicas have been off since {@code unixSeconds}. */
+  void offSince(long unixSeconds, int... indexes) {
+    for (int index : indexes) {
+      pauses.put(index, ForgettingPause.atStart(unixSeconds, NOW).orElseThrow());
+    }
+  }
+
+  private final Map<Integer, ForgettingPause> pauses = new HashMap<>();
+
   void begin(Operation operation, Quorum quorum) {
     begin(operation, quorum, UNLIMITED);
   }
@@ -262,7 +272,8 @@ public final class ReplicaGroup {
                       limits,
                       () -> MissingShards.NONE,
                       () -> false,
-                      _ -> !imported.contains(ask.replica()))
+                      _ -> !imported.contains(ask.replica()),
+                      () -> Optional.ofNullable(pauses.get(ask.replica())))
                   .answer(read, trailerOf(ask), NOW);
           case Operation.Write _ when full.contains(ask.replica()) ->
               StorageResponse.of(Refusal.internal("the database's disk is full"));

@@ -7,13 +7,17 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.transfer.MigrationStatus.Writes;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
@@ -33,6 +37,9 @@ import network.wcn.wire.storage.StorageCodec;
 public final class DatabaseGate {
   private static final Bytes OTHER_RUN =
       StorageCodec.encodeResponse(StorageResponse.of(DatabaseInstance.OTHER_RUN));
+
+  private static final Bytes NEW_NETWORK =
+      StorageCodec.encodeResponse(StorageResponse.of(Refusal.newNetwork()));
 
   /** A read of a record that nobody writes, which every kind of database answers. */
   private static final Operation PROBE = new Operation.GetExp(Namespace.OF_NODES, Bytes.empty());
@@ -70,7 +77,12 @@ public final class DatabaseGate {
 
   /** Returns a link that counts as connected only while the gate is open. */
   public RpcLink guard(RpcLink database) {
-    return new GuardedLink(database);
+    return guard(database, () -> Writes.TAKEN);
+  }
+
+  /** Returns the same link, which lets writes through only while they are taken. */
+  public RpcLink guard(RpcLink database, Supplier<Writes> writes) {
+    return new GuardedLink(database, writes);
   }
 
   private static LinkException closed() {
@@ -80,9 +92,11 @@ public final class DatabaseGate {
 
   private final class GuardedLink implements RpcLink {
     private final RpcLink link;
+    private final Supplier<Writes> writes;
 
-    GuardedLink(RpcLink link) {
+    GuardedLink(RpcLink link, Supplier<Writes> writes) {
       this.link = link;
+      this.writes = writes;
     }
 
     @Override
@@ -90,6 +104,15 @@ public final class DatabaseGate {
       OptionalLong accepted = run.get();
       if (accepted.isEmpty()) {
         outcome.failed(closed());
+        return;
+      }
+      Writes now = writes.get();
+      if (now != Writes.TAKEN && StorageMethod.WRITES.contains(method)) {
+        if (now == Writes.HELD_BACK) {
+          outcome.answered(NEW_NETWORK);
+        } else {
+          outcome.failed(closed()); // So that the caller tries the operator's other node.
+        }
         return;
       }
       link.call(

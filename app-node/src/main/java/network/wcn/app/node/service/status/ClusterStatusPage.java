@@ -116,7 +116,7 @@ public final class ClusterStatusPage {
                 one.put("shards", shards.getOrDefault(slot, 0)).putArray("nodes");
                 return one;
               });
-      ObjectNode shown = ServerMetrics.of(server);
+      ObjectNode shown = ServerMetrics.of(server, view);
       if (server.node().isPresent()) {
         operator.withArray("nodes").add(shown);
       } else {

@@ -1,6 +1,9 @@
 package network.wcn.app.node.service.status;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,8 +15,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
+import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.Checkup.Verdict;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.key.OwnClusterKey;
@@ -48,6 +54,22 @@ public final class NodeDoctor {
   public NodeDoctor(NodeAdapters adapters) {
     this.adapters = adapters;
     this.self = adapters.settings().common().secretKey().peerId();
+  }
+
+  /** Adds a finding if the running node cannot refill its database without certain operators. */
+  public void examineRefill(Checkup checkup, String releaseCommand) {
+    HttpPage.ofLocalPort(adapters.settings().common().metricsPort(), "/status", HttpPage.TIMEOUT)
+        .map(NodeDoctor::json)
+        .flatMap(page -> AwaitedReplicas.of(page).advice(releaseCommand))
+        .ifPresent(advice -> checkup.require("refill", false, advice, ""));
+  }
+
+  private static JsonNode json(HttpReply page) {
+    try {
+      return new ObjectMapper().readTree(page.body().toUtf8());
+    } catch (JsonProcessingException _) {
+      return MissingNode.getInstance(); // It is still starting.
+    }
   }
 
   /** Adds its findings. Others are asked to call this node only if it {@code isRunning}. */

@@ -98,8 +98,10 @@ public final class NodeHealth {
             ticker.nanos());
     readiness.set(Unready.DB_UNREACHABLE, !isDatabaseReachable);
     MigrationStatus status = copying.get();
-    boolean isUnfilled = status.phase() == MigrationStatus.Phase.UNFILLED;
-    readiness.set(Unready.REFILLING, status.missing() > 0 && !isUnfilled);
+    boolean isUnfilled =
+        status.phase() == MigrationStatus.Phase.UNFILLED || !status.awaited().isEmpty();
+    boolean isRefilling = status.missing() > 0 || (isListed && !status.takesWrites());
+    readiness.set(Unready.REFILLING, isRefilling && !isUnfilled);
     readiness.set(Unready.UNFILLED, isUnfilled);
     readiness.note("contract", isListed ? Optional.empty() : Optional.of("not_listed"));
     readiness.set(Unready.VIEW_STALE, isViewStale);

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.metrics.PrometheusText;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.wire.json.ApiResult;
 
 /**
@@ -23,15 +26,15 @@ final class ServerMetrics {
   }
 
   /** Returns the metrics as JSON; only {@code "answers": false} if the server does not answer. */
-  static ObjectNode of(ClusterMetricsPage.Server server) {
+  static ObjectNode of(ClusterMetricsPage.Server server, ClusterView view) {
     return switch (server.metrics()) {
       case ApiResult.Ok<String>(String text) ->
-          new ServerMetrics(new PrometheusText(text)).read(server.node().isEmpty());
+          new ServerMetrics(new PrometheusText(text)).read(server.node().isEmpty(), view);
       case ApiResult.Err<String> _ -> JsonNodeFactory.instance.objectNode().put("answers", false);
     };
   }
 
-  private ObjectNode read(boolean isDatabase) {
+  private ObjectNode read(boolean isDatabase, ClusterView view) {
     json.put("answers", true);
     metrics
         .values(isDatabase ? "wcn_db_version" : "wcn_node_version")
@@ -45,6 +48,10 @@ final class ServerMetrics {
           reasons.add(reason.text());
           advice.add(reason.advice());
         });
+    if (metrics.values(AwaitedGauges.NAME).sum() > 0) {
+      putAwaited(view);
+      AwaitedReplicas.of(json).advice(AwaitedReplicas.RELEASE).ifPresent(advice::add);
+    }
     String api = isDatabase ? "Database" : "Coordinator";
     json.put("calls", (long) metrics.values("futures_finished_count", "api", api).sum());
     // Without a call in the last minute there is no duration.
@@ -65,6 +72,15 @@ final class ServerMetrics {
     put("stored_bytes", metrics.values("wcn_db_directory_bytes").max(), 1);
     put("free_bytes", metrics.values("wcn_disk_available_space").max(), 1);
     return json;
+  }
+
+  private void putAwaited(ClusterView view) {
+    ArrayNode awaited = json.putArray(AwaitedReplicas.MEMBER);
+    IntStream.range(0, view.contract().operatorSlots().size())
+        .mapToObj(slot -> StatusPage.operator(view, slot))
+        .filter(one ->
+            metrics.values(AwaitedGauges.NAME, "operator", one.path("id").asText()).sum() > 0)
+        .forEach(awaited::add);
   }
 
   /** Returns the duration of the slowest kind of call, in seconds. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.app.node.service.transfer.MigrationProgress;
@@ -78,6 +79,8 @@ public final class StatusPage {
         || own.status().phase() == MigrationStatus.Phase.UNFILLED) {
       page.set("refill", own(view, own));
     }
+    ArrayNode awaited = page.putArray(AwaitedReplicas.MEMBER);
+    own.status().awaited().forEach(slot -> awaited.add(operator(view, slot)));
     page.putNull("migration");
     view.migration().ifPresent(migration -> page.set("migration", migration(view, migration)));
     page.putNull("maintenance");

@@ -36,6 +36,17 @@ final class DatabaseWriter implements AutoCloseable {
   }
 
   void take(DataItem.Frame frame) {
+    send(open(), frame);
+    count++;
+  }
+
+  /** Makes a transfer without records, which tells the database that shards were copied. */
+  void sendNothing() {
+    var _ = open();
+    end();
+  }
+
+  private FrameStream open() {
     if (out.isEmpty()) {
       try {
         Deadline deadline = Deadline.after(ticker, OPEN_TIMEOUT);
@@ -44,8 +55,7 @@ final class DatabaseWriter implements AutoCloseable {
         throw broken(e);
       }
     }
-    send(out.get(), frame);
-    count++;
+    return out.get();
   }
 
   /** Ends the transfer and returns once all of its records are stored. */

@@ -3,6 +3,7 @@ package network.wcn.app.node.service.transfer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.transfer.MigrationStatus;
 
@@ -30,6 +31,8 @@ public record MigrationProgress(
               0,
               0,
               new TreeMap<>(),
+              new TreeSet<>(),
+              MigrationStatus.Writes.UNDECIDED,
               Optional.empty(),
               Optional.empty()),
           0,

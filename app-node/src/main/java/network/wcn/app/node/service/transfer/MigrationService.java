@@ -70,6 +70,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   private Optional<ClusterView> newest = Optional.empty();
   private long copyingSinceNanos;
   private long progressLoggedNanos;
+
   private volatile MigrationProgress progress = MigrationProgress.NONE;
 
   /**
@@ -185,8 +186,9 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         driver.onClockChecked(parts.clockCheck.isWrong());
         driver.next(now).forEach(this::carryOut);
         MigrationStatus status = driver.status(now);
+
         publish(status);
-        if (status.phase() == MigrationStatus.Phase.IDLE) {
+        if (status.phase() == MigrationStatus.Phase.IDLE && status.takesWrites()) {
           closeCopier();
         }
         threads.runReports(POLL_INTERVAL);
@@ -222,11 +224,13 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             shards.forget(old);
             return () -> driver.forgotten(now());
           });
-      case MigrationEffect.Complete(long migration) ->
-          step(() -> {
-            complete(migration);
-            return () -> driver.completed(now());
-          });
+      case MigrationEffect.Complete(long migration) -> {
+        boolean hasCopied = driver.status(now()).shards() > 0;
+        step(() -> {
+          complete(migration, hasCopied);
+          return () -> driver.completed(now());
+        });
+      }
       case MigrationEffect.Copy copy -> copy(copy);
       case MigrationEffect.Probe probe -> probe(probe);
     }
@@ -319,7 +323,13 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     };
   }
 
-  private void complete(long migration) {
+  private void complete(long migration, boolean hasCopied) {
+    if (hasCopied) {
+      // Empty shards bring no record, but their deletions are as forgotten as at their source.
+      try (DatabaseWriter writer = new DatabaseWriter(parts.database, parts.streams, ticker)) {
+        writer.sendNothing();
+      }
+    }
     try {
       parts.contract.submit(new ContractCall.CompleteMigration(migration));
       log.atInfo().addKeyValue("migration", migration).log("The operator has all of its data");
@@ -339,6 +349,11 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
                   + " key. This one takes over if that one is silent for 30 s");
     }
     otherDriver = status.otherDriver();
+    if (!status.awaited().isEmpty() && !status.awaited().equals(progress.status().awaited())) {
+      log.atWarn()
+          .addKeyValue("slots", status.awaited())
+          .log("The refill waits for operators that may hold the only copy of some records");
+    }
     progress =
         copier
             .map(open ->

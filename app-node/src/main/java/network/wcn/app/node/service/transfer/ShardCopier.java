@@ -17,6 +17,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardCopy.Pass;
+import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -44,6 +45,7 @@ final class ShardCopier implements AutoCloseable {
   private final LongAdder bytes = new LongAdder();
   private final Ticker ticker;
   private final AtomicBoolean hasWarnedOfSweep = new AtomicBoolean();
+  private final AtomicBoolean hasWarnedOfParts = new AtomicBoolean();
 
   /** Why the operator of slot {@code source} did not send its part of a copy. */
   record Failure(int source, Miss miss) {}
@@ -74,11 +76,23 @@ final class ShardCopier implements AutoCloseable {
     sources.onView(view, Optional.empty());
   }
 
-  /** Like {@link ShardReader#holdsAny}, from any node of an operator that can be reached. */
+  /**
+   * Like {@link ShardReader#holdsAny}, from any node of an operator that can be reached. Of an
+   * incomplete database the miss tells whether it holds anything.
+   */
   boolean holdsAny(int operator, ShardSet shards, long keyspaceVersion) throws MissedException {
-    return new ShardReader(
-            anyNodeOf(operator), keyspaceVersion, ShardReader.Scope.ALL, watch, ticker)
-        .holdsAny(shards);
+    RpcLink node = anyNodeOf(operator);
+    try {
+      return new ShardReader(node, keyspaceVersion, ShardReader.Scope.ALL, watch, ticker)
+          .holdsAny(shards);
+    } catch (MissedException e) {
+      boolean hasNothing =
+          e.miss().kind() == LACKS_THEM
+              && !new ShardReader(
+                      node, keyspaceVersion, ShardReader.Scope.INCOMPLETE, watch, ticker)
+                  .holdsAny(shards);
+      throw hasNothing ? new MissedException(e.miss().why(), TransferSchedule.Miss.HAS_NOTHING) : e;
+    }
   }
 
   private RpcLink anyNodeOf(int operator) throws MissedException {
@@ -96,6 +110,11 @@ final class ShardCopier implements AutoCloseable {
    * @throws TransferException if our own database fails
    */
   Optional<Failure> copy(ShardSet shards, ShardCopy copy, long keyspaceVersion) {
+    if (copy.isPartial() && hasWarnedOfParts.compareAndSet(false, true)) {
+      log.warn(
+          "No majority of complete replicas answers, so the database takes what each one holds."
+              + " Writes that no disk holds are lost, and deleted records may come back");
+    }
     for (Pass pass : copy.passes()) {
       try {
         RpcLink link = pass instanceof Pass.Copy(int slot) ? anyNodeOf(slot) : database;
@@ -131,7 +150,7 @@ final class ShardCopier implements AutoCloseable {
   }
 
   private static ShardReader.Scope scopeOf(ShardCopy copy, Pass pass) {
-    if (pass instanceof Pass.Sweep) {
+    if (copy.allowsIncomplete(pass)) {
       return ShardReader.Scope.INCOMPLETE;
     }
     return copy.isWitness(pass) ? ShardReader.Scope.VERIFIED : ShardReader.Scope.ALL;

@@ -18,8 +18,10 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.transfer.MigrationStatus.Writes;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
@@ -85,5 +87,27 @@ class DatabaseGateTest {
 
     assertTrue(answer.isCompletedExceptionally());
     assertFalse(link.isOpen());
+  }
+
+  private CompletableFuture<Bytes> write(Writes writes) {
+    CompletableFuture<Bytes> answer = new CompletableFuture<>();
+    gate.guard(database, () -> writes)
+        .call(
+            StorageMethod.HDEL, Bytes.empty(), TestNetwork.soon(), CallOutcome.completing(answer));
+    return answer;
+  }
+
+  @Test
+  void aWriteReachesTheDatabaseOnlyOnceWritesAreTaken() {
+    gate.admit(OptionalLong.of(7));
+
+    assertTrue(write(Writes.UNDECIDED).isCompletedExceptionally());
+    assertEquals(
+        StorageResponse.of(Refusal.newNetwork()),
+        StorageCodec.decodeResponse(StorageMethod.HDEL, write(Writes.HELD_BACK).join()));
+    assertEquals(List.of(), database.calls());
+
+    assertFalse(write(Writes.TAKEN).isDone());
+    assertEquals(1, database.calls().size());
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
@@ -105,7 +106,16 @@ class NodeHealthTest {
 
   private static MigrationStatus status(Phase phase, int missing) {
     return new MigrationStatus(
-        phase, missing, missing, 0, 0, new TreeMap<>(), Optional.empty(), Optional.empty());
+        phase,
+        missing,
+        missing,
+        0,
+        0,
+        new TreeMap<>(),
+        new TreeSet<>(),
+        MigrationStatus.Writes.TAKEN,
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Test

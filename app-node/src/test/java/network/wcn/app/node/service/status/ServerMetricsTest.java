@@ -1,23 +1,30 @@
 package network.wcn.app.node.service.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.json.ApiError;
 import network.wcn.wire.json.ApiResult;
 import org.junit.jupiter.api.Test;
 
 class ServerMetricsTest {
+  private static final ClusterView VIEW = new TestNetwork().view();
+
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
 
   private static JsonNode json(ApiResult<String> said) {
-    return ServerMetrics.of(new ClusterMetricsPage.Server(0, OptionalInt.of(0), said));
+    return ServerMetrics.of(new ClusterMetricsPage.Server(0, OptionalInt.of(0), said), VIEW);
   }
 
   @Test
@@ -43,5 +50,18 @@ class ServerMetricsTest {
   void ofAServerThatDoesNotAnswerThereIsNothingElseToSay() {
     assertEquals(
         "{\"answers\":false}", json(new ApiResult.Err<>(ApiError.internal("away"))).toString());
+  }
+
+  @Test
+  void aNodeWhoseRefillWaitsNamesTheOperatorsAndTheCommandUntilTheyHaveCome() {
+    Set<Integer> awaited = new TreeSet<>(Set.of(2, 3));
+    new AwaitedGauges(() -> VIEW, () -> awaited, metrics).addNewOperators();
+
+    String advice = json(new ApiResult.Ok<>(metrics.text())).at("/advice/0").asText();
+    assertTrue(advice.contains("waits for operator 2 and operator 3,"), advice);
+    assertTrue(advice.endsWith("wcn db release"), advice);
+
+    awaited.clear();
+    assertTrue(json(new ApiResult.Ok<>(metrics.text())).get("advice").isEmpty());
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.transfer.MigrationProgress;
@@ -88,6 +89,8 @@ class StatusPageTest {
                     new TransferSchedule.Sent(50, Optional.empty()),
                     1,
                     new TransferSchedule.Sent(0, Optional.of("it is away")))),
+            new TreeSet<>(),
+            MigrationStatus.Writes.TAKEN,
             Optional.empty(),
             Optional.empty());
 

@@ -7,47 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import network.wcn.app.base.http.Readiness;
-import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.service.ConfirmedClock;
-import network.wcn.app.db.service.DatabaseServer;
-import network.wcn.app.db.settings.DatabaseSettings;
-import network.wcn.app.node.rpc.FakeRpcNetwork;
-import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.service.TestAdapters;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.ClusterLinks;
-import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.api.RpcMethod;
-import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.membership.AuthorizedClient;
-import network.wcn.domain.membership.Genesis;
-import network.wcn.domain.membership.Ipv4Address;
-import network.wcn.domain.membership.NetworkSettings;
-import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.NodeOperator;
-import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
@@ -55,185 +31,22 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
-import network.wcn.tck.cluster.FakeCluster;
-import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OnChainData;
-import network.wcn.wire.onchain.OperatorDataCodec;
-import network.wcn.wire.onchain.SettingsCodec;
 import network.wcn.wire.storage.DataItem;
-import network.wcn.wire.storage.StorageCodec;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that a new network gets ready, and that a database that lost its records gets them back.
  * All nodes and databases are real and run in this process.
  */
-@Timeout(120)
-class RefilledNetworkIT {
-  private static final int OPERATORS = 5;
-  private static final int CLIENT = 90;
-  private static final String KEY = random(99).toHex();
-  private static final ClusterKey CLUSTER_KEY = new ClusterKey(Bytes.fromHex(KEY));
-  private static final Bytes NAME = Bytes.utf8("name");
-  private static final Operation GET = new Operation.Get(new RecordKey.Single(NAMESPACE, NAME));
-
-  @TempDir private Path directory;
-  private final Ticker ticker = Ticker.system();
-  private final WallClock clock = WallClock.system();
-  private final FakeRpcNetwork rpc = new FakeRpcNetwork();
-  private final FakeCluster cluster =
-      new FakeCluster(
-          new Genesis(
-              TestNetwork.OWNER,
-              SettingsCodec.encode(NetworkSettings.DEFAULTS),
-              IntStream.range(0, OPERATORS).mapToObj(RefilledNetworkIT::entry).toList()),
-          clock);
-  private final List<Lifecycle> databases = new ArrayList<>();
-  private final List<Lifecycle> nodes = new ArrayList<>();
-  private final List<Readiness> readiness = new ArrayList<>();
-
-  private static Bytes random(int seed) {
-    byte[] key = new byte[SecretKey.SIZE_BYTES];
-    new SplittableRandom(seed).nextBytes(key);
-    return Bytes.wrap(key);
-  }
-
-  private static SecretKey key(int number) {
-    return new SecretKey(random(number));
-  }
-
-  private static SecretKey databaseKey(int slot) {
-    return key(50 + slot);
-  }
-
-  private static int nodePort(int slot) {
-    return 3000 + 10 * slot;
-  }
-
-  private static int databasePort(int slot) {
-    return 4000 + 10 * slot;
-  }
-
-  private static NodeEndpoint node(SecretKey key, int port) {
-    Ipv4Address address = Ipv4Address.parse("10.0.0.1");
-    return new NodeEndpoint(key.peerId(), address, Optional.empty(), port, port + 1);
-  }
-
-  private static OperatorEntry entry(int slot) {
-    NodeEndpoint running = node(key(slot + 1), nodePort(slot));
-    NodeEndpoint stopped = node(key(slot + 20), nodePort(slot) + 5);
-    NodeOperator operator =
-        new NodeOperator(
-            TestNetwork.operator(slot),
-            "operator " + slot,
-            List.of(running, stopped),
-            List.of(AuthorizedClient.of(key(CLIENT).peerId(), 0)));
-    return new OperatorEntry(operator.id(), new OperatorDataCodec(CLUSTER_KEY).encode(operator));
-  }
-
-  private static Map<String, String> variables(SecretKey key, int port) {
-    Map<String, String> variables = new HashMap<>();
-    variables.put("SECRET_KEY", key.secretText());
-    variables.put("PRIMARY_RPC_SERVER_PORT", String.valueOf(port));
-    variables.put("SECONDARY_RPC_SERVER_PORT", String.valueOf(port + 1));
-    variables.put("METRICS_SERVER_PORT", "0");
-    return variables;
-  }
-
-  private Path directoryOf(int slot) {
-    return directory.resolve("db" + slot);
-  }
-
-  private Lifecycle startDatabase(int slot) {
-    SecretKey key = databaseKey(slot);
-    Map<String, String> variables = variables(key, databasePort(slot));
-    variables.put("ADMIN_SERVER_PORT", "0");
-    variables.put("ROCKSDB_DIR", directoryOf(slot).toString());
-    DatabaseSettings settings = DatabaseSettings.from(variables);
-    PrometheusMetrics metrics = new PrometheusMetrics(ticker);
-    Lifecycle lifecycle = new Lifecycle(new Readiness(), ticker);
-    new DatabaseServer(
-            settings,
-            settings.storage().engine().engine(false, clock, metrics),
-            () -> rpc.transport(key.peerId()),
-            metrics,
-            clock,
-            new ConfirmedClock(clock),
-            ticker)
-        .start(lifecycle, new Readiness());
-    lifecycle.serving();
-    return lifecycle;
-  }
-
-  private static NodeSettings nodeSettings(int slot) {
-    Map<String, String> variables = variables(key(slot + 1), nodePort(slot));
-    variables.put("DATABASE_RPC_SERVER_ADDRESS", "10.0.0.1");
-    variables.put("DATABASE_PEER_ID", databaseKey(slot).peerId().toString());
-    variables.put("DATABASE_PRIMARY_RPC_SERVER_PORT", String.valueOf(databasePort(slot)));
-    variables.put("DATABASE_SECONDARY_RPC_SERVER_PORT", String.valueOf(databasePort(slot) + 1));
-    variables.put("SMART_CONTRACT_ADDRESS", TestNetwork.OWNER.toString());
-    variables.put("SMART_CONTRACT_ENCRYPTION_KEY", KEY);
-    variables.put("RPC_PROVIDER_URL", "http://127.0.0.1:1");
-    return NodeSettings.from(variables);
-  }
-
-  private void startNode(int slot) {
-    Readiness ready = new Readiness();
-    Lifecycle lifecycle = new Lifecycle(ready, ticker);
-    new NodeServer(
-            new TestAdapters(
-                nodeSettings(slot),
-                () -> rpc.transport(key(slot + 1).peerId()),
-                () -> cluster.connect(Optional.of(TestNetwork.operator(slot))),
-                new OnChainData(CLUSTER_KEY),
-                new PrometheusMetrics(ticker),
-                clock,
-                ticker))
-        .start(lifecycle, ready);
-    lifecycle.serving();
-    nodes.add(lifecycle);
-    readiness.add(ready);
-  }
-
-  @AfterEach
-  void stop() {
-    nodes.forEach(Lifecycle::shutDown);
-    databases.forEach(Lifecycle::shutDown);
-  }
-
-  private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-    }
-  }
-
-  private static LinkTarget target(SecretKey server, int port, Api api) {
-    return new LinkTarget(server.peerId(), InetSocketAddress.createUnresolved("any", port), api);
-  }
-
-  private StorageResponse ask(SecretKey server, int port, Api api, Operation operation)
-      throws InterruptedException {
-    RpcMethod method = StorageCodec.method(operation);
-    try (var transport = rpc.transport(key(CLIENT).peerId());
-        RpcLink link = transport.dial(target(server, port, api), ClusterLinks.BULK)) {
-      Bytes request = StorageCodec.encodeRequest(StorageRequest.ofClient(operation));
-      Deadline deadline = Deadline.after(ticker, Duration.ofSeconds(20));
-      return StorageCodec.decodeResponse(method, link.callAndWait(method, request, deadline));
-    }
-  }
-
+class RefilledNetworkIT extends InProcessNetwork {
   @Test
   void aNewNetworkEndsTheMigrationToItsFirstPlacement() throws InterruptedException {
     List<Placement.Member> members =
@@ -251,9 +64,9 @@ class RefilledNetworkIT {
   }
 
   private void startNetwork() {
-    IntStream.range(0, OPERATORS).forEach(slot -> databases.add(startDatabase(slot)));
+    IntStream.range(0, OPERATORS).forEach(this::startDatabase);
     IntStream.range(0, OPERATORS).forEach(this::startNode);
-    await(() -> readiness.stream().allMatch(node -> node.reasons().isEmpty()));
+    awaitReady();
   }
 
   /** Stores a record in the network, and returns it. */
@@ -270,9 +83,9 @@ class RefilledNetworkIT {
   }
 
   private void loseDatabase(int slot) throws IOException {
-    databases.get(slot).shutDown();
+    stopDatabase(slot);
     FileTree.remove(directoryOf(slot));
-    databases.set(slot, startDatabase(slot));
+    startDatabase(slot);
   }
 
   private StorageResponse get(int slot) throws InterruptedException {
@@ -313,7 +126,7 @@ class RefilledNetworkIT {
       throws InterruptedException, IOException {
     startNetwork();
     StorageResponse found = StorageResponse.of(new Answer.Found(Optional.of(store())));
-    nodes.get(3).shutDown();
+    stopNode(3);
     loseDatabase(3);
 
     RefillReport report = resync(3, clock, ticker).run(Duration.ofMinutes(1), _ -> {});
@@ -338,7 +151,7 @@ class RefilledNetworkIT {
   void aRefillKeepsAnOldValueOfTheMajorityAndRemovesOneWhoseDeletionItMissed()
       throws InterruptedException {
     startNetwork();
-    nodes.get(3).shutDown();
+    stopNode(3);
     RecordKey kept = new RecordKey.Single(NAMESPACE, Bytes.utf8("kept"));
     RecordKey missed = new RecordKey.Single(NAMESPACE, Bytes.utf8("deleted without us"));
     RecordKey seen = new RecordKey.Single(NAMESPACE, Bytes.utf8("deleted here, too"));
@@ -398,7 +211,7 @@ class RefilledNetworkIT {
 
   @Test
   void aRefillEndsWhenNothingComesForAMinute() {
-    databases.add(startDatabase(0));
+    startDatabase(0);
     AtomicLong passed = new AtomicLong();
     Refill resync = resync(0, clock, () -> ticker.nanos() + passed.get());
     List<Optional<String>> problems =

@@ -1,0 +1,145 @@
+package network.wcn.app.node.service.transfer;
+
+import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.keyspace.Labels;
+import network.wcn.domain.keyspace.Placement;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.onchain.KeyspaceCalls;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Three operators with separate servers are off for two days. Operator 1 was off first, and has
+ * missed a write and a deletion.
+ */
+class OutageIT extends InProcessNetwork {
+  private static final RecordKey KEPT = new RecordKey.Single(NAMESPACE, Bytes.utf8("kept"));
+  private static final RecordKey DELETED = new RecordKey.Single(NAMESPACE, Bytes.utf8("deleted"));
+  private static final Bytes VALUE = Bytes.utf8("value");
+
+  private void writeAndSwitchOff() throws InterruptedException {
+    placeOnThree();
+    start(0, 1, 2);
+    awaitReady();
+    set(DELETED);
+    switchOff(1);
+    set(KEPT);
+    write(new Operation.Del(DELETED, new RecordVersion(clock.unixMicros())));
+    switchOff(0, 2);
+    aheadMicros.addAndGet(TimeUnit.DAYS.toMicros(2));
+  }
+
+  private void placeOnThree() {
+    List<Placement.Member> members =
+        IntStream.range(0, 3)
+            .mapToObj(slot -> new Placement.Member(slot, Labels.NONE, 100))
+            .toList();
+    KeyspaceCalls.toPlace(cluster.ledger().view(), new Placement(3, members))
+        .forEach(call -> cluster.apply(TestNetwork.OWNER, call));
+    aheadMicros.addAndGet(TimeUnit.MINUTES.toMicros(1));
+    for (int slot = 0; slot < 3; slot++) {
+      cluster.apply(TestNetwork.operator(slot), new ContractCall.CompleteMigration(1));
+    }
+  }
+
+  private void start(int... slots) {
+    IntStream.of(slots).forEach(this::startDatabase);
+    IntStream.of(slots).forEach(this::startNode);
+  }
+
+  private void switchOff(int... slots) {
+    IntStream.of(slots).forEach(this::stopNode);
+    IntStream.of(slots).forEach(this::stopDatabase);
+  }
+
+  private StorageResponse coordinate(int slot, Operation operation) throws InterruptedException {
+    return ask(key(slot + 1), nodePort(slot), Api.COORDINATOR, operation);
+  }
+
+  private void set(RecordKey key) throws InterruptedException {
+    Expiration inTenDays = new Expiration(clock.unixSeconds() + TimeUnit.DAYS.toSeconds(10));
+    write(new Operation.Set(key, VALUE, inTenDays, new RecordVersion(clock.unixMicros())));
+  }
+
+  private void write(Operation operation) throws InterruptedException {
+    assertEquals(Answer.Done.INSTANCE, answer(0, operation));
+  }
+
+  /** Asks until an answer comes, as a client does. */
+  private Answer answer(int slot, Operation operation) throws InterruptedException {
+    while (true) {
+      if (coordinate(slot, operation) instanceof StorageResponse.Succeeded(Answer answer, _)) {
+        return answer;
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    }
+  }
+
+  private Optional<Bytes> read(int slot, RecordKey key) throws InterruptedException {
+    Answer answer = answer(slot, new Operation.Get(key));
+    return assertInstanceOf(Answer.Found.class, answer).record().map(LiveRecord::value);
+  }
+
+  private void assertNothingIsLostOrBack(int slot) throws InterruptedException {
+    assertEquals(Optional.of(VALUE), read(slot, KEPT));
+    assertEquals(Optional.empty(), read(slot, DELETED));
+  }
+
+  private void awaitWaiting(int slot, int awaited) {
+    String series =
+        "wcn_node_refill_awaits{operator=\"%s\",name=\"operator %d\"} 1"
+            .formatted(TestNetwork.operator(awaited), awaited);
+    PrometheusMetrics metrics = Objects.requireNonNull(nodeMetrics.get(slot));
+    await(() -> metrics.text().contains(series));
+  }
+
+  @Test
+  void twoOfThreeServeWhatOnlyOneOfThemHolds() throws InterruptedException {
+    engine = "lmdb"; // It sweeps as soon as a write confirms its clock.
+    writeAndSwitchOff();
+
+    start(0, 1);
+    set(new RecordKey.Single(NAMESPACE, Bytes.utf8("new")));
+
+    assertNothingIsLostOrBack(1);
+  }
+
+  @Test
+  void anEmptyDatabaseWaitsForTheOnlyCopyAlsoIfThatIsRestored()
+      throws InterruptedException, IOException {
+    writeAndSwitchOff();
+    FileTree.remove(directoryOf(2));
+    MissingShardsFile.mark(directoryOf(0));
+
+    start(1, 2);
+    awaitWaiting(2, 0);
+    assertInstanceOf(StorageResponse.Refused.class, coordinate(1, new Operation.Get(KEPT)));
+    start(0);
+    awaitReady();
+
+    switchOff(0);
+    assertNothingIsLostOrBack(1);
+  }
+}

@@ -1,0 +1,41 @@
+package network.wcn.domain.record;
+
+import java.util.Optional;
+
+/**
+ * Keeps a database from forgetting deletions after a downtime, until replicas were compared.
+ *
+ * <p>Example: replicas A and C acknowledge a value that B misses, and all are off for two days. A
+ * and B come back. By the calendar the value is {@linkplain OldValues old}, so B and C may have
+ * deleted it and forgotten that. But B has forgotten nothing since it was switched off, and says
+ * so. Its answer then counts as it would have two days ago, and the value is read without C.
+ *
+ * @param forgottenByUnixSeconds the latest time by which the database has forgotten records
+ * @param endUnixSeconds when it may forget again
+ * @see "docs/consistency.md#after-everything-was-off"
+ */
+public record ForgettingPause(long forgottenByUnixSeconds, long endUnixSeconds) {
+  /** A shorter downtime makes few values old. */
+  static final long MIN_DOWNTIME_SECONDS = 3_600;
+
+  /** In this time each shard is compared, even with two of its five replicas down. */
+  static final long LENGTH_SECONDS = 13 * 3_600;
+
+  /**
+   * Returns the pause of a complete database that starts now, if it makes one.
+   *
+   * @param forgottenByUnixSeconds when it last ran without a pause
+   */
+  public static Optional<ForgettingPause> atStart(
+      long forgottenByUnixSeconds, long nowUnixSeconds) {
+    return nowUnixSeconds - forgottenByUnixSeconds > MIN_DOWNTIME_SECONDS
+        ? Optional.of(new ForgettingPause(forgottenByUnixSeconds, nowUnixSeconds + LENGTH_SECONDS))
+        : Optional.empty();
+  }
+
+  /** Returns whether it has ended, or was planned by a clock that was ahead. */
+  public boolean isOver(long nowUnixSeconds) {
+    long leftSeconds = endUnixSeconds - nowUnixSeconds;
+    return leftSeconds <= 0 || leftSeconds > LENGTH_SECONDS + Retention.LEEWAY_SECONDS;
+  }
+}

@@ -1,0 +1,116 @@
+package network.wcn.domain.transfer;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.transfer.TransferSchedule.Finding;
+import network.wcn.domain.transfer.TransferSchedule.Miss;
+import network.wcn.domain.transfer.TransferSchedule.Probe;
+import network.wcn.domain.transfer.TransferSchedule.Sent;
+import network.wcn.domain.transfer.TransferSource.State;
+
+/** The operators that some transfers can come from, and the probes that find out what they hold. */
+final class TransferSources {
+  private final SortedMap<Integer, TransferSource> bySlot = new TreeMap<>();
+
+  /** What each operator that is probed could send. */
+  private final SortedMap<Integer, ShardSet> toProbe = new TreeMap<>();
+
+  private TransferSources(Collection<ShardTransfer> plan, State state) {
+    for (ShardTransfer transfer : plan) {
+      Stream.concat(transfer.replaced().stream().boxed(), transfer.othersAndJoiners().stream())
+          .forEach(slot -> bySlot.computeIfAbsent(slot, _ -> new TransferSource(state)));
+    }
+  }
+
+  /** Returns sources that are all taken to hold data. */
+  static TransferSources unprobed(Collection<ShardTransfer> plan) {
+    return new TransferSources(plan, State.HOLDS_DATA);
+  }
+
+  /** Returns sources of which nothing is known until they are probed. */
+  static TransferSources toProbe(Collection<ShardTransfer> plan) {
+    TransferSources sources = new TransferSources(plan, State.UNKNOWN);
+    Map<Integer, List<ShardSet.Range>> ranges = new TreeMap<>();
+    for (ShardTransfer transfer : plan) {
+      for (int slot : transfer.othersAndJoiners()) {
+        ranges.computeIfAbsent(slot, _ -> new ArrayList<>()).addAll(transfer.ranges());
+      }
+    }
+    ranges.forEach((slot, all) -> sources.toProbe.put(slot, ShardSet.EMPTY.with(all)));
+    return sources;
+  }
+
+  TransferSource get(int slot) {
+    return Objects.requireNonNull(bySlot.get(slot));
+  }
+
+  Stream<TransferSource> stream() {
+    return bySlot.values().stream();
+  }
+
+  /** Returns the probes that are due; each must be reported as probed or missed. */
+  List<Probe> nextProbes(long nowNanos) {
+    List<Probe> begun = new ArrayList<>();
+    toProbe.forEach((slot, shards) -> {
+      if (get(slot).beginProbe(nowNanos)) {
+        begun.add(new Probe(shards, slot));
+      }
+    });
+    return begun;
+  }
+
+  void probed(Probe probe, Finding finding) {
+    get(probe.source())
+        .found(
+            switch (finding) {
+              case EMPTY -> State.EMPTY;
+              case UNWRITTEN -> State.UNWRITTEN;
+              case HOLDS_DATA -> State.HOLDS_DATA;
+            });
+    settleUnwritten();
+  }
+
+  /** Notes a probe that failed, and returns whether that tells anything new. */
+  boolean probeMissed(Probe probe, String why, Miss miss, long nowNanos) {
+    TransferSource source = get(probe.source());
+    Optional<Miss> before = source.lastingMiss();
+    source.probeMissed(why, miss, nowNanos);
+    return settleUnwritten() || !source.lastingMiss().equals(before);
+  }
+
+  /** Returns whether a probe has found a record, in a database that is complete or not. */
+  boolean holdAnyData() {
+    return stream()
+        .anyMatch(
+            one -> one.is(State.HOLDS_DATA) || (one.hasLostItsData() && !one.isLostAndEmpty()));
+  }
+
+  /**
+   * Decides on the operators that have counted no write, and returns whether it did. A database
+   * that has restarted has counted none either: data elsewhere shows that.
+   */
+  private boolean settleUnwritten() {
+    boolean isDataKnown = holdAnyData();
+    if (!isDataKnown && !stream().allMatch(TransferSource::hasAnswered)) {
+      return false;
+    }
+    List<TransferSource> unwritten = stream().filter(one -> one.is(State.UNWRITTEN)).toList();
+    unwritten.forEach(one -> one.found(isDataKnown ? State.HOLDS_DATA : State.PRESUMED_EMPTY));
+    return !unwritten.isEmpty();
+  }
+
+  /** Returns what has come from each operator, by slot. */
+  SortedMap<Integer, Sent> report() {
+    SortedMap<Integer, Sent> sent = new TreeMap<>();
+    bySlot.forEach((slot, source) -> sent.put(slot, source.report()));
+    return sent;
+  }
+}

@@ -1,0 +1,58 @@
+package network.wcn.simulator;
+
+import java.util.List;
+
+/** Lists the {@link SeededBugs} that only show after a whole network was off. */
+final class OutageBugs {
+  static final List<SeededBug> ALL =
+      List.of(
+          bug(
+              "incompleteDatabasesCountAsEmpty",
+              0,
+              "TransferTask",
+              "!sources.apply(slot).isLostAndEmpty()",
+              "!sources.apply(slot).hasLostItsData()"),
+          bug(
+              "silentReplicasAreNotAwaited",
+              0,
+              "TransferTask",
+              "&& unread().isEmpty()",
+              "&& isStuck()"),
+          bug(
+              "aRefillThatWaitsCopiesNothing",
+              0,
+              "TransferTask",
+              "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos)",
+              "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos) || count(slot -> sources.apply(slot).isAway()) > 0"),
+          bug(
+              "aReleaseIsAdvisedTooEarly",
+              0,
+              "TransferSchedule",
+              "awaited.addAll(task.unread());",
+              "awaited.addAll(task.transfer.others());"),
+          bug(
+              "aNewNetworkTakesWritesAtOnce",
+              0,
+              "FirstWrites",
+              "return others.holdAnyData()",
+              "return others != null"),
+          bug(
+              "daysWithoutPowerAgeAValue",
+              0,
+              "ForgettingPause",
+              "MIN_DOWNTIME_SECONDS = 3_600;",
+              "MIN_DOWNTIME_SECONDS = Long.MAX_VALUE;"),
+          bug(
+              "pausedReplicasHideTheirTombstones",
+              0,
+              "ReplicaState",
+              "if (!header.isRemembered(nowUnixSeconds, forgottenBy)) {",
+              "if (!header.isRemembered(nowUnixSeconds)) {"));
+
+  private OutageBugs() {}
+
+  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
+    return new SeededBug(
+        name, seed, file, line, broken, OutageSimulation.SETTINGS, World.Kind.WITH_OUTAGES);
+  }
+}

@@ -1,0 +1,215 @@
+package network.wcn.simulator;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Operation;
+
+/**
+ * Simulates a network that is switched off as a whole, for minutes or weeks, also during a
+ * migration or a refill. The same seed repeats the same run.
+ *
+ * <p>Beside the promises of a {@link Simulation} it checks these. An acknowledged write that is on
+ * a replica's disk is never answered as absent, unless operators have accepted the loss of that
+ * disk. A majority with intact disks serves without help. A replica that cannot be refilled names
+ * the operators that it waits for. The first write of a new network outlasts any one machine.
+ */
+public final class OutageSimulation {
+  /** Short times of work, and mostly networks that may have three replicas. */
+  public static final SimulationSettings SETTINGS =
+      new SimulationSettings(6, 3, 3, 3, 5, 3, 3, 2, 40, 0, 70, 25, 0);
+
+  private static final long HOUR_NANOS = 3_600 * World.SECOND;
+
+  /** Enough for refills and migrations to come as far as they can. */
+  private static final long COPY_NANOS = 240 * World.SECOND;
+
+  private final World world;
+  private final SplittableRandom random;
+  private final History history;
+  private final Workload workload;
+  private final SimulatedOwner owner;
+  private final Faults faults;
+  private final Outages outages;
+  private final FinalReads reads;
+  private final Recovery recovery;
+  private final long workNanos;
+
+  private OutageSimulation(long seed, SimulationSettings settings) {
+    this.world = new World(seed, settings, World.Kind.WITH_OUTAGES);
+    this.random = world.splitRandom();
+    this.history = new History(world.traits);
+    this.workload = new Workload(world, history);
+    this.owner = new SimulatedOwner(world);
+    this.faults = new Faults(world);
+    this.outages = new Outages(world, history);
+    this.reads = new FinalReads(workload, history, settings);
+    this.recovery = new Recovery(world, history, workload, faults);
+    this.workNanos = settings.faultSeconds() * World.SECOND / 2;
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    return new OutageSimulation(seed, settings).run();
+  }
+
+  private SimulationReport run() {
+    new SimulatedAntiEntropy(world).begin();
+    if (random.nextInt(4) == 0) {
+      startEmptyAndLoseOneMachine();
+    }
+    for (int round = 0; round < 2; round++) {
+      workAndSwitchOff();
+    }
+    return new SimulationReport(
+        workload.answered(), workload.failed(), world.directAnswers, world.nowNanos());
+  }
+
+  private void startEmptyAndLoseOneMachine() {
+    outages.anyOrder().forEach(outages::switchOff);
+    world.operators.forEach(operator -> operator.database.lose(true));
+    workload.workFor(COPY_NANOS);
+    for (int slot : outages.anyOrder()) {
+      outages.switchOn(slot);
+      workload.pass(random.nextLong(World.SECOND));
+    }
+    long end = world.nowNanos() + COPY_NANOS;
+    while (!history.knowsAnything() && world.nowNanos() < end) {
+      workload.pass(10 * World.MILLI);
+    }
+    workload.stop();
+    outages.switchOff(outages.anyOrder().getFirst());
+    workload.pass(COPY_NANOS);
+    requireService(history::knowsAnythingOf);
+    recovery.heal(Scenario.ReadKind.RECORDS);
+  }
+
+  private void workAndSwitchOff() {
+    faults.sendAway();
+    outages.backUpWithin(workNanos);
+    work();
+    // A replica that missed a deletion which the others have forgotten needs more than a majority.
+    boolean hasOldDifferences = random.nextInt(4) == 0;
+    if (hasOldDifferences) {
+      rest(random.nextLong(world.settings.maxPauseHours()) * HOUR_NANOS);
+    }
+    owner.workFor(World.SECOND);
+    workload.pass(random.nextLong(15 * World.SECOND));
+    switchAllOff();
+    while (random.nextInt(4) == 0) {
+      startSome();
+      workload.pass(random.nextLong(10 * World.SECOND));
+      switchAllOff();
+    }
+    Set<Integer> intact =
+        outages.anyOrder().stream()
+            .filter(slot -> !outages.hasLostData(slot))
+            .collect(Collectors.toSet());
+    startSome();
+    workload.pass(COPY_NANOS);
+    if (!hasOldDifferences) {
+      IntPredicate serves = slot -> intact.contains(slot) && outages.isOn(slot);
+      // Who has copied shards in a migration no longer knows what it would have forgotten.
+      IntPredicate decides = serves.and(slot -> !world.operator(slot).database.hasCutPauseShort());
+      requireService(
+          shard -> outages.isMajority(shard, serves) && outages.isMajorityInForce(shard, decides));
+    }
+    readWhatIsServed();
+    if (random.nextInt(3) == 0) {
+      acceptLoss();
+    }
+    if (random.nextInt(4) == 0) {
+      rest(random.nextLong(world.settings.maxPauseHours()) * HOUR_NANOS);
+      outages.expectOnlyWhatIsOn(_ -> true);
+    }
+    start(outages.anyOrder());
+    recovery.heal(Scenario.ReadKind.RECORDS);
+  }
+
+  private void work() {
+    world.network.breakAgain(world.settings.lossPercent());
+    workload.workFor(workNanos);
+    workload.pass(workNanos);
+  }
+
+  /** Cuts the power while clients work, at once or machine by machine, and lets time pass. */
+  private void switchAllOff() {
+    work();
+    long gapNanos = random.nextBoolean() ? 0 : workNanos / world.operators.size();
+    workload.workFor(workNanos);
+    for (int slot : outages.anyOrder()) {
+      outages.switchOff(slot);
+      workload.pass(gapNanos);
+    }
+    workload.stop();
+    world.network.heal();
+    world.nodes().forEach(SimulatedNode::findChain);
+    // From a minute to three weeks.
+    long offNanos = (long) (60 * Math.pow(30_000, random.nextDouble())) * World.SECOND;
+    world.restFor(offNanos);
+    workload.pass(offNanos);
+    outages.changeDisks();
+    outages.expectOnlyWhatIsOn(_ -> true);
+  }
+
+  private void startSome() {
+    List<Integer> slots = outages.anyOrder();
+    start(slots.subList(0, slots.size() - random.nextInt(4)));
+  }
+
+  private void start(List<Integer> slots) {
+    long maxGapNanos = (random.nextBoolean() ? 1 : 30) * World.SECOND;
+    for (int slot : slots) {
+      outages.switchOn(slot);
+      if (random.nextInt(4) == 0) {
+        workload.workFor(workNanos / 8);
+        world.after(workNanos, world.operator(slot).database::compact);
+      }
+      workload.pass(random.nextLong(maxGapNanos));
+    }
+  }
+
+  private void rest(long nanos) {
+    workload.pass(Recovery.SETTLING_NANOS);
+    faults.rest(nanos / HOUR_NANOS);
+    world.restFor(nanos);
+    workload.pass(nanos);
+  }
+
+  private void requireService(Predicate<ShardId> isPromised) {
+    for (Scenario.ReadKind way : List.of(world.traits.way(), Scenario.ReadKind.RECORDS)) {
+      reads.read(way, isPromised, Promise.MAJORITY_SERVES);
+      workload.pass(Recovery.SETTLING_NANOS);
+    }
+  }
+
+  /** These reads may fail, but their answers are checked. */
+  private void readWhatIsServed() {
+    history.keys().forEach(key -> workload.run(new Operation.Get(key), _ -> {}));
+    workload.pass(Recovery.SETTLING_NANOS);
+  }
+
+  /** Releases the databases that wait for machines which are off, as their nodes advise. */
+  private void acceptLoss() {
+    outages.expectOnlyWhatIsOn(outages::isOn);
+    for (int slot : outages.anyOrder()) {
+      if (outages.isOn(slot) && outages.lacksOwnShard(slot)) {
+        SimulatedOperator operator = world.operator(slot);
+        List<Integer> awaited =
+            operator.nodes.stream().flatMap(node -> node.awaitedOperators().stream()).toList();
+        if (awaited.isEmpty() || awaited.stream().anyMatch(outages::isOn)) {
+          throw new SimulationException(
+              Promise.REFILLS_NAME_WHOM_THEY_AWAIT,
+              "operator " + slot + " is not refilled, and waits for " + awaited);
+        }
+        operator.database.release();
+      }
+    }
+    workload.pass(Recovery.SETTLING_NANOS);
+    readWhatIsServed();
+  }
+}

@@ -1,0 +1,33 @@
+package network.wcn.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** Runs simulated networks that are off as a whole, and checks that they keep their promises. */
+class OutageSimulationTest {
+  private static final int SEEDS =
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 100);
+
+  @Test
+  void everySeedKeepsAllPromises() {
+    long answered = 0;
+    for (long seed = 0; seed < SEEDS; seed++) {
+      try {
+        answered += OutageSimulation.run(seed, OutageSimulation.SETTINGS).answered();
+      } catch (RuntimeException e) {
+        throw new AssertionError("./wcn simulate --outages --seeds 1 --from " + seed, e);
+      }
+    }
+
+    assertTrue(answered > 100L * SEEDS, "clients have to work between the outages");
+  }
+
+  @Test
+  void aSeedReplaysExactly() {
+    assertEquals(
+        OutageSimulation.run(7, OutageSimulation.SETTINGS),
+        OutageSimulation.run(7, OutageSimulation.SETTINGS));
+  }
+}
