@@ -46,7 +46,7 @@ final class OutageBugs {
               "pausedReplicasHideTheirTombstones",
               0,
               "ReplicaState",
-              "if (!header.isRemembered(nowUnixSeconds, forgottenBy)) {",
+              "if (!header.isRemembered(forgottenBy)) {",
               "if (!header.isRemembered(nowUnixSeconds)) {"));
 
   private OutageBugs() {}

@@ -99,6 +99,7 @@ public final class OutageSimulation {
     }
     owner.workFor(World.SECOND);
     workload.pass(random.nextLong(15 * World.SECOND));
+    long firstOffNanos = world.nowNanos();
     switchAllOff();
     while (random.nextInt(4) == 0) {
       startSome();
@@ -113,8 +114,9 @@ public final class OutageSimulation {
     workload.pass(COPY_NANOS);
     if (!hasOldDifferences) {
       IntPredicate serves = slot -> intact.contains(slot) && outages.isOn(slot);
-      // Who has copied shards in a migration no longer knows what it would have forgotten.
-      IntPredicate decides = serves.and(slot -> !world.operator(slot).database.hasCutPauseShort());
+      // Who has copied shards knows only as much as its sources remember.
+      IntPredicate decides =
+          serves.and(slot -> !world.operator(slot).database.hasCopiedSince(firstOffNanos));
       requireService(
           shard -> outages.isMajority(shard, serves) && outages.isMajorityInForce(shard, decides));
     }
@@ -127,6 +129,7 @@ public final class OutageSimulation {
       outages.expectOnlyWhatIsOn(_ -> true);
     }
     start(outages.anyOrder());
+    workload.pass(COPY_NANOS);
     recovery.heal(Scenario.ReadKind.RECORDS);
   }
 

@@ -97,7 +97,8 @@ final class Outages {
 
   /**
    * Releases the network from what none of some disks holds, where a replica has lost data. A
-   * migration, too, may copy a value whose deletion all have forgotten, if it misses a replica.
+   * migration, too, may copy a value whose deletion one replica has forgotten, if it misses
+   * another.
    */
   void expectOnlyWhatIsOn(IntPredicate disks) {
     long then = world.clocks.unixSeconds() + COPY_SECONDS;
@@ -105,15 +106,18 @@ final class Outages {
       List<ReplicaSet> sets = replicaSets(ShardId.of(key.key()));
       if (sets.stream().flatMap(set -> set.slots().stream()).anyMatch(this::hasLostData)) {
         history.keepOnly(
-            key,
-            stored(key, readable(sets).stream().filter(disks::test))
-                .filter(record -> record.header().isRemembered(then))
-                .toList());
+            key, remembered(stored(key, readable(sets).stream().filter(disks::test)), then));
       } else if (sets.size() > 1
-          && history.known(key).filter(known -> known.isLive(then)).isEmpty()) {
-        history.keepOnly(key, stored(key, sets.getFirst().slots().stream()).toList());
+          && history.known(key).filter(known -> known.isLive(then)).isEmpty()
+          && stored(key, sets.getFirst().slots().stream()).count()
+              < sets.getFirst().slots().size()) {
+        history.keepOnly(key, remembered(stored(key, sets.getFirst().slots().stream()), then));
       }
     }
+  }
+
+  private static List<StoredRecord> remembered(Stream<StoredRecord> records, long unixSeconds) {
+    return records.filter(record -> record.header().isRemembered(unixSeconds)).toList();
   }
 
   private Stream<StoredRecord> stored(RecordKey key, Stream<Integer> slots) {

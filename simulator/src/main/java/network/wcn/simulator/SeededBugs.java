@@ -147,7 +147,7 @@ public final class SeededBugs {
                   "readersOverlookTombstones",
                   110,
                   "ReplicaState",
-                  "if (!header.isRemembered(nowUnixSeconds, forgottenBy)) {",
+                  "if (!header.isRemembered(forgottenBy)) {",
                   "if (!header.isLive(nowUnixSeconds)) {")
               .in(FEW_RECORDS),
           bug(

@@ -60,7 +60,7 @@ final class SimulatedDatabase {
   private boolean up = true;
   private long downSinceNanos;
   private long lastUseSeconds;
-  private boolean hasCutPauseShort;
+  private long copiedAtNanos = Long.MIN_VALUE;
   private Optional<ForgettingPause> pause = Optional.empty();
   private long latestCompactionSeconds;
   private boolean slow;
@@ -116,6 +116,8 @@ final class SimulatedDatabase {
     Completeness before = completeness;
     replaceBy(backup);
     completeness = before.afterLoss(clock.unixMicros());
+    lastUseSeconds = 0;
+    latestCompactionSeconds = 0;
   }
 
   /** Votes with what it has. */
@@ -153,30 +155,36 @@ final class SimulatedDatabase {
 
   void restart() {
     if (!up && !isOfReference) {
-      hasCutPauseShort = false;
+
       long forgottenBy = Math.max(lastUseSeconds, latestCompactionSeconds);
       pause =
           ForgettingPause.atStart(forgottenBy, clock.unixSeconds())
-              .filter(_ -> completeness.votes());
+              .map(begun -> completeness.votes() ? begun : begun.afterCopy(clock.unixSeconds()));
       instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
     }
     up = true;
   }
 
   private Optional<ForgettingPause> pause() {
-    pause = pause.filter(running -> completeness.votes() && !running.isOver(clock.unixSeconds()));
+    pause = pause.filter(running -> !running.isOver(clock.unixSeconds()));
     return pause;
   }
 
-  /** Notes that records of other operators have come, who may have forgotten more. */
+  /** Notes that records of other operators come, who may have forgotten more. */
+  void noteCopy() {
+    copiedAtNanos = world.nowNanos();
+    if (up && pause().isPresent()) {
+      pause = pause.map(running -> running.afterCopy(clock.unixSeconds()));
+      lastUseSeconds = clock.unixSeconds();
+    }
+  }
+
   void endPause() {
-    hasCutPauseShort |= pause().isPresent();
     pause = Optional.empty();
   }
 
-  /** Returns whether a pause has ended early since the last start. */
-  boolean hasCutPauseShort() {
-    return hasCutPauseShort;
+  boolean hasCopiedSince(long nanos) {
+    return copiedAtNanos >= nanos;
   }
 
   /** Lets every sync take long from now on, or no longer. */
@@ -296,7 +304,7 @@ final class SimulatedDatabase {
       store.forget(_ -> true);
       transferRecord = Optional.empty();
     }
-    endPause();
+    noteCopy();
     completeness = completeness.afterLoss(clock.unixMicros());
   }
 
@@ -307,6 +315,9 @@ final class SimulatedDatabase {
 
   /** Notes what a node says is missing, and tells what is. */
   MissingShards merge(MissingShards known) {
+    if (!completeness.votes()) {
+      noteCopy();
+    }
     completeness = completeness.afterReport(known);
     return completeness.missing();
   }

@@ -136,7 +136,7 @@ final class SimulatedMigrations {
                   return;
                 }
                 if (driver.status(node.clock.unixNanos()).shards() > 0) {
-                  node.database().endPause();
+                  node.database().noteCopy();
                 }
                 ContractCall call = new ContractCall.CompleteMigration(migration);
                 world.chain.call(SimulatedChain.id(node.slot), call);
@@ -251,7 +251,7 @@ final class SimulatedMigrations {
       }
       if (node.mayUseDatabase()) {
         if (!records.isEmpty()) {
-          node.database().endPause();
+          node.database().noteCopy();
         }
         node.database().load(records);
         next();

@@ -54,12 +54,7 @@ public record RecordHeader(
    * so young that it may have to keep an older write from coming back.
    */
   public boolean isRemembered(long nowUnixSeconds) {
-    return isRemembered(nowUnixSeconds, nowUnixSeconds);
-  }
-
-  /** Returns the same for a replica that has forgotten nothing since an earlier time. */
-  public boolean isRemembered(long nowUnixSeconds, long forgottenByUnixSeconds) {
-    return isLive(nowUnixSeconds) || !OldValues.isForgotten(version(), forgottenByUnixSeconds);
+    return isLive(nowUnixSeconds) || !OldValues.isForgotten(version(), nowUnixSeconds);
   }
 
   /**

@@ -53,7 +53,7 @@ final class CompletenessTracker implements FillListener {
 
   @Override
   public void imported() {
-    file.endPause(); // Their sender may have forgotten more than this database.
+    file.noteCopy();
     noteProgress();
   }
 

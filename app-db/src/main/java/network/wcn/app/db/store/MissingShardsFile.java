@@ -80,9 +80,10 @@ public final class MissingShardsFile {
       trySave(usedAt);
     }
     lastUseBeforeOpening = readLastUse();
-    if (completeness.votes()) {
-      pause = ForgettingPause.atStart(readForgottenBy(), clock.unixSeconds());
-    }
+    long now = clock.unixSeconds();
+    pause =
+        ForgettingPause.atStart(readForgottenBy(), now)
+            .map(begun -> completeness.votes() ? begun : begun.afterCopy(now));
     withdrawRelease(directory); // It was meant for an earlier process.
   }
 
@@ -109,11 +110,20 @@ public final class MissingShardsFile {
   }
 
   /** Lets the engine forget again. */
-  public void endPause() {
+  synchronized void endPause() {
     if (pause.isPresent()) {
-      synchronized (this) {
-        trySave(clock.unixSeconds());
-      }
+      trySave(clock.unixSeconds());
+      pause = Optional.empty(); // Also on a disk that is too full to note that.
+    }
+  }
+
+  /** Notes that records of another operator are about to be stored. */
+  public void noteCopy() {
+    long now = clock.unixSeconds();
+    if (pause
+        .filter(running -> now - running.forgottenByUnixSeconds() >= SAVE_INTERVAL_SECONDS)
+        .isPresent()) {
+      trySave(now);
     }
   }
 
@@ -238,6 +248,7 @@ public final class MissingShardsFile {
 
   /** The database was replaced by a restored one, whatever the file says: nodes may have asked. */
   synchronized void loseAll() {
+    pause = Optional.of(ForgettingPause.afterLoss(clock.unixSeconds()));
     change(completeness.afterLoss(clock.unixMicros()));
   }
 
@@ -309,8 +320,9 @@ public final class MissingShardsFile {
       withdrawRelease(directory);
     }
     long now = clock.unixSeconds();
-    boolean isPaused = pause.filter(running -> !running.isOver(now)).isPresent();
-    if (!isPaused && Math.abs(now - savedAtSeconds) >= SAVE_INTERVAL_SECONDS) {
+    if (pause.filter(running -> running.isOver(now)).isPresent()) {
+      endPause();
+    } else if (pause.isEmpty() && Math.abs(now - savedAtSeconds) >= SAVE_INTERVAL_SECONDS) {
       trySave(now);
     }
   }
@@ -343,13 +355,10 @@ public final class MissingShardsFile {
     }
   }
 
-  /**
-   * The state comes first: without the shards that belong to it, it has no effect. A pause ends
-   * here, also on a disk that is too full to note that.
-   */
+  /** The state comes first: without the shards that belong to it, it has no effect. */
   @GuardedBy("this")
   private void save(Completeness saved, long usedAtSeconds) throws IOException {
-    pause = Optional.empty();
+    pause = pause.map(running -> running.afterCopy(usedAtSeconds));
     if (readState() != saved.state()) {
       FileTree.replace(directory.resolve(STATE_FILE), textOf(saved.state()));
     }

@@ -89,16 +89,27 @@ class MissingShardsFileTest {
   }
 
   @Test
-  void aLossEndsAPauseAndAnIncompleteDatabaseMakesNone() {
+  void aDatabaseThatCopiesGoesOnPausingButKnowsOnlyWhatItsSourcesRemember() {
     copy(open(), ShardSet.ALL);
-    nowSeconds.addAndGet(DAY_SECONDS);
+    long started = nowSeconds.addAndGet(DAY_SECONDS);
     MissingShardsFile file = open();
 
-    file.markIncomplete();
-    assertEquals(OptionalLong.empty(), forgottenBy(file));
+    file.noteCopy();
 
-    nowSeconds.addAndGet(DAY_SECONDS);
-    assertEquals(OptionalLong.empty(), forgottenBy(open()));
+    assertEquals(OptionalLong.of(started), forgottenBy(file));
+    assertEquals(OptionalLong.empty(), forgottenBy(open()), "after a restart");
+  }
+
+  @Test
+  void aRefillCountsAsSuchACopyUntilItsLastShardHasCome() {
+    copy(open(), ShardSet.ALL);
+    MissingShardsFile file = open();
+    file.loseAll();
+
+    long refilled = nowSeconds.addAndGet(7_200);
+    copy(file, ShardSet.ALL);
+
+    assertEquals(OptionalLong.of(refilled), forgottenBy(file));
   }
 
   @Test

@@ -62,7 +62,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
     if (!agree(header, answer, nowUnixSeconds)) {
       return Optional.empty();
     }
-    if (!header.isRemembered(nowUnixSeconds, forgottenBy)) {
+    if (!header.isRemembered(forgottenBy)) {
       return Optional.of(NOTHING);
     }
     if (header.kind() != PayloadKind.VALUE) {

@@ -69,8 +69,7 @@ final class PageBuilder implements FieldVisitor {
   public boolean visit(
       Bytes field, RecordHeader header, int payloadSizeBytes, Supplier<Bytes> payload) {
     boolean alive = header.isLive(nowUnixSeconds);
-    if (!alive
-        && (detail == null || !header.isRemembered(nowUnixSeconds, forgottenByUnixSeconds))) {
+    if (!alive && (detail == null || !header.isRemembered(forgottenByUnixSeconds))) {
       return true;
     }
     long size = (long) field.size() + (alive || scope.showsExpiredValues() ? payloadSizeBytes : 0);

@@ -76,7 +76,8 @@ public record StorageReads(
         knowsDeletions.test(now) || hasTwoVersions(read, now) ? asked : Optional.empty();
     boolean wantsRetained = granted.isPresent() && granted.get().scope() == Scope.RETAINED;
     Optional<ForgettingPause> paused = wantsRetained ? pause.get() : Optional.empty();
-    long forgottenBy = paused.isPresent() ? paused.get().forgottenByUnixSeconds() : now;
+    long forgottenBy =
+        paused.isPresent() ? Math.min(now, paused.get().forgottenByUnixSeconds()) : now;
     StorageResponse.Succeeded response = answer(read, granted, now, forgottenBy);
     // If the pause has ended meanwhile, records may be gone that the answer should show.
     return paused.isPresent() && paused.equals(pause.get())

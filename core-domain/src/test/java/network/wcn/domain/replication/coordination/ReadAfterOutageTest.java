@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
@@ -91,5 +93,21 @@ class ReadAfterOutageTest {
     read(COUNT);
 
     assertTrue(group.refusal().isNetwork());
+  }
+
+  @Test
+  void replicasOnWhichAValueHasExpiredMeanwhileCountAsItsHolders() {
+    RecordVersion lastWeek = new RecordVersion((NOW - 7 * 86_400) * 1_000_000);
+    StoredRecord expired =
+        StoredRecord.value(Bytes.utf8("old"), new Expiration(NOW - 86_400), lastWeek);
+    StoredRecord extension =
+        StoredRecord.bareExpiration(new Expiration(NOW + 60), OLD.header().version());
+    group.store(single(), expired, 0, 1, 2, 3, 4);
+    group.store(single(), extension, 0, 3, 4);
+    group.offSince(WRITTEN + 60, 0, 1, 2);
+
+    read(new Operation.Get(single()));
+
+    assertEquals(new Answer.Found(LiveRecord.of(expired.merge(extension), NOW)), group.answer());
   }
 }
