@@ -14,29 +14,29 @@
   <modules>
     <module>core-domain</module>
     <module>ports</module>
-    <module>anvil</module>
-    <module>adapter-tck</module>
+    <module>testing/anvil</module>
+    <module>testing/tck</module>
     <module>wire-format</module>
     <module>adapters-quic</module>
-    <module>adapters-memory</module>
+    <module>adapters-extra/memory</module>
     <module>adapters-rocksdb</module>
-    <module>adapters-lmdb</module>
+    <module>adapters-extra/lmdb</module>
     <module>adapters-evm</module>
-    <module>adapters-raft</module>
-    <module>app-base</module>
+    <module>adapters-extra/raft</module>
+    <module>apps/base</module>
     <module>client</module>
     <module>client/bundle</module>
     <module>app-db</module>
     <module>app-node</module>
-    <module>app-voter</module>
-    <module>app-oracle</module>
-    <module>app-cli</module>
-    <module>app-server</module>
-    <module>client-apps</module>
-    <module>devnet</module>
-    <module>simulator</module>
+    <module>apps/voter</module>
+    <module>apps/oracle</module>
+    <module>apps/cli</module>
+    <module>apps/server</module>
+    <module>apps/relay-gateway</module>
+    <module>testing/devnet</module>
+    <module>testing/simulator</module>
     <module>arch-tests</module>
-    <module>bench</module>
+    <module>testing/bench</module>
     <module>client/acceptance</module>
   </modules>
 
@@ -47,7 +47,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Where tests read the golden vectors; override with -Dwcn.vectors=... -->
-    <wcn.vectors>${maven.multiModuleProjectDirectory}/adapter-tck/vectors</wcn.vectors>
+    <wcn.vectors>${maven.multiModuleProjectDirectory}/testing/tck/vectors</wcn.vectors>
     <!-- Flags of every test JVM: what LMDB and Netty reach in the JDK, and small enough for a 2-core machine. -->
     <wcn.test.jvm>--add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmx1g -XX:TieredStopAtLevel=${wcn.test.compiler}</wcn.test.jvm>
     <!-- Tests provoke errors, whose logs would hide real failures: they go to target/*-reports/*-output.txt. -->

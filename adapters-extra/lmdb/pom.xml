@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-adapters-lmdb</artifactId>
-  <name>adapters-lmdb</name>
+  <name>adapters-extra/lmdb</name>
   <description>The storage engine over LMDB.</description>
 
   <dependencies>

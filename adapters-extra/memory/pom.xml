@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-adapters-memory</artifactId>
-  <name>adapters-memory</name>
+  <name>adapters-extra/memory</name>
   <description>The transport between servers in one process.</description>
 
   <dependencies>

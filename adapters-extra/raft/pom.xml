@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-adapters-raft</artifactId>
-  <name>adapters-raft</name>
+  <name>adapters-extra/raft</name>
   <description>The cluster view in a Raft group.</description>
 
   <properties>

@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-app-base</artifactId>
-  <name>app-base</name>
+  <name>apps/base</name>
   <description>What the servers share: configuration, metrics, HTTP, logs, start and stop.</description>
 
   <dependencies>

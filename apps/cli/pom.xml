@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-app-cli</artifactId>
-  <name>app-cli</name>
+  <name>apps/cli</name>
   <description>The wcn command line.</description>
 
   <properties>

@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-app-oracle</artifactId>
-  <name>app-oracle</name>
+  <name>apps/oracle</name>
   <description>The oracle, which measures operators and reports their rewards.</description>
 
   <dependencies>

@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-client-apps</artifactId>
-  <name>client-apps</name>
+  <name>apps/relay-gateway</name>
   <description>Servers that are clients of the network: the relay and the gateway.</description>
 
   <dependencies>

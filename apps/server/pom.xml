@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-app-server</artifactId>
-  <name>app-server</name>
+  <name>apps/server</name>
   <description>A machine of a private network in one process, and the commands that make and mend such a network.</description>
 
   <dependencies>

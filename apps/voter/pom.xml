@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-app-voter</artifactId>
-  <name>app-voter</name>
+  <name>apps/voter</name>
   <description>A voter of a Raft group, for a network without a chain.</description>
 
   <dependencies>

@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-anvil</artifactId>
-  <name>anvil</name>
+  <name>testing/anvil</name>
   <description>Installs and runs anvil, an EVM chain on this machine.</description>
 
   <dependencies>

@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-bench</artifactId>
-  <name>bench</name>
+  <name>testing/bench</name>
   <description>The developer's tools: load, benchmarks, and tests of whole networks.</description>
 
   <dependencies>

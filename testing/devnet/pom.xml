@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-devnet</artifactId>
-  <name>devnet</name>
+  <name>testing/devnet</name>
   <description>A whole network on this machine.</description>
 
   <dependencies>

@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-simulator</artifactId>
-  <name>simulator</name>
+  <name>testing/simulator</name>
   <description>The whole cluster from one seed.</description>
 
   <properties>

@@ -8,10 +8,11 @@
     <groupId>network.wcn</groupId>
     <artifactId>wcn-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>wcn-adapter-tck</artifactId>
-  <name>adapter-tck</name>
+  <name>testing/tck</name>
   <description>A test suite and a fake for each port, and an example of a storage engine.</description>
 
   <dependencies>

@@ -106,7 +106,7 @@ class HouseTest {
         .check(HOUSE);
   }
 
-  /** The client library and app-base show values of the domain, keys, metrics and clocks. */
+  /** The client library and apps/base show values of the domain, keys, metrics and clocks. */
   @Test
   void relayAndGatewayKnowTheClientLibraryAndWhatServersShare() {
     for (String part : List.of("relay", "gateway", "clientapp")) {

@@ -49,13 +49,13 @@ class LintIT {
   void goVetHasNoFinding() throws Exception {
     ChildProcess.run(
         new ProcessBuilder("go", "vet", ".")
-            .directory(ROOT.resolve("bench/src/test/go/checker").toFile()));
+            .directory(ROOT.resolve("testing/bench/src/test/go/checker").toFile()));
   }
 
   @Test
   @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void theFormalModelsHoldAndNeedEachOfTheirRules() throws Exception {
-    ChildProcess.run(new ProcessBuilder(ROOT.resolve("simulator/model/check").toString()));
+    ChildProcess.run(new ProcessBuilder(ROOT.resolve("testing/simulator/model/check").toString()));
   }
 
   private static boolean isShell(String file) {

@@ -17,7 +17,7 @@ public final class Vectors {
 
   /** Returns the content of {@code file}, such as {@code "onchain.json"}. */
   public static JsonNode read(String file) {
-    Path path = Path.of(System.getProperty("wcn.vectors", "../adapter-tck/vectors"), file);
+    Path path = Path.of(System.getProperty("wcn.vectors", "../testing/tck/vectors"), file);
     try {
       return new ObjectMapper().readTree(path.toFile());
     } catch (IOException e) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads recorded data from {@code adapter-tck/vectors}, with which tests compare our results. */
+/** Reads recorded data from {@code testing/tck/vectors}, with which tests compare our results. */
 final class Vectors {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -17,7 +17,7 @@ final class Vectors {
   /** Returns the content of one file of the directory {@code wcn.vectors}. */
   static JsonNode read(String file) {
     return readFile(
-        Path.of(System.getProperty("wcn.vectors", "../adapter-tck/vectors")).resolve(file));
+        Path.of(System.getProperty("wcn.vectors", "../testing/tck/vectors")).resolve(file));
   }
 
   static JsonNode readFile(Path file) {

@@ -24,7 +24,7 @@ class LaunchersTest {
     assertTrue(wcn.toFile().setExecutable(true));
     Path copy =
         Files.copy(
-            Path.of("..", "bin", launcher),
+            Path.of("../../bin", launcher),
             bin.resolve(launcher),
             StandardCopyOption.COPY_ATTRIBUTES,
             StandardCopyOption.REPLACE_EXISTING);

@@ -15,7 +15,7 @@ class PackageContentsIT {
   private static final Path ROOT = Path.of(System.getProperty("wcn.root", ".."));
   private static final Pattern PACKAGED_MODULE = Pattern.compile("(?m)^ +folder wcn\\S* (\\S+) ");
   private static final Pattern TEST_CODE =
-      Pattern.compile("wcn-(bench|simulator|adapter-tck)|-tests\\.jar|junit|assertj|jmh");
+      Pattern.compile("wcn-(bench|simulator|(adapter-)?tck)|-tests\\.jar|junit|assertj|jmh");
 
   @Test
   void noPackageHoldsBenchmarksTheSimulatorOrTheTestKit() throws IOException {
@@ -33,7 +33,7 @@ class PackageContentsIT {
   }
 
   private static List<String> jarsOf(String module) throws IOException {
-    List<String> jars = new ArrayList<>(List.of("wcn-" + module));
+    List<String> jars = new ArrayList<>(List.of("wcn-" + Path.of(module).getFileName()));
     String classPath = Files.readString(ROOT.resolve(module).resolve("target/runtime.classpath"));
     for (String jar : classPath.strip().split(":", -1)) {
       jars.add(Path.of(jar).getFileName().toString());

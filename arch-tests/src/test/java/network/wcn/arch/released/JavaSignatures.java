@@ -34,7 +34,7 @@ final class JavaSignatures {
   static final String REQUIRES = " requires ";
 
   private static final String OURS = "network.wcn.";
-  private static final List<String> PUBLIC_MODULES = List.of("client", "ports", "adapter-tck");
+  private static final List<String> PUBLIC_MODULES = List.of("client", "ports", "testing/tck");
 
   private JavaSignatures() {}
 

@@ -41,6 +41,8 @@ class ReleasedTest {
   private static final Path RECORDS = Path.of("src/test/resources/released");
   private static final Pattern VARIABLE = Pattern.compile("\\b[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\\b");
   private static final Pattern METRIC = Pattern.compile("(?<=\")(wcn|futures?)_[a-z_]*[a-z](?=\")");
+  private static final Pattern MODULE_WITH_METRICS =
+      Pattern.compile("<module>((?:app-|apps/(?!cli)|adapters-)[^<]+|ports|client)</module>");
   private static final Map<String, Consumer<Environment>> SERVERS =
       Map.of(
           "node", NodeSettings::read,
@@ -116,9 +118,14 @@ class ReleasedTest {
   @Test
   void commandsAndScriptsStillNameEveryVariable() throws IOException {
     Set<String> named =
-        found(VARIABLE, "wcn", "packaging/launcher", "app-cli/src/main", "app-base/src/main");
-    named.addAll(found(VARIABLE, "anvil/src/main", "devnet/src/main", "bench/src/main"));
-    named.addAll(found(VARIABLE, "packaging/tools", "app-server/src/main"));
+        found(VARIABLE, "wcn", "packaging/launcher", "apps/cli/src/main", "apps/base/src/main");
+    named.addAll(
+        found(
+            VARIABLE,
+            "testing/anvil/src/main",
+            "testing/devnet/src/main",
+            "testing/bench/src/main"));
+    named.addAll(found(VARIABLE, "packaging/tools", "apps/server/src/main"));
 
     assertKept(released("command-variables"), named);
   }
@@ -129,16 +136,13 @@ class ReleasedTest {
   }
 
   private static Set<String> metrics() throws IOException {
-    try (Stream<Path> modules = Files.list(ROOT)) {
-      return found(
-          METRIC,
-          modules
-              .map(module -> module.getFileName() + "/src/main/java")
-              .filter(sources ->
-                  sources.matches("(app-(?!cli)|adapters-|ports/|client/|client-apps/).*"))
-              .filter(sources -> Files.exists(ROOT.resolve(sources)))
-              .toArray(String[]::new));
-    }
+    return found(
+        METRIC,
+        MODULE_WITH_METRICS
+            .matcher(Files.readString(ROOT.resolve("pom.xml")))
+            .results()
+            .map(module -> module.group(1) + "/src/main/java")
+            .toArray(String[]::new));
   }
 
   /** Returns the matches of a pattern in files, and in all files below directories. */

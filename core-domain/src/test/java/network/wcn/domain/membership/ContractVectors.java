@@ -15,11 +15,11 @@ import network.wcn.domain.identity.OperatorId;
 
 /**
  * Reads recorded calls of the real smart contract for tests, from {@code
- * adapter-tck/vectors/contract}.
+ * testing/tck/vectors/contract}.
  */
 final class ContractVectors {
   private static final Path DIRECTORY =
-      Path.of(System.getProperty("wcn.vectors", "../adapter-tck/vectors")).resolve("contract");
+      Path.of(System.getProperty("wcn.vectors", "../testing/tck/vectors")).resolve("contract");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private ContractVectors() {}

@@ -60,10 +60,14 @@ class DocumentedCommandsTest {
   }
 
   private static List<Path> pages() throws IOException {
-    Path root = Path.of("..");
-    try (Stream<Path> docs = Files.list(root.resolve("docs"));
-        Stream<Path> modules = Files.list(root)) {
-      return Stream.concat(docs, modules.map(module -> module.resolve("README.md")))
+    Path root = Path.of("../..");
+    Stream<Path> readmes =
+        Pattern.compile("<module>([^<]+)")
+            .matcher(Files.readString(root.resolve("pom.xml")))
+            .results()
+            .map(module -> root.resolve(module.group(1)).resolve("README.md"));
+    try (Stream<Path> docs = Files.list(root.resolve("docs"))) {
+      return Stream.concat(docs, readmes)
           .filter(file -> file.toString().endsWith(".md") && Files.exists(file))
           .toList();
     }

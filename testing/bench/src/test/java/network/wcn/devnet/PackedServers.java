@@ -24,7 +24,7 @@ public final class PackedServers {
       return;
     }
     Path root = ProjectDirectory.root();
-    String packed = root.resolve("devnet/target/servers").toString();
+    String packed = root.resolve("testing/devnet/target/servers").toString();
     try {
       ChildProcess.run(
           new ProcessBuilder(

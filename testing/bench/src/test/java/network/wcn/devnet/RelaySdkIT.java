@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class RelaySdkIT {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
   private static final Path EXAMPLE = ROOT.resolve("examples/relay");
   private static final String ONLY_LOOPBACK =
       """

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeededBugsIT {
   private static final SeededBug.Sources SOURCES =
       new SeededBug.Sources(
-          Path.of(System.getProperty("wcn.root", "..")), System.getProperty("java.class.path"));
+          Path.of(System.getProperty("wcn.root", "../..")), System.getProperty("java.class.path"));
 
   static List<SeededBug> bugs() {
     return SeededBugs.ALL;

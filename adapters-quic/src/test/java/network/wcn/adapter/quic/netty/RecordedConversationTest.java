@@ -198,7 +198,7 @@ class RecordedConversationTest extends RpcFixture {
   private static Stream<JsonNode> recorded(int group, String array) throws IOException {
     Path file =
         Path.of(
-            System.getProperty("wcn.vectors", "../adapter-tck/vectors"), "rpc-transcripts.json");
+            System.getProperty("wcn.vectors", "../testing/tck/vectors"), "rpc-transcripts.json");
     JsonNode cases =
         new ObjectMapper().readTree(file.toFile()).required("groups").get(group).required(array);
     return StreamSupport.stream(cases.spliterator(), false);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that {@code wcn admin deploy} puts a working smart contract on a local blockchain. */
 class DeployCommandIT {
-  private static final Path ROOT = Path.of(System.getProperty("wcn.root", ".."));
+  private static final Path ROOT = Path.of(System.getProperty("wcn.root", "../.."));
   private static final String ENCRYPTION_KEY = "42".repeat(32);
   private static final List<TestAccount> OPERATORS = TestAccount.ALL.subList(1, 7);
   private static final TestAccount OWNER = TestAccount.OWNER;

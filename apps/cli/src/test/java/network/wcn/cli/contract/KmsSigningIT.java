@@ -35,7 +35,7 @@ class KmsSigningIT {
       Map.of("AWS_ACCESS_KEY_ID", "FROMVARIABLES", "AWS_SECRET_ACCESS_KEY", AWS_SECRET);
 
   private final DevelopmentChain chain =
-      DevelopmentChain.start(Path.of(System.getProperty("wcn.root", "..")));
+      DevelopmentChain.start(Path.of(System.getProperty("wcn.root", "../..")));
   private final KmsStandIn kms = new KmsStandIn(TestAccount.OWNER.privateKeyHex());
 
   @TempDir private Path directory = Path.of("");

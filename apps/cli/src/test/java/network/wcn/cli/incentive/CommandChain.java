@@ -32,7 +32,7 @@ final class CommandChain implements AutoCloseable {
 
   private final DevelopmentChain process =
       DevelopmentChain.start(
-          Path.of(System.getProperty("wcn.root", "..")),
+          Path.of(System.getProperty("wcn.root", "../..")),
           "--timestamp",
           Long.toString(FIRST.start() - 300_000));
   private String contracts = "";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class VoterCommandTest {
   private static final String RELEASED =
-      "../adapters-raft/src/test/resources/directories/format-1/voter-0";
+      "../../adapters-extra/raft/src/test/resources/directories/format-1/voter-0";
 
   private static final String ACCOUNT_KEY = Bytes.utf8("the key of an owner, of 32 bytes").toHex();
   private static final String SERVER_KEY =

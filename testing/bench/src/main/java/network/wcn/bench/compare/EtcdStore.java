@@ -18,7 +18,7 @@ import network.wcn.devnet.ProjectDirectory;
  * loads it through etcd's own client library.
  */
 final class EtcdStore implements Store {
-  private static final String GENERATOR_SOURCES = "bench/src/main/go/etcd-load";
+  private static final String GENERATOR_SOURCES = "testing/bench/src/main/go/etcd-load";
   private static final Path GENERATOR = ProjectDirectory.buildDirectory().resolve("etcd-load");
 
   private final Workplace place;

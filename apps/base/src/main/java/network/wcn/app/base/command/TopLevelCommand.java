@@ -2,7 +2,7 @@ package network.wcn.app.base.command;
 
 /**
  * A command right below {@code wcn}, such as {@code wcn db}, that another module than {@code
- * app-cli} adds.
+ * apps/cli} adds.
  *
  * <p>The class is public, has a public constructor without parameters and picocli's {@code Command}
  * annotation with its name. Its module lists it in {@code

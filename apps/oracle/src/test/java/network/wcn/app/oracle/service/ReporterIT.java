@@ -63,7 +63,7 @@ class ReporterIT {
 
   static DevelopmentChain startChain() {
     return DevelopmentChain.start(
-        Path.of(System.getProperty("wcn.root", "..")),
+        Path.of(System.getProperty("wcn.root", "../..")),
         "--timestamp",
         Long.toString(FIRST.start() - 10_000));
   }
