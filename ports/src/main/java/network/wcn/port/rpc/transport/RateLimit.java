@@ -1,31 +1,22 @@
 package network.wcn.port.rpc.transport;
 
-import java.util.concurrent.TimeUnit;
+import network.wcn.domain.overload.TokenBucket;
 
 /** Limits how often a peer may do something, such as opening streams, to a number per second. */
 public final class RateLimit {
-  private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  private double spent;
-  private long lastNanos;
+  private final TokenBucket bucket;
 
   public RateLimit(long nowNanos) {
-    lastNanos = nowNanos;
+    bucket = new TokenBucket(nowNanos);
   }
 
   /** Counts one more; false, and not counted, if that is too often. */
   public boolean take(long nowNanos, int perSecond) {
-    spent = Math.max(0, spent - (double) (nowNanos - lastNanos) / SECOND_NANOS * perSecond);
-    lastNanos = nowNanos;
-    if (spent + 1 > perSecond) {
-      return false;
-    }
-    spent++;
-    return true;
+    return bucket.tryTake(1, perSecond, perSecond, nowNanos);
   }
 
   /** Returns when it was last asked. */
   public long lastNanos() {
-    return lastNanos;
+    return bucket.lastNanos();
   }
 }

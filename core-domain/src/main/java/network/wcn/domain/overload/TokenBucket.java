@@ -1,0 +1,35 @@
+package network.wcn.domain.overload;
+
+/** Limits how often something happens. It begins full. Times are those of a monotonic clock. */
+public final class TokenBucket {
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private double spent;
+  private long lastNanos;
+
+  public TokenBucket(long nowNanos) {
+    lastNanos = nowNanos;
+  }
+
+  /**
+   * Takes {@code cost} tokens, unless less than one is left. So a large cost overdraws the bucket
+   * instead of never passing.
+   *
+   * @param perSecond how fast it fills
+   * @param capacity how many tokens it holds
+   */
+  public boolean tryTake(int cost, int perSecond, long capacity, long nowNanos) {
+    spent = Math.max(0, spent - (nowNanos - lastNanos) / NANOS_PER_SECOND * perSecond);
+    lastNanos = nowNanos;
+    if (spent + 1 > capacity) {
+      return false;
+    }
+    spent += cost;
+    return true;
+  }
+
+  /** Returns when it was last asked. */
+  public long lastNanos() {
+    return lastNanos;
+  }
+}
