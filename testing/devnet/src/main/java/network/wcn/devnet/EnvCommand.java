@@ -2,6 +2,7 @@ package network.wcn.devnet;
 
 import java.util.Map;
 import java.util.stream.Collectors;
+import network.wcn.app.base.environment.ShellWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,12 +24,9 @@ final class EnvCommand implements Runnable {
             .settings(where.server(), Program.JAVA);
     where.answer(
         settings.entrySet().stream()
-            .map(setting -> "export " + setting.getKey() + "=" + quoted(setting.getValue()))
+            .map(setting ->
+                "export " + setting.getKey() + "=" + ShellWords.quoted(setting.getValue()))
             .collect(Collectors.joining("\n")),
         settings);
-  }
-
-  private static String quoted(String value) {
-    return "'" + value.replace("'", "'\\''") + "'";
   }
 }

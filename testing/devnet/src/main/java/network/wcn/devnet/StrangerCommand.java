@@ -12,6 +12,7 @@ import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.environment.ShellWords;
 import network.wcn.app.base.input.InputException;
 import network.wcn.cli.contract.ContractText;
 import network.wcn.cli.setup.SecretFolder;
@@ -53,8 +54,8 @@ final class StrangerCommand implements Runnable {
                 number,
                 operator.id(),
                 number,
-                quoted(devnet.network().file().toString()),
-                apply.stream().map(StrangerCommand::quoted).collect(Collectors.joining(" "))),
+                ShellWords.quotedIfNeeded(devnet.network().file().toString()),
+                apply.stream().map(ShellWords::quotedIfNeeded).collect(Collectors.joining(" "))),
         new JsonObject().put("operator", number).put("id", operator.id()).put("apply", apply));
   }
 
@@ -98,9 +99,5 @@ final class StrangerCommand implements Runnable {
     } catch (IOException e) {
       throw new CommandException("cannot write " + file + ": " + InputException.describe(e), e);
     }
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -2,6 +2,7 @@ package network.wcn.cli.operator;
 
 import java.util.stream.Collectors;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.environment.ShellWords;
 import network.wcn.cli.contract.ContractText;
 import network.wcn.domain.membership.NodeOperator;
 
@@ -19,18 +20,15 @@ record Onboarding(NodeOperator operator) {
   String text() {
     String labelOptions =
         ContractText.json(operator.labels()).members().entrySet().stream()
-            .map(label -> " --" + label.getKey() + "=" + quoted(label.getValue().toString()))
+            .map(label ->
+                " --" + label.getKey() + "=" + ShellWords.quoted(label.getValue().toString()))
             .collect(Collectors.joining());
     String nodeOptions =
         operator.nodes().stream()
-            .map(node -> " --node " + quoted(ContractText.line(node)))
+            .map(node -> " --node " + ShellWords.quoted(ContractText.line(node)))
             .collect(Collectors.joining());
     return "%s\nThe owner adds it by:\nwcn admin operator add --id %s --name %s%s%s"
-        .formatted(json(), operator.id(), quoted(operator.name()), labelOptions, nodeOptions);
-  }
-
-  /** Quotes for a POSIX shell: names may hold any text. */
-  private static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
+        .formatted(
+            json(), operator.id(), ShellWords.quoted(operator.name()), labelOptions, nodeOptions);
   }
 }

@@ -14,6 +14,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.base.environment.ShellWords;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.tck.process.ChildProcess;
 import picocli.CommandLine.Mixin;
@@ -42,7 +43,7 @@ abstract class TestAlias implements Callable<Integer> {
   @Override
   public final Integer call() throws InterruptedException {
     List<String> words = replacement();
-    String shown = words.stream().map(TestAlias::quoted).collect(Collectors.joining(" "));
+    String shown = words.stream().map(ShellWords::quotedIfNeeded).collect(Collectors.joining(" "));
     output.note(
         "Warning: %s is deprecated; it runs: ./wcn %s"
             .formatted(output.command().qualifiedName(), shown));
@@ -70,9 +71,5 @@ abstract class TestAlias implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandException("cannot run the tests: " + e, e);
     }
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w=,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

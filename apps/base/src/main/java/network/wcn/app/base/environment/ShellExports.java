@@ -27,6 +27,6 @@ public final class ShellExports {
   }
 
   private static String command(Assignment line) {
-    return "export " + line.name() + "='" + line.value().replace("'", "'\\''") + "'\n";
+    return "export " + line.name() + "=" + ShellWords.quoted(line.value()) + "\n";
   }
 }
