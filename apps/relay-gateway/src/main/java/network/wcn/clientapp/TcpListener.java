@@ -1,26 +1,19 @@
 package network.wcn.clientapp;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import network.wcn.app.base.http.TcpPort;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Deadline;
@@ -34,9 +27,8 @@ public final class TcpListener implements AutoCloseable {
   private final Optional<TlsContext> tls;
   private final ConnectionCounts counts;
   private final Metrics.Counter refused;
-  private final EventLoopGroup loops;
-  private final ChannelGroup connections;
-  private final Channel socket;
+  private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final TcpPort port;
   private volatile boolean isDraining;
 
   /** What a server speaks on its connections. */
@@ -70,41 +62,20 @@ public final class TcpListener implements AutoCloseable {
     this.tls = settings.tls().map(TlsContext::new);
     this.counts = new ConnectionCounts(settings.maxConnections(), settings.maxPerAddress());
     this.refused = metrics.counter("wcn_app_connections_refused_total");
-    this.loops =
-        new MultiThreadIoEventLoopGroup(
-            settings.eventLoops(),
-            Thread.ofPlatform().name(name + "-", 0).daemon().factory(),
-            NioIoHandler.newFactory());
-    this.connections = new DefaultChannelGroup(loops.next());
     metrics.gauge("wcn_app_connections", counts::total);
     InetSocketAddress address = settings.address();
-    ChannelFuture bound = bootstrap().bind(address).awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      close();
+    try {
+      this.port = new TcpPort(name, address, settings.eventLoops(), BACKLOG, this::accept);
+    } catch (IOException e) {
       throw new StartException(
           "The %s cannot listen on %s, port %d"
               .formatted(name, address.getHostString(), address.getPort()),
-          bound.cause());
+          e);
     }
-    this.socket = bound.channel();
-  }
-
-  private ServerBootstrap bootstrap() {
-    return new ServerBootstrap()
-        .group(loops)
-        .channel(NioServerSocketChannel.class)
-        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-        .childOption(ChannelOption.SO_KEEPALIVE, true)
-        .childHandler(
-            new ChannelInitializer<SocketChannel>() {
-              @Override
-              protected void initChannel(SocketChannel connection) {
-                accept(connection);
-              }
-            });
   }
 
   private void accept(SocketChannel connection) {
+    connection.config().setKeepAlive(true);
     InetAddress sender = connection.remoteAddress().getAddress();
     if (!counts.enter(sender)) {
       refused.increment();
@@ -126,7 +97,7 @@ public final class TcpListener implements AutoCloseable {
 
   /** Returns the port, also if the system has chosen it. */
   public int port() {
-    return ((InetSocketAddress) socket.localAddress()).getPort();
+    return port.number();
   }
 
   /** Takes a renewed certificate, if there is one. Reads files. */
@@ -136,18 +107,13 @@ public final class TcpListener implements AutoCloseable {
 
   /** Returns whether each event loop runs a task within {@code limit}. */
   boolean isResponsive(Duration limit) {
-    for (EventExecutor loop : loops) {
-      if (!loop.isShuttingDown() && !loop.submit(() -> {}).awaitUninterruptibly(limit.toMillis())) {
-        return false;
-      }
-    }
-    return true;
+    return port.isResponsive(limit);
   }
 
   /** Accepts no more, asks all connections to end, and returns whether they did in time. */
   boolean drain(Deadline deadline) {
     isDraining = true;
-    var _ = socket.close().awaitUninterruptibly();
+    port.stopAccepting();
     connections.forEach(connection -> connection.pipeline().fireUserEventTriggered(Event.DRAIN));
     return connections
         .newCloseFuture()
@@ -157,6 +123,6 @@ public final class TcpListener implements AutoCloseable {
   /** Closes the port and all connections; a second call does nothing. */
   @Override
   public void close() {
-    loops.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+    port.close();
   }
 }

@@ -1,14 +1,6 @@
 package network.wcn.app.base.http;
 
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
@@ -19,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -36,9 +27,9 @@ public final class HttpServer implements AutoCloseable {
 
   private final ConnectionLimit limit = new ConnectionLimit();
   private final Function<HttpRequest, HttpReply> handler;
-  private final EventLoopGroup eventLoop;
+
   private final ExecutorService workers;
-  private final int port;
+  private final TcpPort port;
 
   /**
    * Begins to answer.
@@ -52,34 +43,12 @@ public final class HttpServer implements AutoCloseable {
     this.handler = handler;
     this.workers =
         Executors.newCachedThreadPool(Thread.ofPlatform().name(name + "-", 0).daemon().factory());
-    this.eventLoop =
-        new MultiThreadIoEventLoopGroup(
-            1, Thread.ofPlatform().name(name).daemon().factory(), NioIoHandler.newFactory());
-    ChannelFuture bound = bootstrap().bind(address).awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      close();
-      throw bound.cause() instanceof IOException e ? e : new IOException(bound.cause());
-    }
-    this.port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
-  }
-
-  private ServerBootstrap bootstrap() {
-    return new ServerBootstrap()
-        .group(eventLoop)
-        .channel(NioServerSocketChannel.class)
-        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-        // A caller may close its side as soon as it has asked.
-        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-        .childHandler(
-            new ChannelInitializer<SocketChannel>() {
-              @Override
-              protected void initChannel(SocketChannel connection) {
-                accept(connection);
-              }
-            });
+    this.port = new TcpPort(name + "-loop", address, 1, BACKLOG, this::accept);
   }
 
   private void accept(SocketChannel connection) {
+    // A caller may close its side as soon as it has asked.
+    connection.config().setAllowHalfClosure(true);
     InetAddress sender = connection.remoteAddress().getAddress();
     if (!limit.enter(sender)) {
       var _ = connection.close();
@@ -103,13 +72,13 @@ public final class HttpServer implements AutoCloseable {
   }
 
   public int port() {
-    return port;
+    return port.number();
   }
 
   /** Stops answering and frees the port; a second call does nothing. */
   @Override
   public void close() {
-    eventLoop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+    port.close();
     workers.shutdownNow();
   }
 }
