@@ -28,7 +28,7 @@ record Instructions(NetworkDirectory directory) {
     machines.forEach(machine ->
         lines.add(
             "  scp -r %s/. root@%s:%s"
-                .formatted(directory.folder(machine), machine.host(), MachineFolder.INSTALLED)));
+                .formatted(directory.folder(machine), machine.host(), FolderWriter.INSTALLED)));
     lines.add(
         "Then install the package wcn-server there, and run: systemctl enable --now wcn-server");
     return lines;
@@ -57,7 +57,7 @@ record Instructions(NetworkDirectory directory) {
     return machine.isOnLoopback()
         ? "restart its wcn server"
         : "scp %s/voter.env root@%2$s:%3$s && ssh root@%2$s systemctl restart wcn-server"
-            .formatted(directory.folder(machine), machine.host(), MachineFolder.INSTALLED);
+            .formatted(directory.folder(machine), machine.host(), FolderWriter.INSTALLED);
   }
 
   /** Returns the same for programs. */

@@ -161,7 +161,7 @@ record NetworkDirectory(Path path) {
 
   private void writeFolders(NetworkPlan plan, Optional<ViewBackup> genesis) throws IOException {
     for (Machine machine : plan.staying()) {
-      new MachineFolder(folder(machine), plan, machine).write(genesis);
+      new FolderWriter(folder(machine), plan, machine).write(genesis);
     }
   }
 

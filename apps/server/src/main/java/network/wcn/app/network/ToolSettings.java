@@ -41,7 +41,7 @@ final class ToolSettings {
         <<: *server
         volumes: ["./%1$s:%2$s"]
     """
-        .formatted(machine.host(), MachineFolder.INSTALLED);
+        .formatted(machine.host(), FolderWriter.INSTALLED);
   }
 
   /**

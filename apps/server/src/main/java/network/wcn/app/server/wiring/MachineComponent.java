@@ -5,7 +5,7 @@ import network.wcn.adapter.memory.MemorySettings;
 import network.wcn.adapter.memory.MemoryTransport;
 import network.wcn.app.db.wiring.DatabaseComponent;
 import network.wcn.app.node.wiring.NodeComponent;
-import network.wcn.app.server.machine.Machine;
+import network.wcn.app.server.machine.MachineServer;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.metrics.Metrics;
@@ -13,7 +13,7 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 
 /** Makes a machine from the components of its database and node, which it connects in memory. */
-public record MachineComponent(Machine machine) {
+public record MachineComponent(MachineServer machine) {
   /** Memory for requests at the database, as a part of the heap. The node holds the same bytes. */
   private static final int HEAP_SHARE_OF_REQUESTS = 3;
 
@@ -22,7 +22,7 @@ public record MachineComponent(Machine machine) {
     PeerId database = settings.database().common().secretKey().peerId();
     PeerId node = settings.node().common().secretKey().peerId();
     return new MachineComponent(
-        new Machine(
+        new MachineServer(
             settings,
             DatabaseComponent.of(
                     settings.database(),

@@ -18,7 +18,7 @@ import network.wcn.domain.Bytes;
 /**
  * Writes the folder that {@code wcn server --dir} runs. It holds the secrets of one machine only.
  */
-record MachineFolder(Path path, NetworkPlan plan, Machine machine) {
+record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   /** Where the package's unit and the image expect the folder. */
   static final String INSTALLED = "/var/lib/wcn-server";
 

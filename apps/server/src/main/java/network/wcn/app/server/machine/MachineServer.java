@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * Runs a machine's voter, database and node in one process. They start in this order, since the
  * node needs the others, and stop in the reverse one.
  */
-public final class Machine {
-  private static final Logger log = LoggerFactory.getLogger(Machine.class);
+public final class MachineServer {
+  private static final Logger log = LoggerFactory.getLogger(MachineServer.class);
   private static final Duration VIEW_RETRY_PAUSE = Duration.ofMillis(500);
   private static final Duration VOTERS_SAVE_INTERVAL = Duration.ofSeconds(5);
   private static final Duration VOTER_RESTART_PAUSE = Duration.ofSeconds(30);
@@ -44,7 +44,7 @@ public final class Machine {
   private final Part database = new Part("database");
   private final Part node = new Part("node");
 
-  public Machine(MachineSettings settings, DatabaseServer database, NodeAdapters node) {
+  public MachineServer(MachineSettings settings, DatabaseServer database, NodeAdapters node) {
     this.settings = settings;
     this.databaseServer = database;
     this.nodeAdapters = node;
