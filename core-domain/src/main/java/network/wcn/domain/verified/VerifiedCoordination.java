@@ -47,10 +47,27 @@ public final class VerifiedCoordination {
   private final ReadResult result;
   private final QuorumRead read;
 
-  private boolean isReading;
-  private boolean isTimerSet;
-  private boolean isWriteBackDue;
-  private boolean isAnswered;
+  private State state = State.READING;
+  private WriteBack writeBack = WriteBack.NOT_TIMED;
+
+  /** How far the attempt is. It moves only downwards, and a write skips READING. */
+  private enum State {
+    /** It merges what replicas show, and writes back what no quorum holds. */
+    READING,
+    /** Nothing more is read; a quorum has to take the writes that are left. */
+    WRITING,
+    ANSWERED
+  }
+
+  /** When writes are sent while replicas have yet to answer; it moves only downwards. */
+  private enum WriteBack {
+    /** None has had to wait so far. */
+    NOT_TIMED,
+    /** The timer of {@link #WRITE_BACK_DELAY} runs. */
+    DELAYED,
+    /** At once. */
+    DUE
+  }
 
   /**
    * Prepares an attempt.
@@ -100,13 +117,13 @@ public final class VerifiedCoordination {
     switch (operation) {
       case Operation.Set set -> write(owner.sign(set));
       case Operation.Del del -> write(owner.sign(del));
-      case Operation.SetExp _, Operation.Read _ -> isReading = true;
+      case Operation.SetExp _, Operation.Read _ -> {}
     }
   }
 
   /** Reports the result of the request with that number. */
   public List<CoordinatorEffect> onReply(int call, ReplicaReply reply) {
-    if (!isAnswered) {
+    if (state != State.ANSWERED) {
       replicas.deliver(call, reply);
     }
     return advance();
@@ -114,7 +131,7 @@ public final class VerifiedCoordination {
 
   /** Reports that the time of the {@link CoordinatorEffect.WakeAfter} has come. */
   public List<CoordinatorEffect> onWake() {
-    isWriteBackDue = true;
+    writeBack = WriteBack.DUE;
     return advance();
   }
 
@@ -124,22 +141,22 @@ public final class VerifiedCoordination {
   }
 
   private List<CoordinatorEffect> advance() {
-    if (!isAnswered && isReading) {
+    if (state == State.READING) {
       continueReading();
     }
-    if (isAnswered) {
+    if (state == State.ANSWERED) {
       return replicas.takeEffects();
     }
-    if (!isReading && writes.isDone()) {
+    if (state == State.WRITING && writes.isDone()) {
       answer(StorageResponse.of(result.answer()));
     } else if (!replicas.isQuorum(replicas.usable())) {
       refuse(replicas.refusal());
     } else if (writes.isDone()) {
       read.askForMore();
-    } else if (isWriteBackDue || !read.awaitsReplies()) {
+    } else if (writeBack == WriteBack.DUE || !read.awaitsReplies()) {
       writes.send();
-    } else if (!isTimerSet) {
-      isTimerSet = true;
+    } else if (writeBack == WriteBack.NOT_TIMED) {
+      writeBack = WriteBack.DELAYED;
       replicas.emit(new CoordinatorEffect.WakeAfter(0, WRITE_BACK_DELAY));
     }
     return replicas.takeEffects();
@@ -159,9 +176,11 @@ public final class VerifiedCoordination {
       result.add(next.get().record());
     }
     // A changed record follows the write-back of the same key, never runs beside it.
-    isReading = !(result.isFull() || read.isAtEnd()) || !writes.isDone();
-    if (!isReading && operation instanceof Operation.SetExp change) {
-      result.liveRecord().ifPresent(record -> changeExpiration(change, record));
+    if ((result.isFull() || read.isAtEnd()) && writes.isDone()) {
+      state = State.WRITING;
+      if (operation instanceof Operation.SetExp change) {
+        result.liveRecord().ifPresent(record -> changeExpiration(change, record));
+      }
     }
   }
 
@@ -178,7 +197,8 @@ public final class VerifiedCoordination {
   }
 
   private void write(SignedRecord record) {
-    isWriteBackDue = true;
+    state = State.WRITING;
+    writeBack = WriteBack.DUE;
     RequestLimits.checkSize(record.toWrite())
         .ifPresentOrElse(this::refuse, () -> writes.add(new HeldRecord(record)));
   }
@@ -188,7 +208,7 @@ public final class VerifiedCoordination {
   }
 
   private void answer(StorageResponse response) {
-    isAnswered = true;
+    state = State.ANSWERED;
     replicas.emit(new CoordinatorEffect.Answer(response));
   }
 }
