@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
-import network.wcn.domain.Backoff;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.verified.ViewRefresh;
 import network.wcn.port.time.Deadline;
 
 /**
@@ -23,14 +23,11 @@ import network.wcn.port.time.Deadline;
 final class AgreedView implements AutoCloseable {
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Grows while polls find no change: a liar can suggest one all the time. */
-  private static final Backoff PAUSE = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
-
   private final ViewPoll poll;
   private final List<ClientNode> bootstrap;
   private final NodeSelection selection;
   private final DirectNetwork network;
-  private final Semaphore doubts = new Semaphore(0);
+  private final Semaphore requests = new Semaphore(0);
   private final Thread thread =
       Thread.ofPlatform().daemon().name("wcn-client-agreed-view").unstarted(this::run);
 
@@ -92,9 +89,9 @@ final class AgreedView implements AutoCloseable {
   }
 
   /** Has the view asked for soon. Never blocks. */
-  void doubt() {
-    if (doubts.availablePermits() == 0) {
-      doubts.release();
+  void refreshSoon() {
+    if (requests.availablePermits() == 0) {
+      requests.release();
     }
   }
 
@@ -102,9 +99,9 @@ final class AgreedView implements AutoCloseable {
     try {
       int unchanged = 0;
       while (true) {
-        doubts.acquire();
+        requests.acquire();
         unchanged = refresh() ? 0 : unchanged + 1;
-        Thread.sleep(PAUSE.after(unchanged + 1));
+        Thread.sleep(ViewRefresh.pauseAfter(unchanged));
       }
     } catch (InterruptedException _) {
       // Closed.
@@ -114,21 +111,18 @@ final class AgreedView implements AutoCloseable {
   /** Returns whether there is another view. */
   private boolean refresh() throws InterruptedException {
     Optional<ClusterView> current = network.view();
-    Optional<ContractView> next =
-        current.isPresent() ? askMembers(current.get()) : Optional.empty();
-    if (next.isEmpty()) {
-      // Most of the operators that we know may have left since.
-      next =
-          poll.askBootstrap(bootstrap, Deadline.after(poll.ticker(), POLL_TIMEOUT))
-              .map(ViewPoll.Agreed::view)
-              .filter(told ->
-                  current.stream().allMatch(view -> told.version().compareTo(view.version()) > 0));
+    ViewRefresh refresh = new ViewRefresh(current.map(ClusterView::contract));
+    while (refresh.nextPoll().orElse(null) instanceof ViewRefresh.Voters voters) {
+      refresh.onPolled(
+          switch (voters) {
+            case MEMBERS -> askMembers(current.orElseThrow());
+            case BOOTSTRAP ->
+                poll.askBootstrap(bootstrap, Deadline.after(poll.ticker(), POLL_TIMEOUT))
+                    .map(ViewPoll.Agreed::view);
+          });
     }
-    boolean isNew = next.isPresent() && !next.equals(current.map(ClusterView::contract));
-    if (isNew) {
-      follow(next.orElseThrow());
-    }
-    return isNew;
+    refresh.newView().ifPresent(this::follow);
+    return refresh.newView().isPresent();
   }
 
   private Optional<ContractView> askMembers(ClusterView view) throws InterruptedException {

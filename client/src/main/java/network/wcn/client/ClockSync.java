@@ -97,7 +97,7 @@ final class ClockSync implements NetworkTime {
   }
 
   @Override
-  public void doubt() {
+  public void askAgain() {
     isInDoubt = hasHeard;
   }
 

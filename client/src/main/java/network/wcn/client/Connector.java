@@ -134,7 +134,7 @@ final class Connector implements AutoCloseable {
   /** Uses the nodes of a view, and returns those that may tell the next one. */
   private List<ClientNode> apply(ContractView view, NodeSelection selection) {
     toldView = Optional.of(view);
-    verified.doubtView();
+    verified.refreshViewSoon();
     NodeSelection.Selected selected = selection.select(view);
     if (first.isDone() || selected.problem().isEmpty()) {
       install(selected.asked());
@@ -167,13 +167,11 @@ final class Connector implements AutoCloseable {
    */
   private boolean await(
       Deadline deadline, BooleanSupplier isDone, Supplier<List<NodeFailure>> failures) {
-    try {
-      while (!isDone.getAsBoolean() && !deadline.hasPassed(ticker) && !allRefused(failures.get())) {
-        Thread.sleep(Duration.ofMillis(POLL_MILLIS));
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    boolean _ =
+        deadline.await(
+            ticker,
+            Duration.ofMillis(POLL_MILLIS),
+            () -> isDone.getAsBoolean() || allRefused(failures.get()));
     return isDone.getAsBoolean();
   }
 

@@ -9,5 +9,5 @@ interface NetworkTime {
   long unixMicrosForWrite();
 
   /** Notes that a node has refused a write, perhaps for its time: nodes are asked again. */
-  void doubt();
+  void askAgain();
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -41,7 +40,7 @@ final class ReplicaCalls {
   private static final ReplicaReply NO_ROUTE =
       new ReplicaReply.Answered(StorageResponse.of(Refusal.noRoute()));
 
-  private static final long POLL_NANOS = 2_000_000;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
   private final Ticker ticker;
   private final boolean usesForwarders;
@@ -79,11 +78,7 @@ final class ReplicaCalls {
 
   /** Waits until no write is in flight, at most until {@code deadline}. */
   void awaitWrites(Deadline deadline) {
-    while (writesInFlight.get() > 0
-        && !deadline.hasPassed(ticker)
-        && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    boolean _ = deadline.await(ticker, POLL_INTERVAL, () -> writesInFlight.get() == 0);
   }
 
   /** The replicas of one operation, with what all operations have learned of forwarders. */

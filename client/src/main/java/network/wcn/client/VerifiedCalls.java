@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import network.wcn.domain.Backoff;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.KeyspaceSchedule;
@@ -23,6 +22,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.domain.verified.NamespaceOwner;
 import network.wcn.domain.verified.VerifiedCoordination;
+import network.wcn.domain.verified.VerifiedRetry;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
@@ -35,9 +35,6 @@ import network.wcn.port.time.Ticker;
  */
 final class VerifiedCalls implements AutoCloseable {
   private static final Logger LOG = System.getLogger(VerifiedCalls.class.getName());
-
-  /** Long enough in all for a new view to be agreed. */
-  private static final Backoff RETRY = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
 
   /** How long closing waits for writes that are still on their way to the slowest replica. */
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
@@ -73,8 +70,8 @@ final class VerifiedCalls implements AutoCloseable {
   }
 
   /** Notes that some node has told of a change of the view. */
-  void doubtView() {
-    network.doubtView();
+  void refreshViewSoon() {
+    network.refreshViewSoon();
   }
 
   /** Returns what carries out the operations in the namespace of {@code owner}. */
@@ -174,12 +171,15 @@ final class VerifiedCalls implements AutoCloseable {
     }
 
     private void refused(int attempt, Refusal refusal) {
-      network.doubtView();
-      Duration pause = RETRY.after(attempt);
-      if (refusal.isRetryable()
-          && attempt < settings.retryPolicy().maxAttempts()
-          && pause.toNanos() < deadline.remainingNanos(ticker)) {
-        network.after(pause, () -> attempt(attempt + 1));
+      network.refreshViewSoon();
+      Optional<Duration> pause =
+          VerifiedRetry.pauseAfter(
+              attempt,
+              refusal,
+              settings.retryPolicy().maxAttempts(),
+              deadline.remainingNanos(ticker));
+      if (pause.isPresent()) {
+        network.after(pause.get(), () -> attempt(attempt + 1));
       } else if (tryEnd(this)) {
         outcome.completeExceptionally(
             OperationException.of(new AttemptFailure.Refused(refusal), attempt));

@@ -99,8 +99,8 @@ final class VerifiedNamespaces implements AutoCloseable {
   }
 
   /** Notes that some node has told of a change of the view. */
-  void doubtView() {
-    calls.ifPresent(VerifiedCalls::doubtView);
+  void refreshViewSoon() {
+    calls.ifPresent(VerifiedCalls::refreshViewSoon);
   }
 
   @Override

@@ -118,16 +118,14 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
     long nanos = MAINTENANCE_INTERVAL.toNanos();
     var _ = timer.scheduleWithFixedDelay(this::maintain, 0, nanos, TimeUnit.NANOSECONDS);
     long _ = awaitTime(deadline);
-    Deadline soon = Deadline.after(ticker, STRAGGLER_TIMEOUT);
-    while (!links.isSettled() && !soon.hasPassed(ticker)) {
-      Thread.sleep(POLL_INTERVAL);
-    }
+    boolean _ =
+        Deadline.after(ticker, STRAGGLER_TIMEOUT).await(ticker, POLL_INTERVAL, links::isSettled);
   }
 
   private void maintain() {
     boolean hasTime = agreedMicros().isPresent();
     if (hadTime && !hasTime) {
-      doubt();
+      askAgain();
     }
     hadTime = hasTime;
     links.maintain();
@@ -139,8 +137,8 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
   }
 
   /** Has the operators asked for the view soon. Never blocks. */
-  void doubtView() {
-    view.doubt();
+  void refreshViewSoon() {
+    view.refreshSoon();
   }
 
   /** Runs {@code task}, which must not block, unless this is closed by then. */
@@ -171,21 +169,21 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
   }
 
   @Override
-  public void doubt() {
+  public void askAgain() {
     links.repeatHellos();
   }
 
   private long awaitTime(Deadline deadline) throws InterruptedException {
-    OptionalLong micros = agreedMicros();
-    while (micros.isEmpty() && !deadline.hasPassed(ticker)) {
-      Thread.sleep(POLL_INTERVAL);
-      micros = agreedMicros();
+    if (!deadline.await(ticker, POLL_INTERVAL, () -> agreedMicros().isPresent())
+        && Thread.interrupted()) {
+      throw new InterruptedException();
     }
-    return micros.orElseThrow(() ->
-        OperationException.of(
-            OperationException.Kind.NO_NODE,
-            "a verified namespace needs the time from three operators, and fewer take direct calls"
-                + " of this client"));
+    return agreedMicros()
+        .orElseThrow(() ->
+            OperationException.of(
+                OperationException.Kind.NO_NODE,
+                "a verified namespace needs the time from three operators, and fewer take direct calls"
+                    + " of this client"));
   }
 
   @Override

@@ -53,7 +53,7 @@ final class WriteClock {
   /** Notes that a node has refused an operation for good, which its time may have caused. */
   void refused(Operation asked, Refusal refusal) {
     if (asked instanceof Operation.Write && refusal.isInvalid()) {
-      time.doubt();
+      time.askAgain();
     }
   }
 }

@@ -1,6 +1,8 @@
 package network.wcn.port.time;
 
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * The moment by which something must be finished. It is passed on unchanged, so that no layer
@@ -18,6 +20,23 @@ public record Deadline(long tickNanos) {
 
   public boolean hasPassed(Ticker ticker) {
     return remainingNanos(ticker) <= 0;
+  }
+
+  /**
+   * Blocks until {@code condition} holds, this deadline has passed, or the thread is interrupted,
+   * which it then stays.
+   *
+   * @param pollInterval how long to pause after each look
+   * @return whether the condition holds
+   */
+  public boolean await(Ticker ticker, Duration pollInterval, BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      if (hasPassed(ticker) || Thread.currentThread().isInterrupted()) {
+        return false;
+      }
+      LockSupport.parkNanos(pollInterval.toNanos());
+    }
+    return true;
   }
 
   public Deadline earlier(Deadline other) {

@@ -16,7 +16,6 @@ import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.app.base.command.CommandShell;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
@@ -169,13 +168,14 @@ final class DevnetIncentives {
       fundStakers(owner);
       progress.accept("Epoch " + epoch + " has ended; waiting for the oracle's report...");
       Deadline deadline = Deadline.after(Ticker.system(), REPORT_TIMEOUT);
-      while (owner.performance().orElseThrow().accepted(epoch).isEmpty()) {
-        if (deadline.hasPassed(Ticker.system())) {
-          throw new CommandException(
-              "the oracle sent no report; see " + ServerProcesses.log(file, ServerName.ORACLE));
-        }
-        CommandShell.pause(POLL_INTERVAL);
+      if (!deadline.await(
+          Ticker.system(),
+          POLL_INTERVAL,
+          () -> owner.performance().orElseThrow().accepted(epoch).isPresent())) {
+        throw new CommandException(
+            "the oracle sent no report; see " + ServerProcesses.log(file, ServerName.ORACLE));
       }
+
       clock.moveTo(owner.performance().orElseThrow().claimableAt(epoch));
       return epoch;
     }

@@ -154,8 +154,8 @@ final class Faults {
    */
   void sendAway() {
     if (random.nextInt(3) == 0) {
-      int blind = random.nextInt(world.operators.size());
-      world.operator(blind).nodes.forEach(SimulatedNode::loseChain);
+      int withoutChain = random.nextInt(world.operators.size());
+      world.operator(withoutChain).nodes.forEach(SimulatedNode::loseChain);
     }
     if (world.traits.geography().isPresent() && random.nextInt(3) == 0) {
       region(random.nextInt(world.operators.size())).forEach(this::sendAway);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import network.wcn.domain.Backoff;
+import java.util.stream.IntStream;
 import network.wcn.domain.client.HybridLogicalClock;
 import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.membership.ClusterView;
@@ -24,17 +24,20 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.domain.verified.AgreedClock;
 import network.wcn.domain.verified.VerifiedCoordination;
+import network.wcn.domain.verified.VerifiedRetry;
+import network.wcn.domain.verified.ViewRefresh;
 import network.wcn.domain.verified.ViewVote;
 
 /**
  * Simulates a client of a verified namespace. It agrees on view and time, and repeats an operation
- * until it succeeds or its attempts are used up. The liar always answers its questions first.
+ * until it succeeds or its attempts are used up. The liar is one of its bootstrap nodes, and always
+ * answers its questions first.
  */
 final class VerifiedClient {
   private static final int MAX_ATTEMPTS = 10;
   private static final int MAX_CALLS = 500;
   private static final long CALL_TIMEOUT_NANOS = 2 * World.SECOND;
-  private static final Backoff RETRY = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
+  private static final int BOOTSTRAP_NODES = 3;
 
   private final World world;
   private final LyingOperator liar;
@@ -78,19 +81,32 @@ final class VerifiedClient {
   }
 
   private void refreshView() {
-    List<Integer> members = view.primary().members();
-    ViewVote<Integer> vote = new ViewVote<>(members.size());
+    ViewRefresh refresh = new ViewRefresh(Optional.of(view.contract()));
+    while (refresh.nextPoll().orElse(null) instanceof ViewRefresh.Voters voters) {
+      refresh.onPolled(
+          poll(
+              switch (voters) {
+                case MEMBERS -> view.primary().members();
+                case BOOTSTRAP ->
+                    IntStream.range(0, BOOTSTRAP_NODES)
+                        .mapToObj(next -> (liar.slot + next) % world.operators.size())
+                        .toList();
+              }));
+    }
+    refresh.newView().ifPresent(told -> view = reader.read(told).orElseThrow());
+  }
+
+  private Optional<ContractView> poll(List<Integer> voters) {
+    ViewVote<Integer> vote = new ViewVote<>(voters.size());
     Optional<ContractView> agreed =
-        members.contains(liar.slot) ? vote.add(liar.slot, liar.view()) : Optional.empty();
-    for (int slot : members) {
+        voters.contains(liar.slot) ? vote.add(liar.slot, liar.view()) : Optional.empty();
+    for (int slot : voters) {
       if (agreed.isEmpty() && slot != liar.slot) {
         agreed =
             world.operator(slot).anyOpen().flatMap(node -> vote.add(slot, node.view().contract()));
       }
     }
-    agreed
-        .filter(told -> !told.equals(view.contract()))
-        .ifPresent(told -> view = reader.read(told).orElseThrow());
+    return agreed;
   }
 
   /**
@@ -187,10 +203,11 @@ final class VerifiedClient {
       }
       isAnswered = true;
       switch (response) {
-        case StorageResponse.Refused(Refusal refusal)
-            when refusal.isRetryable() && number < MAX_ATTEMPTS ->
-            world.after(RETRY.after(number).toNanos(), this::retry);
-        case StorageResponse.Refused _ -> onEnd.accept(response);
+        case StorageResponse.Refused(Refusal refusal) ->
+            VerifiedRetry.pauseAfter(number, refusal, MAX_ATTEMPTS, Long.MAX_VALUE)
+                .ifPresentOrElse(
+                    pause -> world.after(pause.toNanos(), this::retry),
+                    () -> onEnd.accept(response));
         case StorageResponse.Succeeded(Answer answer, _) -> {
           versions.observe(operation, answer, unixMicros());
           onEnd.accept(response);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
@@ -83,16 +82,13 @@ final class ReleaseCommand implements Runnable {
     }
     Ticker ticker = Ticker.system();
     Deadline end = Deadline.after(ticker, TIMEOUT);
-    while (MissingShardsFile.isReleaseRequested(directory)) {
-      if (end.hasPassed(ticker)) {
-        MissingShardsFile.withdrawRelease(directory);
-        throw new CommandException(
-            "the process that has "
-                + directory
-                + " open did not release it: it is no server of this version, or cannot write"
-                + " there. Stop it, and repeat this");
-      }
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    if (!end.await(ticker, POLL_INTERVAL, () -> !MissingShardsFile.isReleaseRequested(directory))) {
+      MissingShardsFile.withdrawRelease(directory);
+      throw new CommandException(
+          "the process that has "
+              + directory
+              + " open did not release it: it is no server of this version, or cannot write"
+              + " there. Stop it, and repeat this");
     }
   }
 }

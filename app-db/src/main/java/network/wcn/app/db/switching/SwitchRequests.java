@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.StoreDirectory;
@@ -57,16 +57,16 @@ public final class SwitchRequests {
     Path answered = directory.resolve(name + ANSWER);
     try {
       write(asked, request);
-      Deadline takenBy = Deadline.after(ticker, timeout);
       Deadline answeredBy = Deadline.after(ticker, ANSWER_TIMEOUT);
-      while (!Files.exists(answered)) {
-        if ((takenBy.hasPassed(ticker) && Files.deleteIfExists(asked))
-            || answeredBy.hasPassed(ticker)) {
-          throw new CopyException(
-              CopyException.Kind.UNREACHABLE,
-              "no server of this version answers in " + directory + ". Start it, and repeat this");
-        }
-        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      Deadline takenBy = Deadline.after(ticker, timeout).earlier(answeredBy);
+      BooleanSupplier isAnswered = () -> Files.exists(answered);
+      // A request that is no longer there was taken by the server, which may work on it for long.
+      if (!takenBy.await(ticker, POLL_INTERVAL, isAnswered)
+          && (Files.deleteIfExists(asked)
+              || !answeredBy.await(ticker, POLL_INTERVAL, isAnswered))) {
+        throw new CopyException(
+            CopyException.Kind.UNREACHABLE,
+            "no server of this version answers in " + directory + ". Start it, and repeat this");
       }
       SwitchStatus status = JSON.readValue(answered.toFile(), SwitchStatus.class);
       Files.delete(answered);

@@ -16,7 +16,7 @@ final class ChangeOptions extends DirectoryOptions {
       names = "--no-wait",
       description =
           "End where the command would wait for a machine or for data. Repeat it to go on.")
-  private boolean isInHurry;
+  private boolean skipsWaiting;
 
   /** A command's work, which returns a sentence about its result. */
   @FunctionalInterface
@@ -66,7 +66,7 @@ final class ChangeOptions extends DirectoryOptions {
 
   /** Waits until nothing is {@code pending}, and shows meanwhile what is. */
   void await(Supplier<Optional<String>> pending) {
-    if (!isInHurry) {
+    if (!skipsWaiting) {
       Waiting.until(this, pending);
       return;
     }

@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
@@ -44,7 +43,7 @@ public final class DatabaseGate {
   /** A read of a record that nobody writes, which every kind of database answers. */
   private static final Operation PROBE = new Operation.GetExp(Namespace.OF_NODES, Bytes.empty());
 
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final AtomicReference<OptionalLong> run = new AtomicReference<>(OptionalLong.empty());
   private final Semaphore changes = new Semaphore(0);
@@ -171,12 +170,8 @@ public final class DatabaseGate {
 
     @Override
     public boolean awaitOpen(Deadline deadline) {
-      while (link.awaitOpen(deadline)
-          && !isOpen()
-          && !deadline.hasPassed(ticker)
-          && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(POLL_NANOS);
-      }
+      boolean _ =
+          deadline.await(ticker, POLL_INTERVAL, () -> !link.awaitOpen(deadline) || isOpen());
       return isOpen();
     }
 

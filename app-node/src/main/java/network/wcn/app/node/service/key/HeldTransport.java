@@ -7,8 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -38,7 +36,7 @@ import network.wcn.port.time.Ticker;
  * threads.
  */
 final class HeldTransport implements RpcTransport {
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final RpcTransport transport;
   private final Ticker ticker;
@@ -165,12 +163,8 @@ final class HeldTransport implements RpcTransport {
     /** Waits as long as for a peer that is down, so that callers do not retry at once. */
     @Override
     public boolean awaitOpen(Deadline deadline) {
-      while (link.isEmpty()
-          && !deadline.hasPassed(ticker)
-          && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(POLL_NANOS);
-      }
-      return link.isPresent() && link.orElseThrow().awaitOpen(deadline);
+      return deadline.await(ticker, POLL_INTERVAL, () -> link.isPresent())
+          && link.orElseThrow().awaitOpen(deadline);
     }
 
     @Override

@@ -79,7 +79,7 @@ final class Examiner {
                 Gatherers.mapConcurrent(
                     MAX_CONCURRENT, each -> !answers(roster, read(each).nodes()).contains(false)))
             .toList();
-    if (answers.contains(false) && isBlind(roster, members)) {
+    if (answers.contains(false) && reachesNoMember(roster, members)) {
       return;
     }
     for (int i = 0; i < watched.size(); i++) {
@@ -124,7 +124,7 @@ final class Examiner {
   }
 
   /** If no member answers either, the fault may be the oracle's. */
-  private boolean isBlind(Roster roster, List<ClusterOperator> members) {
+  private boolean reachesNoMember(Roster roster, List<ClusterOperator> members) {
     return !answers(
             roster, members.stream().flatMap(each -> each.nodes().stream().limit(1)).toList())
         .contains(true);

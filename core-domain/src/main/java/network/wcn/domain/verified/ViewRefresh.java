@@ -1,0 +1,62 @@
+package network.wcn.domain.verified;
+
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.domain.Backoff;
+import network.wcn.domain.membership.ContractView;
+
+/**
+ * One search of a client for a newer view: whom it asks, and which answer it takes.
+ *
+ * <p>It asks the operators of its keyspace. Most of them may have left since, so if they agree on
+ * nothing it asks its bootstrap nodes. Of those it takes only a later view: they are fewer, and may
+ * lag. Each poll is one {@link ViewVote}.
+ *
+ * @see "docs/verified.md#why-it-holds"
+ */
+public final class ViewRefresh {
+  /** Grows while searches find no change: a liar can suggest one all the time. */
+  private static final Backoff PAUSE = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
+
+  private final Optional<ContractView> current;
+  private Optional<Voters> next;
+  private Optional<ContractView> agreed = Optional.empty();
+
+  /** Who is polled. */
+  public enum Voters {
+    MEMBERS,
+    BOOTSTRAP
+  }
+
+  /** Begins a search; {@code current} is empty while the client has no valid view. */
+  public ViewRefresh(Optional<ContractView> current) {
+    this.current = current;
+    this.next = Optional.of(current.isPresent() ? Voters.MEMBERS : Voters.BOOTSTRAP);
+  }
+
+  /** Returns how long to pause after a search, if so many in a row have found nothing new. */
+  public static Duration pauseAfter(int unchanged) {
+    return PAUSE.after(unchanged + 1);
+  }
+
+  /** Returns whom to poll now; nothing once the search is over. */
+  public Optional<Voters> nextPoll() {
+    return next;
+  }
+
+  /** Reports the view on which those voters have agreed, if any. */
+  public void onPolled(Optional<ContractView> winner) {
+    boolean wereMembers = next.orElseThrow() == Voters.MEMBERS;
+    agreed = winner.filter(view -> wereMembers || isLater(view));
+    next = Optional.of(Voters.BOOTSTRAP).filter(_ -> wereMembers && winner.isEmpty());
+  }
+
+  private boolean isLater(ContractView view) {
+    return current.stream().allMatch(own -> view.version().compareTo(own.version()) > 0);
+  }
+
+  /** Returns the view that replaces the current one, if there is another. */
+  public Optional<ContractView> newView() {
+    return agreed.filter(_ -> !agreed.equals(current));
+  }
+}
