@@ -1,7 +1,6 @@
 package network.wcn.cli.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.URI;
@@ -68,7 +67,7 @@ public final class NodePages {
     try {
       HttpReply reply = HttpPage.get(page);
       if (reply.isOk()) {
-        return new ObjectMapper().readTree(reply.body().toUtf8());
+        return reply.parseJson();
       }
       throw new CommandException(page + " answers with status " + reply.status());
     } catch (IOException | IllegalArgumentException e) {

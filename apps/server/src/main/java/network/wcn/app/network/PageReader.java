@@ -1,7 +1,6 @@
 package network.wcn.app.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,8 +23,6 @@ record PageReader(Duration limit) {
    */
   static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-
   CompletableFuture<JsonNode> read(Machine machine, String path) {
     return limited(CompletableFuture.supplyAsync(() -> get(machine, path), THREADS));
   }
@@ -44,7 +41,7 @@ record PageReader(Duration limit) {
 
   private static JsonNode get(Machine machine, String path) {
     try {
-      return MAPPER.readTree(HttpPage.get(machine.page(path)).body().toUtf8());
+      return HttpPage.get(machine.page(path)).parseJson();
     } catch (IOException _) {
       return MissingNode.getInstance();
     }

@@ -14,14 +14,13 @@ import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.base.peer.NodeCaller;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.api.ClusterMethod;
-import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.Priority;
@@ -29,10 +28,7 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
-import network.wcn.wire.MalformedMessageException;
-import network.wcn.wire.json.ApiError;
 import network.wcn.wire.json.ApiResult;
-import network.wcn.wire.json.ClusterJson;
 import network.wcn.wire.json.MetricsJson;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeInspector {
   /** How many requests are under way at the same time. */
-  public static final int MAX_CONCURRENT = 1_000;
+  public static final int MAX_CONCURRENT = NodeCaller.MAX_CONCURRENT;
 
   private static final Logger log = LoggerFactory.getLogger(NodeInspector.class);
   private static final Duration SHORT = Duration.ofSeconds(2);
@@ -57,6 +53,7 @@ public final class NodeInspector {
 
   private final RpcTransport transport;
   private final NodeAddresses addresses;
+  private final NodeCaller caller;
   private final Optional<LinkTarget> database;
   private final Ticker ticker;
 
@@ -77,6 +74,7 @@ public final class NodeInspector {
       Ticker ticker) {
     this.transport = transport;
     this.addresses = addresses;
+    this.caller = new NodeCaller(transport, SETTINGS, addresses);
     this.database = database;
     this.ticker = ticker;
   }
@@ -86,35 +84,21 @@ public final class NodeInspector {
   }
 
   public ApiResult<String> askDatabase(Deadline deadline) {
-    return ask(database.orElseThrow(), MetricsJson.DATABASE, deadline);
+    return caller.metrics(database.orElseThrow(), MetricsJson.DATABASE, deadline);
   }
 
   /** Returns what our database says to {@link MetricsJson#USAGE}, within 2 s. */
   public ApiResult<String> askUsage() {
-    return ask(database.orElseThrow(), MetricsJson.USAGE, within(SHORT));
+    return caller.metrics(database.orElseThrow(), MetricsJson.USAGE, within(SHORT));
   }
 
   /** Returns what a node says about {@code what}, a name of {@link MetricsJson}. */
   public ApiResult<String> ask(NodeEndpoint node, String what, Deadline deadline) {
-    return ask(addresses.secondary(node, Api.METRICS), what, deadline);
+    return caller.metrics(node, what, deadline);
   }
 
-  private ApiResult<String> ask(LinkTarget target, String what, Deadline deadline) {
-    String fault;
-    try (RpcLink link = transport.dial(target, SETTINGS)) {
-      if (link.awaitOpen(deadline)) {
-        return MetricsJson.RESPONSE.decode(
-            link.callAndWait(
-                MetricsMethod.GET_METRICS, MetricsJson.REQUEST.encode(what), deadline));
-      }
-      fault = "not reached in time";
-    } catch (LinkException | MalformedMessageException e) {
-      fault = e.getClass().getSimpleName();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      fault = "interrupted";
-    }
-    return new ApiResult.Err<>(ApiError.internal("the metrics were not fetched: " + fault));
+  NodeCaller caller() {
+    return caller;
   }
 
   /** Returns a node's answer as JSON; a missing node if there is none, or one we cannot read. */
@@ -187,27 +171,9 @@ public final class NodeInspector {
         .flatMap(slot -> nodesOfSlot.apply(view, slot).stream().map(node -> Map.entry(slot, node)))
         .gather(
             Gatherers.mapConcurrent(
-                MAX_CONCURRENT, node -> Map.entry(node.getKey(), view(node.getValue(), deadline))))
+                MAX_CONCURRENT,
+                node -> Map.entry(node.getKey(), caller.view(node.getValue(), deadline))))
         .forEach(told -> told.getValue().ifPresent(known -> bySlot.put(told.getKey(), known)));
     return bySlot.values();
-  }
-
-  private Optional<ContractView> view(NodeEndpoint node, Deadline deadline) {
-    try (RpcLink link = transport.dial(addresses.primary(node, Api.CLUSTER), SETTINGS)) {
-      if (link.awaitOpen(deadline)
-          && ClusterJson.VIEW.decode(
-                  link.callAndWait(
-                      ClusterMethod.GET_CLUSTER_VIEW,
-                      ClusterJson.VIEW_REQUEST.encode(""),
-                      deadline))
-              instanceof ApiResult.Ok<ContractView>(ContractView view)) {
-        return Optional.of(view);
-      }
-    } catch (LinkException | MalformedMessageException e) {
-      log.atDebug().addKeyValue("node", node.peerId()).setCause(e).log("A node told no view");
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    return Optional.empty();
   }
 }

@@ -2,7 +2,6 @@ package network.wcn.app.node.service.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,10 +20,10 @@ import network.wcn.app.base.doctor.Checkup.Verdict;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.key.OwnClusterKey;
 import network.wcn.app.node.service.membership.ClusterTracker;
-import network.wcn.app.node.service.membership.NodeAddresses;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
@@ -66,7 +65,7 @@ public final class NodeDoctor {
 
   private static JsonNode json(HttpReply page) {
     try {
-      return new ObjectMapper().readTree(page.body().toUtf8());
+      return page.parseJson();
     } catch (JsonProcessingException _) {
       return MissingNode.getInstance(); // It is still starting.
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import network.wcn.app.base.input.Host;
+import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import network.wcn.app.base.input.Host;
+import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.membership.NodeEndpoint;

@@ -1,11 +1,16 @@
 package network.wcn.app.base.http;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.HashMap;
 import java.util.Map;
 import network.wcn.domain.Bytes;
 
 /** An HTTP response: status, type, body, and any further headers. */
 public record HttpReply(int status, String contentType, Bytes body, Map<String, String> headers) {
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
   public HttpReply {
     headers = Map.copyOf(headers);
   }
@@ -30,6 +35,15 @@ public record HttpReply(int status, String contentType, Bytes body, Map<String, 
     Map<String, String> all = new HashMap<>(headers);
     all.put(name, value);
     return new HttpReply(status, contentType, body, all);
+  }
+
+  /**
+   * Reads the body as JSON.
+   *
+   * @throws JsonProcessingException if it is none
+   */
+  public JsonNode parseJson() throws JsonProcessingException {
+    return MAPPER.readTree(body.toUtf8());
   }
 
   public boolean isOk() {

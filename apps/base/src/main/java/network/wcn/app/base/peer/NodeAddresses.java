@@ -1,4 +1,4 @@
-package network.wcn.app.node.service.membership;
+package network.wcn.app.base.peer;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -10,7 +10,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.LinkTarget;
 
 /**
- * Finds the address at which a node calls another one, which may run on the same machine.
+ * Finds the address at which a server calls a node, which may run on the same machine.
  *
  * @param publicAddress of this machine; nodes listed there are called at 127.0.0.1
  */
