@@ -238,7 +238,7 @@ public abstract class RecordsSuite {
   }
 
   @Test
-  void aValueThatWasMovedOrEmptiedIsNotTakenForGenuine() {
+  void aValueThatWasMovedIsNotTakenForGenuineAndOneThatWasEmptiedReadsAsEmpty() {
     Records encrypted = client().privateNamespace(namespaceKey);
     Records asStored = client().namespace(namespaceKey);
     encrypted.set("role/alice", "admin", HOUR);
@@ -248,7 +248,7 @@ public abstract class RecordsSuite {
     asStored.set("role/alice", "", HOUR);
 
     assertThrows(UnreadableValueException.class, () -> encrypted.get("role/bob"));
-    assertThrows(UnreadableValueException.class, () -> encrypted.get("role/alice"));
+    assertEquals(Optional.of(""), encrypted.getString("role/alice"), "as release 0.3.0 stored it");
     assertEquals(Optional.of(""), encrypted.getString("role/carol"));
   }
 }

@@ -4,9 +4,8 @@ import static network.wcn.app.node.service.TestNetwork.IN_AN_HOUR;
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
 import static network.wcn.app.node.service.TestNetwork.VERSION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.node.rpc.FakeRpcNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.Timer;
@@ -260,9 +260,7 @@ class ComparedDatabasesTest {
     }
 
     databases.set(1, start(1));
-    AssertionError refused = assertThrows(AssertionError.class, () -> ask(1, read));
-    assertTrue(refused.toString().contains("refilling"), refused::toString);
-    refill(1);
+
     LiveRecord kept = new LiveRecord(VALUE, inTenDays, VERSION);
     assertEquals(new Answer.Found(Optional.of(kept)), ask(1, read));
 
@@ -273,7 +271,7 @@ class ComparedDatabasesTest {
 
   /** It refuses reads, so that nothing of what it lacks could be repaired by one. */
   @Test
-  void aDatabaseThatIsBeingRefilledIsNotCompared() throws InterruptedException {
+  void aDatabaseThatIsBeingRefilledIsNotCompared() throws InterruptedException, IOException {
     Expiration inTenDays = new Expiration(TestNetwork.NOW_SECONDS + 10 * DAY_SECONDS);
     lifecycles.get(1).shutDown();
     for (int slot : List.of(0, 2, 3, 4)) {
@@ -282,7 +280,7 @@ class ComparedDatabasesTest {
               slot,
               new Operation.Set(new RecordKey.Single(NAMESPACE, LOST), VALUE, inTenDays, VERSION));
     }
-    nowSeconds.addAndGet(2 * DAY_SECONDS);
+    MissingShardsFile.mark(directory.resolve("db1"));
     databases.set(1, start(1));
 
     PrometheusMetrics metrics = new PrometheusMetrics(ticker);

@@ -27,11 +27,13 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.PeerConnectionPolicy;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardTransfer;
+import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.Miss;
 import network.wcn.port.metrics.Metrics;
@@ -72,7 +74,8 @@ class ShardCopierTest {
   }
 
   private static DataItem.Frame record(Bytes key, Bytes value) {
-    StoredRecord stored = StoredRecord.value(value, TestNetwork.IN_AN_HOUR, TestNetwork.VERSION);
+    Expiration inTenDays = new Expiration(TestNetwork.NOW_SECONDS + 10 * 86_400);
+    StoredRecord stored = StoredRecord.value(value, inTenDays, TestNetwork.VERSION);
     return DataItem.Frame.of(new RecordKey.Single(TestNetwork.NAMESPACE, key), stored);
   }
 
@@ -334,5 +337,24 @@ class ShardCopierTest {
     assertThrows(
         TransferException.class,
         () -> copy(sendingAllAnd(item(new DataItem.Done(3))), sending().breaking()));
+  }
+
+  @Test
+  void aPartialCopyAsksForWhatAnIncompleteDatabaseHasAndStoresItsOldValues() throws Exception {
+    ShardTransfer refill =
+        new ShardTransfer(SHARDS.ranges(), OptionalInt.empty(), List.of(1, 2, 3, 4));
+    ShardCopy copy =
+        new ShardCopy(
+            new TransferSchedule.Attempt(1, refill, List.of(1), true),
+            TestNetwork.NOW_SECONDS + 2 * 86_400);
+    QueuedFrames source = sendingAllAnd(item(new DataItem.Done(3)));
+    QueuedFrames database = sending(STORED);
+
+    copier(FakeLink.streaming(database))
+        .carryOut(copy, copy.passes().getFirst(), FakeLink.streaming(source), SHARDS, VERSION);
+
+    assertEquals(1, copy.passes().size(), "nothing is swept");
+    assertTrue(DataTransferCodec.decodeRequest(source.sent().getFirst()).allowsIncomplete());
+    assertEquals(RECORDS.size() + 1, database.sent().size());
   }
 }
