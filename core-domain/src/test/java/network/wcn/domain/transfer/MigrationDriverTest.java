@@ -153,7 +153,8 @@ class MigrationDriverTest {
       }
       case MigrationEffect.Probe probe -> {
         mayBeNewNetwork = probe.mayBeNewNetwork();
-        if (probeMisses.get(probe.probe().source()) instanceof TransferSchedule.Miss miss) {
+        TransferSchedule.Miss miss = probeMisses.get(probe.probe().source());
+        if (miss != null) {
           driver.probeMissed(probe, "not now", miss, now);
         } else {
           driver.probed(probe, finding);
