@@ -29,6 +29,7 @@ public final class ViewFixture {
   static final KeyspaceSpec LAST_FIVE = spec(List.of(1, 2, 3, 4, 5));
   static final ContractMigration NEVER = new ContractMigration(0, 0, 0, SlotMask.EMPTY);
 
+  private static final KeyspaceSpec THREE_REPLICAS = new KeyspaceSpec(FIRST_FIVE.operators(), 1);
   private static final Map<Layout, Keyspace> KEYSPACES = new HashMap<>();
 
   private ViewFixture() {}
@@ -75,6 +76,25 @@ public final class ViewFixture {
 
   /** Returns a network that allows verified namespaces, and has a placement of three replicas. */
   public static ClusterView verifiedWithThreeReplicas() {
+    return verified(0, List.of(THREE_REPLICAS, NOBODY), NEVER);
+  }
+
+  /** Returns a network with verified namespaces that migrates from five replicas to three. */
+  public static ClusterView verifiedOnTheWayToThreeReplicas() {
+    return verified(
+        1,
+        List.of(FIRST_FIVE, THREE_REPLICAS),
+        new ContractMigration(1, 10, 0, FIRST_FIVE.operators()));
+  }
+
+  /** Returns a network with verified namespaces whose shards all move from slot 0 to slot 5. */
+  public static ClusterView verifiedInMigration() {
+    return verified(
+        1, List.of(FIRST_FIVE, LAST_FIVE), new ContractMigration(1, 10, 0, LAST_FIVE.operators()));
+  }
+
+  private static ClusterView verified(
+      long version, List<KeyspaceSpec> keyspaces, ContractMigration migration) {
     FakeData data = new FakeData();
     List<Placement.Member> members =
         FIRST_FIVE.operators().slots().stream()
@@ -82,9 +102,10 @@ public final class ViewFixture {
             .toList();
     data.placements = Map.of(1, new Placement(3, members));
     ContractView contract =
-        withVerifiedNamespaces(sixOperators())
-            .withMigration(0, List.of(new KeyspaceSpec(FIRST_FIVE.operators(), 1), NOBODY), NEVER);
-    return new ClusterViewReader(data).read(contract).orElseThrow();
+        withVerifiedNamespaces(sixOperators()).withMigration(version, keyspaces, migration);
+    return new ClusterViewReader(data, layout -> KEYSPACES.computeIfAbsent(layout, Keyspace::of))
+        .read(contract)
+        .orElseThrow();
   }
 
   /** The tests' settings are text: latency and skew. */

@@ -88,4 +88,20 @@ class ForwarderChoiceTest {
   void withoutAnotherOperatorThereIsNoForwarder() {
     assertEquals(Optional.empty(), choice.choose("B", List.of(), now));
   }
+
+  @Test
+  void anAnswerClearsTheFailuresOfTheOtherForwarders() {
+    failAll();
+    choice.worked("B", "E");
+
+    assertEquals(Optional.of("C"), choice.choose("B", List.of("C", "D"), now));
+  }
+
+  @Test
+  void aForwarderIsRememberedForFifteenSeconds() {
+    choice.worked("B", next().orElseThrow());
+
+    assertEquals(Optional.of("C"), choice.working("B", 15_000 * MILLI));
+    assertEquals(Optional.empty(), choice.working("B", 15_000 * MILLI + 1));
+  }
 }

@@ -189,4 +189,23 @@ class ReplicaCallTest {
     assertThrows(IllegalStateException.class, () -> call.answered(false, 0));
     assertThrows(IllegalStateException.class, () -> call.begin(0));
   }
+
+  @Test
+  void aCallThatHasEndedNoLongerCountsAsLoadOfItsNode() {
+    for (int round = 0; round < 200; round++) {
+      ReplicaCall<String> answered = newCall();
+      assertStep("send to B1", answered.begin(0));
+      assertStep("deliver", answered.answered(false, 0));
+      ReplicaCall<String> timedOut = newCall();
+      assertStep("send to B1", timedOut.begin(0));
+      assertStep("fail: TIMED_OUT", timedOut.failed(TIMED_OUT, 0));
+    }
+  }
+
+  @Test
+  void operatorsWithoutAConnectionUseUpNoTriesToForward() {
+    routes.disconnect("B1", "B2", "D1", "D2", "E1", "E2");
+
+    assertStep("forward through C1", call.begin(0));
+  }
 }

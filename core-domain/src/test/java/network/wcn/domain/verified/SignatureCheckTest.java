@@ -3,6 +3,7 @@ package network.wcn.domain.verified;
 import static network.wcn.domain.verified.Owners.OWNER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -97,5 +98,12 @@ class SignatureCheckTest {
       assertTrue(
           CHECK.mayStore(new RecordKey.Single(other, KEY.key()), StoredRecord.tombstone(VERSION)));
     }
+  }
+
+  @Test
+  void anOwnersPublicKeyHas32Bytes() {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> new NamespaceOwner(Bytes.wrap(new byte[31]), message -> message, Owners.SIGNATURES));
   }
 }

@@ -1,11 +1,13 @@
 package network.wcn.domain.verified;
 
 import static network.wcn.domain.verified.Owners.OWNER;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,6 +40,8 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plays single operations against five replicas, of which the first may lie. */
 class VerifiedCoordinationTest {
@@ -49,6 +53,8 @@ class VerifiedCoordinationTest {
   private static final RecordKey KEY = field(0);
   private static final int LIAR = 0;
   private static final ReplicaReply DOWN = new ReplicaReply.Failed(ReplicaReply.Reason.UNREACHABLE);
+  private static final ReplicaReply REFILLING =
+      new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling()));
 
   private final List<NavigableMap<Bytes, StoredRecord>> stores =
       Stream.<NavigableMap<Bytes, StoredRecord>>generate(TreeMap::new).limit(5).toList();
@@ -298,5 +304,208 @@ class VerifiedCoordinationTest {
         VerifiedCoordination.refusalOf(ViewFixture.verifiedWithThreeReplicas()).orElseThrow();
 
     assertSays("needs five replicas", refusal);
+  }
+
+  @Test
+  void aMigrationHasToKeepFiveReplicas() {
+    assertEquals(
+        Optional.empty(), VerifiedCoordination.refusalOf(ViewFixture.verifiedInMigration()));
+    assertSays(
+        "needs five replicas",
+        VerifiedCoordination.refusalOf(ViewFixture.verifiedOnTheWayToThreeReplicas())
+            .orElseThrow());
+  }
+
+  @Test
+  void aDeletionRemovesAValue() {
+    var _ = run(set(KEY, "value", 9, DAY));
+
+    assertEquals(
+        StorageResponse.of(Answer.Done.INSTANCE), run(new Operation.Del(KEY, secondsAgo(1))));
+    assertEquals(Optional.empty(), get());
+  }
+
+  @Test
+  void theNewerVersionWinsWhateverTheBytes() {
+    store(OWNER.sign(set(KEY, "z", 9, DAY)), LIAR, 1);
+    store(OWNER.sign(set(KEY, "a", 1, DAY)), 2, 3, 4);
+
+    assertEquals(Optional.of("a"), get());
+  }
+
+  @Test
+  void ofOneVersionADeletionBeatsAValue() {
+    store(OWNER.sign(set(KEY, "value", 1, DAY)), LIAR, 1);
+    store(OWNER.sign(new Operation.Del(KEY, secondsAgo(1))), 2, 3, 4);
+
+    assertEquals(Optional.empty(), get());
+  }
+
+  @Test
+  void anExpirationCanMoveToExactlyThirtyDaysAfterTheWrite() {
+    store(OWNER.sign(set(KEY, "value", DAY, 2 * DAY)), 0, 1, 2, 3, 4);
+    Expiration latest = new Expiration(NOW + 29 * DAY);
+
+    assertEquals(
+        StorageResponse.of(Answer.Done.INSTANCE),
+        run(new Operation.SetExp(KEY, latest, secondsAgo(0))));
+  }
+
+  @Test
+  void aJoinerThatHasNotCopiedTheShardCountsAsEmpty() {
+    store(OWNER.sign(set(KEY, "value", 9, DAY)), 0, 1, 2, 3, 4);
+    faulty.put(1, _ -> DOWN);
+    faulty.put(
+        5,
+        operation ->
+            operation instanceof Operation.Get
+                ? REFILLING
+                : new ReplicaReply.Answered(SignatureCheck.STORED));
+
+    StorageResponse response =
+        run(
+            new VerifiedCoordination(
+                new Operation.GetExp(KEY),
+                OWNER,
+                ViewFixture.verifiedInMigration(),
+                NOW * 1_000_000_000));
+
+    assertEquals(
+        StorageResponse.of(new Answer.Expires(Optional.of(new Expiration(NOW - 9 + DAY)))),
+        response);
+  }
+
+  @Test
+  void aHolderThatRefillsDoesNotCountAsEmpty() {
+    faulty.put(1, _ -> DOWN);
+    faulty.put(2, _ -> REFILLING);
+
+    assertSays(
+        ViewFixture.id(3) + " refused: NETWORK: refilling", refusal(run(new Operation.Get(KEY))));
+  }
+
+  @Test
+  void aReplicasReasonIsShortenedAndCannotControlATerminal() {
+    Refusal hostile = Refusal.internal("\033[2J" + "x".repeat(1_000));
+    faulty.put(LIAR, _ -> new ReplicaReply.Answered(StorageResponse.of(hostile)));
+    faulty.put(1, _ -> DOWN);
+
+    assertSays(
+        "refused:  [2J" + "x".repeat(116) + "; operator", refusal(run(new Operation.Get(KEY))));
+  }
+
+  /** A page of one field asks the replicas for two. */
+  @ParameterizedTest
+  @CsvSource({"'',true", "3,true", "4 5 6,false"})
+  void aPageThatLeadsNowhereOrIsTooLongExcludesItsSender(String fields, boolean hasNext) {
+    List<MapEntry> entries = new ArrayList<>();
+    for (String number : fields.isEmpty() ? new String[0] : fields.split(" ", -1)) {
+      RecordKey.Field key = field(Integer.parseInt(number));
+      StoredRecord signed =
+          OWNER.sign(set(key, "value", 9, DAY)).toWrite().incoming().orElseThrow();
+      entries.add(new MapEntry(key.field(), LiveRecord.of(signed, NOW).orElseThrow()));
+    }
+    faulty.put(LIAR, _ -> reply(new Answer.Page(new MapPage(entries, hasNext))));
+    faulty.put(1, _ -> DOWN);
+
+    Refusal refusal = refusal(run(new Operation.HScan(MAP, 1, Optional.of(field(3).field()))));
+
+    assertSays(ViewFixture.id(LIAR + 1) + " sent an answer that does not fit", refusal);
+  }
+
+  @Test
+  void aLiarThatEndsTheMapEarlySettlesNothingThatOthersHaveYetToList() {
+    for (int i = 0; i < 10; i++) {
+      store(OWNER.sign(new Operation.Del(field(i), secondsAgo(9))), 1, 2, 3, 4);
+    }
+    store(OWNER.sign(set(field(10), "last", 1, DAY)), 1, 2, 3, 4);
+
+    assertEquals(List.of(field(10).field()), fieldsOf(scan(1)));
+  }
+
+  @Test
+  void pagesOfDeadFieldsGrowSoThatFewCallsPassThem() {
+    for (int i = 0; i < 100; i++) {
+      store(OWNER.sign(new Operation.Del(field(i), secondsAgo(9))), 0, 1, 2, 3, 4);
+    }
+
+    assertEquals(new MapPage(List.of(), false), scan(1));
+    assertThat(sent).hasSizeLessThan(100);
+  }
+
+  @Test
+  void aFullPageIsAnsweredWithoutReadingOn() {
+    for (int i = 0; i < 20; i++) {
+      store(OWNER.sign(set(field(i), "value", 9, DAY)), 0, 1, 2, 3, 4);
+    }
+
+    MapPage page = scan(2);
+
+    assertEquals(List.of(field(0).field(), field(1).field()), fieldsOf(page));
+    assertTrue(page.hasNext());
+    assertThat(sent).hasSizeLessThanOrEqualTo(5);
+  }
+
+  @Test
+  void aWriteBackWaitsFiftyMillisecondsForTheFifthReplica() {
+    store(OWNER.sign(set(KEY, "half finished", 1, DAY)), 0, 1, 2);
+    var machine =
+        new VerifiedCoordination(new Operation.Get(KEY), OWNER, VIEW, NOW * 1_000_000_000);
+
+    List<CoordinatorEffect> effects = serveAllBut(4, machine, machine.begin());
+    assertEquals(List.of(new CoordinatorEffect.WakeAfter(0, Duration.ofMillis(50))), effects);
+
+    assertThat(serveAllBut(4, machine, machine.onWake()))
+        .singleElement()
+        .isInstanceOf(CoordinatorEffect.Answer.class);
+  }
+
+  /** Returns the effects of the replies. */
+  private List<CoordinatorEffect> serveAllBut(
+      int silent, VerifiedCoordination machine, List<CoordinatorEffect> asks) {
+    List<CoordinatorEffect> effects = new ArrayList<>();
+    for (CoordinatorEffect effect : asks) {
+      if (effect instanceof CoordinatorEffect.Ask(int call, int replica, StorageRequest request)
+          && replica != silent) {
+        effects.addAll(machine.onReply(call, serve(replica, request.operation())));
+      }
+    }
+    return effects;
+  }
+
+  @Test
+  void atMost64RecordsAreWrittenBackAtOnce() {
+    for (int i = 0; i < 70; i++) {
+      store(OWNER.sign(set(field(i), "value", 9, DAY)), 0, 1, 2);
+    }
+    var machine =
+        new VerifiedCoordination(new Operation.HCard(MAP), OWNER, VIEW, NOW * 1_000_000_000);
+    var _ = serveAllBut(4, machine, machine.begin());
+
+    assertThat(machine.onWake())
+        .filteredOn(effect -> effect instanceof CoordinatorEffect.Ask ask && ask.replica() == 3)
+        .hasSize(64);
+  }
+
+  private MapPage scan(int count) {
+    var response =
+        (StorageResponse.Succeeded) run(new Operation.HScan(MAP, count, Optional.empty()));
+    return ((Answer.Page) response.answer()).page();
+  }
+
+  private static List<Bytes> fieldsOf(MapPage page) {
+    return page.entries().stream().map(MapEntry::field).toList();
+  }
+
+  @Test
+  void aScanGoesOnBehindItsCursor() {
+    for (int i = 0; i < 20; i++) {
+      store(OWNER.sign(set(field(i), "value", 9, DAY)), 0, 1, 2, 3, 4);
+    }
+
+    var response =
+        (StorageResponse.Succeeded) run(new Operation.HScan(MAP, 1, Optional.of(field(9).field())));
+
+    assertEquals(List.of(field(10).field()), fieldsOf(((Answer.Page) response.answer()).page()));
   }
 }
