@@ -96,7 +96,7 @@ public final class Bytes implements Comparable<Bytes> {
   /**
    * Returns the bytes from {@code from} (inclusive) to {@code to} (exclusive).
    *
-   * @throws IndexOutOfBoundsException if the range is not within this byte string
+   * @throws IllegalArgumentException if the range is not within this byte string
    */
   public Bytes slice(int from, int to) {
     if (from < 0 || to > content.length || from > to) {
