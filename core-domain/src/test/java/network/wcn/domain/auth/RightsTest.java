@@ -11,14 +11,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.verified.Owners;
 import org.junit.jupiter.api.Test;
 
@@ -165,5 +169,94 @@ class RightsTest {
     assertFalse(plain.mayUseDirectly(off, listed, verified, Map.of(), 0));
     assertFalse(plain.mayUseDirectly(on, ViewFixture.peer(0, 101), verified, Map.of(), 0));
     assertFalse(plain.mayUse(on, listed, verified, Map.of(), 0));
+  }
+
+  @Test
+  void aClientMayUseTheNamespacesThatItsOperatorGivesIt() {
+    PeerId client = ViewFixture.peer(0, 100);
+
+    assertTrue(rights.mayUse(view, client, new Namespace(ViewFixture.id(1), 1), Map.of(), NOW));
+    assertTrue(
+        rights.mayUseDirectly(view, client, new Namespace(ViewFixture.id(1), 1), Map.of(), NOW));
+    assertFalse(
+        rights.mayUseDirectly(view, client, new Namespace(ViewFixture.id(1), 2), Map.of(), NOW));
+    assertFalse(rights.mayUse(view, client, new Namespace(ViewFixture.id(2), 1), Map.of(), NOW));
+  }
+
+  @Test
+  void anotherNodesTokenAdmitsToVerifiedNamespacesWhileItCounts() {
+    listed.clear();
+    ClusterView on = ViewFixture.view(ViewFixture.withVerifiedNamespaces(view.contract()));
+    Namespace verified = Owners.OWNER.namespace();
+
+    assertTrue(rights.mayUseDirectly(on, GUEST, verified, TOKEN.namespaces(), NOW));
+    revoked.add(TOKEN);
+    assertFalse(rights.mayUseDirectly(on, GUEST, verified, TOKEN.namespaces(), NOW));
+  }
+
+  @Test
+  void theClientThatWasAdmittedFirstMakesRoomForThe10001st() {
+    AdmittedClients admitted = new AdmittedClients();
+    List<PeerId> clients =
+        IntStream.rangeClosed(0, 10_000).mapToObj(n -> ViewFixture.peer(n >> 8, n)).toList();
+    for (PeerId client : clients) {
+      admitted.add(
+          new TokenClaims(
+              NETWORK,
+              client,
+              NODE,
+              TokenClaims.STORAGE,
+              NOW,
+              NOW + 60,
+              List.of(),
+              Optional.empty()));
+    }
+
+    assertFalse(admitted.contains(clients.get(0), NOW));
+    assertTrue(admitted.contains(clients.get(1), NOW));
+  }
+
+  @Test
+  void otherNodesMayReadTheRecordsOfNodesButNotWriteThem() {
+    RecordVersion version = new RecordVersion(1);
+
+    assertTrue(NodeRights.mayAsk(new Operation.Get(Namespace.OF_NODES, KEY)));
+    assertFalse(NodeRights.mayAsk(new Operation.Del(Namespace.OF_NODES, KEY, version)));
+    assertTrue(NodeRights.mayAsk(new Operation.Del(Namespace.SHARED, KEY, version)));
+  }
+
+  private static Optional<Refusal> refusalOfCopy(
+      ClusterView view, PeerId peer, long keyspaceVersion) {
+    return NodeRights.refusalOfCopy(view, peer, ShardSet.ALL, keyspaceVersion, NOW * 1_000_000_000);
+  }
+
+  /** Slot 5 has no shards. */
+  @Test
+  void outsideAMigrationOnlyHoldersCopyShardsAndOnlyByTheKeyspaceInForce() {
+    assertEquals(Optional.empty(), refusalOfCopy(view, NODE, 0));
+    assertEquals(Optional.of(Refusal.keyspaceVersionMismatch()), refusalOfCopy(view, NODE, 1));
+    assertEquals(Optional.of(Refusal.unauthorized()), refusalOfCopy(view, GUEST, 0));
+    assertEquals(
+        Refusal.Code.UNAUTHORIZED,
+        refusalOfCopy(view, ViewFixture.peer(5, 0), 0).orElseThrow().code());
+  }
+
+  @Test
+  void duringAMigrationAJoinerMayCopy() {
+    assertEquals(
+        Optional.empty(),
+        refusalOfCopy(ViewFixture.verifiedInMigration(), ViewFixture.peer(5, 0), 1));
+  }
+
+  @Test
+  void anOperatorSendsShardsThatItDoesNotHoldOnlyDuringAMigration() {
+    assertEquals(
+        Optional.empty(), NodeRights.refusalAsSource(view, OptionalInt.of(0), ShardSet.ALL));
+    assertTrue(NodeRights.refusalAsSource(view, OptionalInt.of(5), ShardSet.ALL).isPresent());
+    assertTrue(NodeRights.refusalAsSource(view, OptionalInt.empty(), ShardSet.ALL).isPresent());
+    assertEquals(
+        Optional.empty(),
+        NodeRights.refusalAsSource(
+            ViewFixture.verifiedInMigration(), OptionalInt.of(5), ShardSet.ALL));
   }
 }

@@ -31,4 +31,9 @@ class ClusterKeyTest {
     assertEquals(new ClusterKey(SECRET), new ClusterKey(Bytes.wrap(new byte[32])));
     assertNotEquals(new ClusterKey(SECRET), new ClusterKey(Bytes.wrap(other)));
   }
+
+  @Test
+  void aKeyHas32Bytes() {
+    assertThrows(IllegalArgumentException.class, () -> new ClusterKey(Bytes.wrap(new byte[31])));
+  }
 }

@@ -1,7 +1,10 @@
 package network.wcn.domain.identity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import network.wcn.domain.Bytes;
@@ -29,5 +32,28 @@ class NamespaceTest {
   @Test
   void theSharedNamespaceIsAllZeros() {
     assertEquals(Bytes.wrap(new byte[21]), Namespace.SHARED.toBytes());
+  }
+
+  @Test
+  void aVerifiedNamespaceIsKnownByBothItsPrefixAndItsIndex() {
+    Namespace verified = Namespace.verifiedOfKey(Bytes.fromHex("07".repeat(32)));
+
+    assertTrue(verified.isVerified());
+    assertFalse(new Namespace(verified.operator(), 255).isVerified());
+    assertFalse(new Namespace(OperatorId.ZERO, verified.index()).isVerified());
+  }
+
+  @Test
+  void aNamespacePrintsAsItIsRead() {
+    String text = "0x" + "ab".repeat(20) + "/7";
+
+    assertEquals(text, Namespace.parse(text).toString());
+  }
+
+  @Test
+  void anIndexIsOneByteOf21() {
+    assertThrows(IllegalArgumentException.class, () -> new Namespace(OperatorId.ZERO, 256));
+    assertThrows(
+        IllegalArgumentException.class, () -> Namespace.fromBytes(Bytes.wrap(new byte[22])));
   }
 }

@@ -12,6 +12,8 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Retention.Verdict;
 import network.wcn.domain.replication.admission.RequestLimits;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks when a database may forget expired and deleted records. */
 final class RetentionTest {
@@ -144,5 +146,24 @@ final class RetentionTest {
   void nothingIsForgottenWhileTheClockIsSetBack() {
     assertEquals(1_000, Retention.unlessSetBack(1_000, 1_180));
     assertEquals(Retention.FORGET_NOTHING, Retention.unlessSetBack(1_000, 1_181));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000,900,900", "1000,1180,1000", "1000,1181,-1", "1000,0,-1"})
+  void aDatabaseForgetsByItsClockAsFarAsItsNewestWriteConfirmsIt(
+      long clock, long newestWrite, long expected) {
+    assertEquals(expected, Retention.confirmedSeconds(clock, newestWrite));
+  }
+
+  @Test
+  void aTimeThatWentBackByMoreThanThreeMinutesForgetsNothing() {
+    assertEquals(1_000, Retention.unlessSetBack(1_000, 1_180));
+    assertEquals(Retention.FORGET_NOTHING, Retention.unlessSetBack(1_000, 1_181));
+  }
+
+  @Test
+  void aValueMayLiveForAtLeastASecond() {
+    assertEquals(1, new Retention(1).maxTtlSeconds());
+    assertThrows(IllegalArgumentException.class, () -> new Retention(0));
   }
 }

@@ -171,4 +171,35 @@ class StoredRecordTest {
                 new Expiration(NOW),
                 new RecordVersion(1)));
   }
+
+  @Test
+  void aTombstoneExpiresADayAfterItsVersion() {
+    assertEquals(
+        new Expiration(5 + 86_400),
+        StoredRecord.tombstone(new RecordVersion(5_000_000)).header().expiration());
+  }
+
+  @Test
+  void aHeaderLosesItsPayloadOnlyOnceThatHasExpired() {
+    RecordHeader header =
+        StoredRecord.value(Bytes.empty(), new Expiration(100), new RecordVersion(5)).header();
+
+    assertEquals(header, header.withoutExpiredPayload(99));
+    assertEquals(PayloadKind.TOMBSTONE, header.withoutExpiredPayload(100).kind());
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void eachKindIsFoundByItsCode() {
+    for (PayloadKind kind : PayloadKind.values()) {
+      assertEquals(kind, PayloadKind.ofCode(kind.code()));
+    }
+    assertThrows(IllegalArgumentException.class, () -> PayloadKind.ofCode(3));
+  }
+
+  @Test
+  void timesPrintUnsigned() {
+    assertEquals("18446744073709551615", new Expiration(-1).toString());
+    assertEquals("18446744073709551615", new RecordVersion(-1).toString());
+  }
 }

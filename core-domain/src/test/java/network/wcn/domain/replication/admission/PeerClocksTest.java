@@ -58,4 +58,36 @@ class PeerClocksTest {
 
     assertTrue(clocks.isOwnWrong(NOON + 86_400, 3_610));
   }
+
+  @Test
+  void aClockMayDifferByAMinute() {
+    clocks.onTime(1, NOON, 10);
+    clocks.onTime(2, NOON, 10);
+
+    assertFalse(clocks.isOwnWrong(NOON + 60, 10));
+    assertTrue(clocks.isOwnWrong(NOON + 61, 10));
+  }
+
+  @Test
+  void onlyTheFiveOperatorsThatWereHeardLastCount() {
+    for (int slot = 1; slot <= 5; slot++) {
+      clocks.onTime(slot, slot == 2 ? NOON : NOON + 3_600, 10);
+    }
+    assertTrue(clocks.isOwnWrong(NOON, 10));
+
+    clocks.onTime(6, NOON, 10);
+    assertFalse(clocks.isOwnWrong(NOON, 10));
+  }
+
+  @Test
+  void anOperatorIsSilentIfAnotherWasHeardMoreThanTwoMinutesLater() {
+    for (int slot = 1; slot <= 3; slot++) {
+      clocks.onTime(slot, NOON + 3_600, 0);
+    }
+    clocks.onTime(4, NOON + 120 + 60, 120);
+    assertTrue(clocks.isOwnWrong(NOON + 120, 120));
+
+    clocks.onTime(4, NOON + 121 + 60, 121);
+    assertFalse(clocks.isOwnWrong(NOON + 121, 121));
+  }
 }
