@@ -17,6 +17,7 @@ enum Promise {
   UPGRADES_KEEP_DATA("a directory of an earlier release needs no refill"),
   LISTINGS_HARM_NOBODY("a node counts for its operator, whoever else lists it"),
   LIARS_STOP_NOTHING("one lying operator makes no operation fail"),
+  LIMITS_HOLD("no operation is served beyond a limit that the pages state"),
   WORK_IS_BOUNDED("a request makes a bounded number of calls, and all of them end");
 
   private final String text;

@@ -63,7 +63,50 @@ final class VerifiedBugs {
               0,
               "AgreedClock",
               "view.primary().members()::contains",
-              "_ -> true"));
+              "_ -> true"),
+          bug(
+              "refillingHolderCountsAsEmpty",
+              5,
+              "ReplicaTally",
+              "!sets.primary().replicas().contains(replica)",
+              "true"),
+          bug("anyPageFits", 0, "QuorumRead", ".filter(sent -> fits(sent, from, count))", ""),
+          bug(
+              "bytesOrderBeforeVersion",
+              0,
+              "SignedRecord",
+              "return order == 0 ?",
+              "return order != 0 ?"),
+          bug(
+              "everyoneHasListed",
+              0,
+              "QuorumRead",
+              "position.isAfter(listedUntil.getOrDefault(replica, position))",
+              "false"),
+          bug(
+              "twoVotesTellTheView",
+              2,
+              "ViewVote",
+              "Math.max(MIN_VOTES, voters / 2 + 1)",
+              "MIN_VOTES"),
+          bug(
+              "aMigrationToThreeReplicasIsServed",
+              1,
+              "VerifiedCoordination",
+              "running.target().layout().replicas() == ReplicaSet.MAX_SIZE",
+              "true"),
+          bug(
+              "pagesHaveNoSizeLimit",
+              4,
+              "ReadResult",
+              "pageBytes > PageLimits.DEFAULT.maxBytes()",
+              "false"),
+          bug(
+              "noWriteBackTimer",
+              2,
+              "VerifiedCoordination",
+              "replicas.emit(new CoordinatorEffect.WakeAfter(0, WRITE_BACK_DELAY));",
+              ""));
 
   private VerifiedBugs() {}
 

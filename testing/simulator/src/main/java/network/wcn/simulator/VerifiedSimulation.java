@@ -61,6 +61,10 @@ public final class VerifiedSimulation {
       workload.requireService();
       workload.finish();
     }
+    if (!world.chain.view().migration().isRunning()) {
+      pass(Recovery.SETTLING_NANOS);
+      new VerifiedEndings(world, liar).runOne();
+    }
     return workload.report();
   }
 
