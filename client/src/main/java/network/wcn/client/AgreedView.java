@@ -112,9 +112,9 @@ final class AgreedView implements AutoCloseable {
   private boolean refresh() throws InterruptedException {
     Optional<ClusterView> current = network.view();
     ViewRefresh refresh = new ViewRefresh(current.map(ClusterView::contract));
-    while (refresh.nextPoll().orElse(null) instanceof ViewRefresh.Voters voters) {
+    while (refresh.nextPoll().isPresent()) {
       refresh.onPolled(
-          switch (voters) {
+          switch (refresh.nextPoll().orElseThrow()) {
             case MEMBERS -> askMembers(current.orElseThrow());
             case BOOTSTRAP ->
                 poll.askBootstrap(bootstrap, Deadline.after(poll.ticker(), POLL_TIMEOUT))

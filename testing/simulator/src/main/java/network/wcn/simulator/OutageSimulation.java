@@ -152,7 +152,7 @@ public final class OutageSimulation {
     world.network.heal();
     world.nodes().forEach(SimulatedNode::findChain);
     // From a minute to three weeks.
-    long offNanos = (long) (60 * Math.pow(30_000, random.nextDouble())) * World.SECOND;
+    long offNanos = Math.round(60 * Math.pow(30_000, random.nextDouble())) * World.SECOND;
     world.restFor(offNanos);
     workload.pass(offNanos);
     outages.changeDisks();

@@ -82,10 +82,10 @@ final class VerifiedClient {
 
   private void refreshView() {
     ViewRefresh refresh = new ViewRefresh(Optional.of(view.contract()));
-    while (refresh.nextPoll().orElse(null) instanceof ViewRefresh.Voters voters) {
+    while (refresh.nextPoll().isPresent()) {
       refresh.onPolled(
           poll(
-              switch (voters) {
+              switch (refresh.nextPoll().orElseThrow()) {
                 case MEMBERS -> view.primary().members();
                 case BOOTSTRAP ->
                     IntStream.range(0, BOOTSTRAP_NODES)
