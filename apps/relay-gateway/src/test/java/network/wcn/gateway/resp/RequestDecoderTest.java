@@ -102,9 +102,15 @@ class RequestDecoderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"x", "*", "+"})
-  void aLineHasAtMost64KiB(String first) {
-    assertEquals(List.of(), receive(first + "1".repeat((64 << 10) - 1)));
-    assertThat(receive("1")).singleElement().isInstanceOf(Request.Malformed.class);
+  void aLineThatDoesNotEndWithin64KiBIsMalformed(String first) {
+    assertThat(receive(first + "1".repeat(64 << 10)))
+        .singleElement()
+        .isInstanceOf(Request.Malformed.class);
+  }
+
+  @Test
+  void aLineOf64KiBMayStillEnd() {
+    assertEquals(List.of(), receive("x".repeat(64 << 10)));
   }
 
   @Test
