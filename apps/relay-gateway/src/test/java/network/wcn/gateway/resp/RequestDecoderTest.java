@@ -66,7 +66,7 @@ class RequestDecoderTest {
 
   @Test
   void anInlineCommandIsSplitAtSpacesAndTabs() {
-    assertEquals(List.of(words("GET", "k"), words("PING")), receive("GET \t k | |PING|"));
+    assertEquals(List.of(words("GET", "k"), words("PING")), receive("GET \t k | | PING|"));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package network.wcn.domain.replication.quorum;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.coordination.ReplicaGroup;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +40,20 @@ class QuorumTest {
   void noReplicaVotesTwice() {
     assertThrows(IllegalArgumentException.class, () -> new MajorityQuorum(List.of(0, 1, 0)));
     assertThrows(IllegalArgumentException.class, () -> new MajorityQuorum(List.of()));
+  }
+
+  @Test
+  void aShardNeedsBothItsReplicaSetsOnlyWhileItMoves() {
+    Operation get = new Operation.Get(Namespace.SHARED, Bytes.utf8("key"));
+    long nowUnixNanos = 1_800_000_000_000_000_000L;
+
+    Quorum resting = Quorum.of(ViewFixture.view(ViewFixture.sixOperators()), get, nowUnixNanos);
+    Quorum moving = Quorum.of(ViewFixture.verifiedInMigration(), get, nowUnixNanos);
+
+    assertThat(resting.replicas()).containsExactlyInAnyOrder(0, 1, 2, 3, 4);
+    assertEquals(List.of(resting.primary()), resting.majorities());
+    assertThat(moving.replicas()).containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5);
+    assertEquals(resting, moving.primary());
+    assertEquals(2, moving.majorities().size());
   }
 }
