@@ -156,4 +156,17 @@ class BackupPolicyTest {
     assertFalse(BackupPolicy.isTooOldToRestore(NOON.plusSeconds(600), NOON));
     assertTrue(BackupPolicy.isTooOldToRestore(NOON.plus(DAY.multipliedBy(365)), NOON));
   }
+
+  @Test
+  void aBackupThatIsBeingWrittenIsNoFailure() {
+    add(DumpStatus.IN_PROGRESS, NOON);
+
+    assertEquals(NOON, policy.nextRun(catalogue, NOON));
+  }
+
+  @Test
+  void aDumpIsTooOldToRestoreFromExactlyADayOn() {
+    assertFalse(BackupPolicy.isTooOldToRestore(NOON, NOON.plus(DAY).minusSeconds(1)));
+    assertTrue(BackupPolicy.isTooOldToRestore(NOON, NOON.plus(DAY)));
+  }
 }
