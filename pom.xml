@@ -37,6 +37,7 @@
     <module>testing/simulator</module>
     <module>arch-tests</module>
     <module>testing/bench</module>
+    <module>testing/end-to-end</module>
     <module>client/acceptance</module>
   </modules>
 

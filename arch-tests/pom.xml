@@ -103,6 +103,14 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-app-base</artifactId>
     </dependency>
+    <!-- Only so that its tests run first, and count for the coverage. -->
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-end-to-end</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Optional for the client, but one of its public types shows it. -->
     <dependency>
       <groupId>io.micrometer</groupId>

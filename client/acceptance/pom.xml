@@ -171,7 +171,7 @@
   </build>
 
   <profiles>
-    <!-- After bench, whose long tests need the machine for themselves. -->
+    <!-- After testing/end-to-end, whose long tests need the machine for themselves. -->
     <profile>
       <id>long</id>
       <activation>
@@ -182,7 +182,9 @@
       <dependencies>
         <dependency>
           <groupId>network.wcn</groupId>
-          <artifactId>wcn-bench</artifactId>
+          <artifactId>wcn-end-to-end</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -13,7 +13,7 @@
 
   <artifactId>wcn-bench</artifactId>
   <name>testing/bench</name>
-  <description>The developer's tools: load, benchmarks, and tests of whole networks.</description>
+  <description>The developer's tools: load and benchmarks.</description>
 
   <dependencies>
     <dependency>
@@ -97,6 +97,22 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For testing/end-to-end, which starts devnets and databases as the benchmarks do. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven looks for this jar also when it compiles no tests. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -49,7 +49,7 @@ class LintIT {
   void goVetHasNoFinding() throws Exception {
     ChildProcess.run(
         new ProcessBuilder("go", "vet", ".")
-            .directory(ROOT.resolve("testing/bench/src/test/go/checker").toFile()));
+            .directory(ROOT.resolve("testing/end-to-end/src/test/go/checker").toFile()));
   }
 
   @Test

@@ -33,7 +33,7 @@ final class HistoryRecorder implements AutoCloseable {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration BACKOFF = Duration.ofMillis(200);
 
-  /** A line of the history, as {@code testing/bench/src/test/go/checker} reads it. */
+  /** A line of the history, as {@code testing/end-to-end/src/test/go/checker} reads it. */
   record Entry(
       int caller, String key, String kind, long version, long start, long end, boolean failed) {}
 

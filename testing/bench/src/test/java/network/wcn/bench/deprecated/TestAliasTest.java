@@ -63,7 +63,10 @@ class TestAliasTest {
   void everyTestThatAnAliasNamesExists(String command) throws IOException {
     String tests = replacement(command).getFirst().substring("-Dit.test=".length());
     for (String test : tests.split(",", -1)) {
-      try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      try (Stream<Path> files =
+          Stream.concat(
+              Files.walk(Path.of("src/test/java")),
+              Files.walk(Path.of("../end-to-end/src/test/java")))) {
         assertTrue(files.anyMatch(file -> file.endsWith(test + ".java")), test);
       }
     }
