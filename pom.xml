@@ -26,6 +26,7 @@
     <module>apps/base</module>
     <module>client</module>
     <module>client/bundle</module>
+    <module>apps/rewards</module>
     <module>app-db</module>
     <module>app-node</module>
     <module>apps/voter</module>
@@ -228,6 +229,11 @@
       <dependency>
         <groupId>network.wcn</groupId>
         <artifactId>wcn-adapters-memory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-app-rewards</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

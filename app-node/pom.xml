@@ -30,7 +30,13 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-rewards</artifactId>
+    </dependency>
+    <!-- The package wcn-node also installs the oracle, which the node finds as a TopLevelCommand. -->
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-app-oracle</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>

@@ -103,6 +103,10 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-app-base</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-rewards</artifactId>
+    </dependency>
     <!-- Only so that its tests run first, and count for the coverage. -->
     <dependency>
       <groupId>network.wcn</groupId>

@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-app-oracle</artifactId>
+      <artifactId>wcn-app-rewards</artifactId>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-rewards</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-adapters-evm</artifactId>
     </dependency>
     <dependency>

@@ -134,6 +134,26 @@ class HouseTest {
   }
 
   @Test
+  void nobodyKnowsTheOraclesServer() {
+    for (String part : List.of("", ".service..", ".settings..", ".shell..", ".wiring..")) {
+      HouseRules.isUsedOnlyBy("network.wcn.app.oracle" + part, "network.wcn.app.oracle..")
+          .check(HOUSE);
+    }
+  }
+
+  @Test
+  void theReaderOfRewardsKnowsNoServerAndNoAdapter() {
+    HouseRules.knowsOnly(
+            "network.wcn.app.oracle.rewards..",
+            "network.wcn.app.oracle.rewards..",
+            "network.wcn.app.base..",
+            "network.wcn.port..",
+            "network.wcn.wire..",
+            "network.wcn.domain..")
+        .check(HOUSE);
+  }
+
+  @Test
   void adaptersKnowNoApplication() {
     HouseRules.meetsAdaptersInWiringOnly(
             "network.wcn.adapter..", "network.wcn.none..", "network.wcn.app..")

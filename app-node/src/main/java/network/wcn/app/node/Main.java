@@ -1,13 +1,14 @@
 package network.wcn.app.node;
 
 import java.util.Arrays;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.command.TopLevelCommands;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.node.shell.NodeCommand;
 import network.wcn.app.node.wiring.NodeComponent;
-import network.wcn.app.oracle.shell.OracleCommand;
 
 /** Starts a node, or runs one of its commands. */
 public final class Main {
@@ -16,7 +17,10 @@ public final class Main {
   public static void main(String[] arguments) {
     // The oracle is installed with the node: its unit runs "wcn-node oracle run".
     if (arguments.length > 0 && arguments[0].equals("oracle")) {
-      System.exit(OracleCommand.execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
+      System.exit(
+          CommandShell.of(TopLevelCommands.named("oracle"))
+              .setCommandName("wcn oracle")
+              .execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
     }
     if (arguments.length > 0) {
       System.exit(NodeCommand.execute(arguments));

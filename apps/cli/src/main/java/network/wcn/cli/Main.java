@@ -3,15 +3,14 @@ package network.wcn.cli;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.command.TopLevelCommands;
 import network.wcn.cli.admin.AdminCommand;
 import network.wcn.cli.client.ClientCommand;
 import network.wcn.cli.contract.OptionTypes;
@@ -65,7 +64,10 @@ public final class Main extends CommandGroup {
     groups.put("governance", () -> GovernanceCommand.group(factory));
     boolean asksForVersion = name.equals("--version") || name.equals("-V");
     if (!groups.containsKey(name) && !asksForVersion) {
-      groups.putAll(ofOtherModules());
+      // Only a CommandLine of its own applies the modelTransformer of a command.
+      TopLevelCommands.byName()
+          .forEach(
+              (added, found) -> groups.put(added, () -> new CommandLine(found.get(), factory)));
     }
     if (groups.containsKey(name) || asksForVersion) {
       groups.keySet().retainAll(Set.of(name));
@@ -74,15 +76,6 @@ public final class Main extends CommandGroup {
     groups.values().forEach(group -> all.addSubcommand(group.get()));
     // Again, since it holds only for the commands that are there when it is set.
     return OptionTypes.register(all.setCaseInsensitiveEnumValuesAllowed(true));
-  }
-
-  /** Returns the commands that the class path adds, in the order of their names. */
-  private static Map<String, Supplier<Object>> ofOtherModules() {
-    Map<String, Supplier<Object>> commands = new TreeMap<>();
-    ServiceLoader.load(TopLevelCommand.class).stream()
-        .forEach(
-            found -> commands.put(found.type().getAnnotation(Command.class).name(), found::get));
-    return commands;
   }
 
   @Override

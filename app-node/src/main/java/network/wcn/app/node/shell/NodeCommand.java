@@ -8,6 +8,7 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.command.VariableSource;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "node",
     description = "Does what has to be done as a node of an operator.",
-    subcommands = {RefillCommand.class, LockdownCommand.class, NodeOracleCommand.class},
+    subcommands = {RefillCommand.class, LockdownCommand.class},
+    modelTransformer = OracleAlias.class,
     footer = {
       "",
       "Settings are the server's variables (SECRET_KEY, DATABASE_PEER_ID, ...).",
@@ -35,7 +37,7 @@ import picocli.CommandLine.Mixin;
       "",
       "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
     })
-public final class NodeCommand extends CommandGroup implements TopLevelCommand {
+public final class NodeCommand extends CommandGroup implements TopLevelCommand, VariableSource {
   private static final int CORES = 4;
   private static final int MEMORY_GIGABYTES = 8;
 
@@ -98,7 +100,8 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand {
     return checkup;
   }
 
-  Map<String, String> variables() {
+  @Override
+  public Map<String, String> variables() {
     return variables;
   }
 

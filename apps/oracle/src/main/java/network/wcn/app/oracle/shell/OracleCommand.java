@@ -14,6 +14,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.command.VariableSource;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.ProcessText;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code wcn oracle}: runs an oracle, and computes, checks and sends reports by hand. */
 @Command(
@@ -51,13 +53,15 @@ import picocli.CommandLine.Option;
     description = "Measures and audits the operators, and reports to the chain what they earn.",
     footer = {"", "Settings are variables: see wcn oracle config."})
 public class OracleCommand extends CommandGroup implements TopLevelCommand {
+  @ParentCommand private @Nullable Object parent;
+
   public static int execute(String... arguments) {
     return CommandShell.of(new OracleCommand()).setCommandName("wcn oracle").execute(arguments);
   }
 
-  /** Returns the variables from which settings are read. */
+  /** Returns the variables from which settings are read: as {@code wcn node oracle}, the node's. */
   protected Map<String, String> variables() {
-    return ProcessText.environment();
+    return parent instanceof VariableSource source ? source.variables() : ProcessText.environment();
   }
 
   @Command(
