@@ -1,0 +1,63 @@
+package network.wcn.arch.packaging;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks how {@code ./wcn test} finds modules and changed files. */
+class TestsScriptTest {
+  /** A clone with a pushed file, an unpushed commit, an edit and a new file. */
+  private static final String CLONE =
+      """
+      export GIT_CONFIG_GLOBAL=/dev/null
+      commit() { git add .; git -c user.name=a -c user.email=a@example.com commit -qm a; }
+      git init -q -b main origin
+      (cd origin; echo 1 >edited; echo 2 >moved; touch pom.xml; commit; touch pushed; commit)
+      git clone -q origin clone
+      cd clone
+      git mv moved renamed; commit; echo 3 >edited; touch 'new file'
+      root=$PWD
+      source "$project/packaging/tests"
+      """;
+
+  @TempDir Path directory;
+
+  private String changedFiles(String ref) throws Exception {
+    return new Shell(directory)
+        .run(CLONE + "changed_files '%s' | sort -z | tr '\\0' ,".formatted(ref));
+  }
+
+  @Test
+  void changedIsWhatIsNotPushed() throws Exception {
+    assertEquals("edited,moved,new file,renamed,", changedFiles(""));
+  }
+
+  @Test
+  void aRefSetsWhereTheChangesBegin() throws Exception {
+    assertEquals("edited,new file,", changedFiles("HEAD"));
+  }
+
+  @Test
+  void anUnknownRefIsRefused() throws Exception {
+    assertNotEquals(0, new Shell(directory).tried(CLONE + "changed_files nowhere").status());
+  }
+
+  @Test
+  void modulesAreNamedByDirectoryOrByArtifact() throws Exception {
+    String projects =
+        new Shell(directory)
+            .run(
+                """
+                root=$project
+                source "$project/packaging/tests"
+                projects_of 'client,apps/cli,app-cli,!adapter-tck,bench,testing/bench'
+                """);
+
+    assertEquals(
+        "client,apps/cli,:wcn-app-cli,!:wcn-adapter-tck,:wcn-bench,:wcn-end-to-end,testing/bench",
+        projects);
+  }
+}
