@@ -63,10 +63,9 @@ class TestAliasTest {
   void everyTestThatAnAliasNamesExists(String command) throws IOException {
     String tests = replacement(command).getFirst().substring("-Dit.test=".length());
     for (String test : tests.split(",", -1)) {
-      try (Stream<Path> files =
-          Stream.concat(
-              Files.walk(Path.of("src/test/java")),
-              Files.walk(Path.of("../end-to-end/src/test/java")))) {
+      try (Stream<Path> benchmarks = Files.walk(Path.of("src/test/java"));
+          Stream<Path> endToEnd = Files.walk(Path.of("../end-to-end/src/test/java"))) {
+        Stream<Path> files = Stream.concat(benchmarks, endToEnd);
         assertTrue(files.anyMatch(file -> file.endsWith(test + ".java")), test);
       }
     }
