@@ -22,7 +22,7 @@ class DocumentedCommandsTest {
       Pattern.compile("(?m)(?:`|\\./|^(?:\\$ )?)wcn ([a-z][^`#\n]*)");
 
   /** Commands of the script {@code wcn}, not of Java. */
-  private static final Set<String> OF_THE_SCRIPT = Set.of("test", "benchmark", "package");
+  private static final Set<String> OF_THE_SCRIPT = Set.of("test", "mutate", "benchmark", "package");
 
   private final CommandLine all = Main.commandLine();
 
