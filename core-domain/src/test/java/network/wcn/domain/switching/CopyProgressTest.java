@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.switching.CopyProgress.Phase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,5 +30,10 @@ class CopyProgressTest {
 
     assertFalse(complete.knowsDeletions(1_000 + 86_399));
     assertTrue(complete.knowsDeletions(1_000 + 86_400));
+  }
+
+  @Test
+  void aFinishedCatchUpIsNotYetComplete() {
+    assertFalse(new CopyProgress(CopyProgress.Phase.CATCH_UP, ShardId.COUNT, 0).isComplete());
   }
 }

@@ -3,6 +3,7 @@ package network.wcn.domain.switching;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 import network.wcn.domain.Bytes;
@@ -112,5 +113,14 @@ class DifferenceTest {
     StoredRecord deletion = StoredRecord.tombstone(version(2));
 
     assertEquals(new Difference.Deleted(deletion), whileWritten(deletion, value("v", 1)));
+  }
+
+  @Test
+  void aCopyIsWrittenToOnlyWhereItIsBehind() {
+    StoredRecord record = StoredRecord.tombstone(new RecordVersion(1));
+
+    assertTrue(new Difference.Outdated(record).needsWrite());
+    assertTrue(new Difference.Deleted(record).needsWrite());
+    assertFalse(new Difference.Superseded().needsWrite());
   }
 }

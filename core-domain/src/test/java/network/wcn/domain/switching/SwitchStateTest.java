@@ -1,12 +1,22 @@
 package network.wcn.domain.switching;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.switching.SwitchState.Direction;
 import network.wcn.domain.switching.SwitchState.Phase;
 import network.wcn.domain.switching.SwitchState.Side;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +47,26 @@ class SwitchStateTest {
 
     assertEquals(refusesReading, state.refuses(StorageMethod.READ_DATA));
     assertEquals(refusesWriting, state.refuses(StorageMethod.WRITE_DATA));
+  }
+
+  @Test
+  void onlyACompleteSwitchToOurDatabaseIsOver() {
+    assertTrue(new SwitchState(Direction.FROM_REFERENCE, Phase.COMPLETE).isOver());
+    assertFalse(new SwitchState(Direction.FROM_REFERENCE, Phase.COPYING).isOver());
+    assertFalse(new SwitchState(Direction.TO_REFERENCE, Phase.COMPLETE).isOver());
+  }
+
+  @Test
+  void theReferenceGetsAValueBeforeAChangeOfItsExpiration() {
+    RecordKey key = new RecordKey.Single(Namespace.SHARED, Bytes.utf8("key"));
+    var set =
+        new Operation.Set(key, Bytes.utf8("value"), new Expiration(100), new RecordVersion(1));
+    var change = new Operation.SetExp(key, new Expiration(200), new RecordVersion(2));
+    var back = new SwitchState(Direction.TO_REFERENCE, Phase.COPYING);
+
+    assertTrue(back.needsRecordFirst(change));
+    assertFalse(back.needsRecordFirst(set));
+    assertFalse(new SwitchState(Direction.FROM_REFERENCE, Phase.COPYING).needsRecordFirst(change));
+    assertEquals(Optional.of(set), SwitchState.copyOf(key, set.incoming().orElseThrow()));
   }
 }
