@@ -3,6 +3,7 @@ package network.wcn.domain.transfer;
 import java.util.OptionalLong;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Retention;
 
 /**
  * Decides when a database may vote in reads: only for shards of which it holds every write that it
@@ -19,6 +20,7 @@ import network.wcn.domain.keyspace.ShardSet;
  *  from            event                                               to
  *  (no directory)  it is created                                       NEW
  *  any             it is restored, copied or has lost files            INCOMPLETE
+ *  any             it is compacted after a day without use             INCOMPLETE
  *  NEW             the first request comes                             UNDECIDED
  *  UNDECIDED       a request of another keyspace version comes         INCOMPLETE
  *  NEW, UNDECIDED  a node of the reference delivers a migration's data COMPLETE
@@ -91,6 +93,15 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
   /** Returns the state after any write may have been lost. Reports of before no longer count. */
   public Completeness afterLoss(long nowUnixMicros) {
     return lacking(MissingShards.all(Math.max(nowUnixMicros, missing.since() + 1)));
+  }
+
+  /**
+   * Returns whether a compaction may lose acknowledged writes if it goes by a clock that no write
+   * has confirmed. A long downtime cannot be told from a clock that is far ahead, by which live
+   * records look expired.
+   */
+  public static boolean isEndangeredByCompaction(long lastUsedUnixSeconds, long nowUnixSeconds) {
+    return nowUnixSeconds - lastUsedUnixSeconds > Retention.TOMBSTONE_TTL_SECONDS;
   }
 
   /** Returns the state after a read or write that a coordinator sent with {@code version}. */

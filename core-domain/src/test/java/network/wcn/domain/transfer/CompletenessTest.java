@@ -63,4 +63,10 @@ class CompletenessTest {
 
     assertEquals(ShardSet.ALL, released.afterLoss(NOW).missing().shards());
   }
+
+  @Test
+  void aCompactionMayLoseWritesIfItsClockIsOverADayAfterTheLastUse() {
+    assertFalse(Completeness.isEndangeredByCompaction(NOW_SECONDS, NOW_SECONDS + 86_400));
+    assertTrue(Completeness.isEndangeredByCompaction(NOW_SECONDS, NOW_SECONDS + 86_401));
+  }
 }

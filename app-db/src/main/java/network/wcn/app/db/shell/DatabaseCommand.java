@@ -21,9 +21,9 @@ import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.db.backup.DumpException;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.GarbageCollection;
+import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.CopyException;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.transfer.Completeness;
@@ -97,7 +97,8 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
       name = "compact",
       description = {
         "Rewrites the database without expired records and old deletions.",
-        "Through the admin port if a process has it open, else in the directory itself."
+        "Through the admin port if a process has it open, else in the directory itself.",
+        "A database that was stopped for over a day is refilled afterwards: the clock may be wrong."
       })
   void compact(@Mixin DatabaseOptions options, @Mixin Output output) {
     DatabaseAccess database = DatabaseAccess.from(options.variables(), WallClock.system());
@@ -120,11 +121,11 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
   }
 
   private static JsonNode compact(RestorableStore store, Path directory) {
-    if (store.missing().completeness().state() == Completeness.State.INCOMPLETE
-        && store.missing().count() == ShardId.COUNT) {
-      // A clock that is days ahead makes the database look long unused, and its records expired.
-      // Once they are removed, setting the clock right must not make it complete again.
-      store.missing().markIncomplete();
+    MissingShardsFile missing = store.missing();
+    if (missing.completeness().state() != Completeness.State.NEW
+        && Completeness.isEndangeredByCompaction(
+            missing.lastUseBeforeOpening(), WallClock.system().unixSeconds())) {
+      missing.markIncomplete();
     }
     return new GarbageCollection(store, directory, Ticker.system()).run().orElseThrow().json();
   }

@@ -135,7 +135,7 @@ class ReopeningIT {
 
   /** It is asked for faults every second, also while it cannot be opened. */
   @Test
-  void aStoreThatWasClosedForOverADayLacksEverythingOnceItIsOpenAgain() throws IOException {
+  void aStoreThatWasClosedForOverADayLacksNothingOnceItIsOpenAgain() throws IOException {
     try (TestDatabase shop = new TestDatabase(directory)) {
       MissingShardsFile missing = shop.store.missing();
       MissingShards _ = missing.merge(missing.merge(MissingShards.NONE).without(ShardSet.ALL));
@@ -146,7 +146,7 @@ class ReopeningIT {
       assertEquals(StoreException.Kind.CLOSED, faultOf(shop.store::checkBackground));
       shop.store.reopen(DRAIN);
 
-      assertEquals(ShardId.COUNT, missing.count());
+      assertEquals(0, missing.count());
     }
   }
 

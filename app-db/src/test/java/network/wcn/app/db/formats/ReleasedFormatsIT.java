@@ -80,13 +80,13 @@ class ReleasedFormatsIT {
   /** The first release wrote no file that says what is missing. */
   @ParameterizedTest
   @CsvSource({
-    "rocksdb-1, 0, 1, 0",
-    "lmdb-1, 0, 1, 0",
-    "rocksdb-1, 0, 25, 65536",
-    "rocksdb-1, 100, 1, 0"
+    "rocksdb-1, 0, 1, false",
+    "lmdb-1, 0, 1, false",
+    "rocksdb-1, 0, 25, true",
+    "rocksdb-1, 100, 1, false"
   })
-  void aDatabaseOfTheFirstReleaseIsCompleteUnlessItWasAwayForADay(
-      String name, int hoursUntilKilled, int hoursAway, int missingShards) throws Exception {
+  void aDatabaseOfTheFirstReleaseIsCompleteAndPausesForgettingAfterADowntime(
+      String name, int hoursUntilKilled, int hoursAway, boolean pauses) throws Exception {
     Path database = directory.resolve("database");
     FormatFixtures.unpack(name + ".zip", database);
     Path lastClose = Files.writeString(database.resolve("CLOCK"), TestDatabase.NOON + "\n");
@@ -99,7 +99,8 @@ class ReleasedFormatsIT {
     for (int opening = 0; opening < 2; opening++) {
       try (RestorableStore store =
           new RestorableStore(engineOf(name), database, later, StoreListener.NONE)) {
-        assertEquals(missingShards, store.missing().count());
+        assertEquals(0, store.missing().count());
+        assertEquals(pauses, store.missing().pause().isPresent());
       }
     }
   }
