@@ -223,9 +223,14 @@ abstract class InProcessNetwork {
 
   static void await(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
-      assertFalse(Thread.currentThread().isInterrupted(), "the test's time is over");
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+      pause();
     }
+  }
+
+  /** Waits before the next look at a condition, and fails once the test has timed out. */
+  static void pause() {
+    assertFalse(Thread.currentThread().isInterrupted(), "the test's time is over");
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
   }
 
   static LinkTarget target(SecretKey server, int port, Api api) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.store.MissingShardsFile;
@@ -93,7 +92,7 @@ class OutageIT extends InProcessNetwork {
       if (coordinate(slot, operation) instanceof StorageResponse.Succeeded(Answer answer, _)) {
         return answer;
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+      pause();
     }
   }
 
@@ -139,6 +138,8 @@ class OutageIT extends InProcessNetwork {
     start(0);
     awaitReady();
 
+    // Operator 1 still has the old value, so it takes both of the others to overrule it.
+    assertEquals(Optional.empty(), read(1, DELETED));
     switchOff(0);
     assertNothingIsLostOrBack(1);
   }
