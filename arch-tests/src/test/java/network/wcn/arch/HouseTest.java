@@ -120,6 +120,7 @@ class HouseTest {
               "network.wcn.domain.identity",
               "network.wcn.domain.record",
               "network.wcn.domain.operation",
+              "network.wcn.domain.overload",
               "network.wcn.wire.encryption",
               "network.wcn.wire.identity",
               "network.wcn.port.metrics",
