@@ -172,14 +172,18 @@ public final class DatabaseInstance {
           identity.with(new DirectoryIdentity.Run(heartbeat.run(), heartbeat.count(), false));
     }
     if (!identity.isOwn(heartbeat)) {
-      refuse(Verdict.TWIN, nowMillis - heartbeat.ageMillis() + timeoutMillis(heartbeat));
+      refuse(Verdict.TWIN, resumesAtMillis(heartbeat, nowMillis));
     }
   }
 
-  /** Of two twins that have both served and both stopped, one has to go on first. */
-  private long timeoutMillis(Heartbeat twin) {
-    boolean yields = heartbeatAtMillis.isPresent() && run > twin.run();
-    return yields ? 2 * TWIN_TIMEOUT_MILLIS : TWIN_TIMEOUT_MILLIS;
+  /**
+   * Of two twins that have both served and both stopped, one has to go on first. One that has gone
+   * on after the other's timeout does not stop again.
+   */
+  private long resumesAtMillis(Heartbeat twin, long nowMillis) {
+    long timeoutAtMillis = nowMillis - twin.ageMillis() + TWIN_TIMEOUT_MILLIS;
+    boolean yields = run > twin.run() && heartbeatAtMillis.orElse(Long.MAX_VALUE) < timeoutAtMillis;
+    return yields ? timeoutAtMillis + TWIN_TIMEOUT_MILLIS : timeoutAtMillis;
   }
 
   private void refuse(Verdict verdict, long untilMillis) {

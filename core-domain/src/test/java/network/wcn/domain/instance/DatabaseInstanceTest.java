@@ -169,6 +169,18 @@ class DatabaseInstanceTest {
   }
 
   @Test
+  void aDatabaseThatHasWaitedForItsPredecessorDoesNotStopAgain() {
+    DatabaseInstance successor = new Directory().start(2);
+    Heartbeat last = after(DatabaseInstance.TWIN_TIMEOUT_MILLIS, beat(database));
+
+    assertEquals(Verdict.ACCEPTED, use(successor, last).verdict());
+    Heartbeat atNextClaim =
+        new Heartbeat(
+            last.run(), last.count(), last.ageMillis() + DatabaseInstance.CLAIM_INTERVAL_MILLIS);
+    assertEquals(Verdict.ACCEPTED, use(successor, atNextClaim).verdict());
+  }
+
+  @Test
   void ofTwinsThatHaveBothServedOneGoesOnFirst() {
     DatabaseInstance twin = directory.copy().start(2);
     Heartbeat ofFirst = beat(database);
