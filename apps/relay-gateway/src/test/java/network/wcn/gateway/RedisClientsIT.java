@@ -20,7 +20,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs the usual clients of Redis, and runs them against a gateway on a real network. */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 class RedisClientsIT {
@@ -70,6 +69,7 @@ class RedisClientsIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void redisCliWorksInBothVersionsAndAsAPipe() throws IOException, InterruptedException {
     assertEquals(
         List.of("OK", "hello", "1", "1# \"name\" => \"Ada\"", "errors: 0, replies: 2"),
@@ -86,6 +86,7 @@ class RedisClientsIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void redisBenchmarkRunsTheTestsThatAreServed() throws IOException, InterruptedException {
     String printed =
         shell("redis-benchmark -p $PORT -a $REDISCLI_AUTH -n 200 -t ping,set,get,mset,hset --csv");
@@ -95,6 +96,7 @@ class RedisClientsIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void redisPyWorks() throws IOException, InterruptedException {
     String _ = shell("python3 -m venv python; python/bin/pip install -q -r requirements.txt");
     assertEquals("ok", shell("python/bin/python python_client.py"));
@@ -107,6 +109,7 @@ class RedisClientsIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void goRedisWorks() throws IOException, InterruptedException {
     String printed = shell("go run main.go");
     assertTrue(printed.endsWith("ok"), printed);

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Installs from npm what tests and devnets need to run the smart contract: anvil, which is a
@@ -56,6 +57,19 @@ public final class NpmPackages {
               .formatted(sources, ANVIL_VARIABLE, e.getMessage()),
           e);
     }
+  }
+
+  /** Copies the files in {@code sources} and in its folder {@code test}, and links its packages. */
+  public static void copyInstalled(Path projectRoot, Path sources, Path copy) throws IOException {
+    for (String folder : List.of("", "test")) {
+      Path target = Files.createDirectories(copy.resolve(folder));
+      try (Stream<Path> files = Files.list(sources.resolve(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Files.copy(file, target.resolve(file.getFileName()));
+        }
+      }
+    }
+    Files.createSymbolicLink(copy.resolve("node_modules"), install(projectRoot, sources));
   }
 
   private static void runNpm(Path sources, Path directory)

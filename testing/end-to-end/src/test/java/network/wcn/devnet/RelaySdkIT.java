@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import network.wcn.anvil.NpmPackages;
 import network.wcn.cli.Main;
 import network.wcn.tck.process.ChildProcess;
@@ -36,15 +33,7 @@ class RelaySdkIT {
 
   @BeforeEach
   void copyTheExample() throws IOException {
-    for (String folder : List.of("", "test")) {
-      Path target = Files.createDirectories(copy.resolve(folder));
-      try (Stream<Path> files = Files.list(EXAMPLE.resolve(folder))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          Files.copy(file, target.resolve(file.getFileName()));
-        }
-      }
-    }
-    Files.createSymbolicLink(copy.resolve("node_modules"), NpmPackages.install(ROOT, EXAMPLE));
+    NpmPackages.copyInstalled(ROOT, EXAMPLE, copy);
   }
 
   @Test

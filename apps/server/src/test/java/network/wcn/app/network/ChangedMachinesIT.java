@@ -16,20 +16,45 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Makes the changes that {@code packaging/three-hosts} does not: mistakes, new keys, and machines
- * that are down.
- */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+/** Adds, replaces and removes machines, also after mistakes and while some are down. */
 class ChangedMachinesIT {
   private static final int RECORDS = 100;
+
+  /** Above those of {@code TestPorts}, whose blocks are too small for six machines. */
+  private static final int BASE_PORT = 28_000;
 
   @TempDir private Path directory;
 
   @Test
+  @Timeout(600)
+  void aMachineIsReplacedAnotherAddedAndAThirdRemoved() throws IOException {
+    try (LocalMachines machines = new LocalMachines(directory, BASE_PORT)) {
+      machines.start(1, 2, 3);
+      String _ = machines.network("status --wait").done();
+      storeRecords();
+
+      replaceByNewKeys(machines, 1, 4);
+      String _ = machines.network("add 127.0.0.5 --no-wait").done();
+      machines.start(5);
+      String _ = machines.network("add 127.0.0.5").done();
+      String _ = machines.network("remove 127.0.0.2 --no-wait").done();
+      // The fourth machine had no voter, and gets one with its next start.
+      machines.stop(5);
+      machines.start(5);
+      String _ = machines.network("remove 127.0.0.2").done();
+      machines.stop(2);
+      assertShape(machines, 3, List.of("127.0.0.4", "127.0.0.3", "127.0.0.5"));
+
+      machines.stop(3);
+      assertRecords();
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   @Timeout(1_200)
   void recordsOutliveAllTheFirstMachines() throws IOException {
-    try (LocalMachines machines = new LocalMachines(directory, 23_000)) {
+    try (LocalMachines machines = new LocalMachines(directory, BASE_PORT)) {
       machines.start(1, 2, 3);
       String _ = machines.network("status --wait").done();
       storeRecords();
@@ -41,10 +66,14 @@ class ChangedMachinesIT {
       removeTwoThatAreDown(machines);
 
       machines.stop(4);
-      try (WcnClient client = WcnClient.connect(directory.resolve("client.json"))) {
-        for (int i = 0; i < RECORDS; i++) {
-          assertEquals(Optional.of("value " + i), client.records().getString("key " + i));
-        }
+      assertRecords();
+    }
+  }
+
+  private void assertRecords() {
+    try (WcnClient client = WcnClient.connect(directory.resolve("client.json"))) {
+      for (int i = 0; i < RECORDS; i++) {
+        assertEquals(Optional.of("value " + i), client.records().getString("key " + i));
       }
     }
   }
