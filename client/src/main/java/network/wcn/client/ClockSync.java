@@ -51,7 +51,7 @@ final class ClockSync implements NetworkTime {
 
   private volatile List<List<ClientNode>> nodesByOperator = List.of();
   private volatile Deadline nextRefresh;
-  private volatile boolean isInDoubt;
+  private volatile boolean needsSync;
   private volatile boolean hasHeard;
 
   ClockSync(LinkPool<ClientNode> links, WallClock wall, Ticker ticker) {
@@ -93,12 +93,12 @@ final class ClockSync implements NetworkTime {
   }
 
   private synchronized boolean mustSynchronize() {
-    return isInDoubt || clock.hasStepped(wall.unixMicros(), ticker.nanos());
+    return needsSync || clock.hasStepped(wall.unixMicros(), ticker.nanos());
   }
 
   @Override
   public void askAgain() {
-    isInDoubt = hasHeard;
+    needsSync = hasHeard;
   }
 
   /** Asks until the clock is confirmed or corrected, for two seconds at most; blocks. */
@@ -106,7 +106,7 @@ final class ClockSync implements NetworkTime {
     Deadline deadline = latest.earlier(Deadline.after(ticker, TIMEOUT));
     CorrectedClock<Object> earlier;
     synchronized (this) {
-      isInDoubt = true;
+      needsSync = true;
       earlier = clock;
       clock = new CorrectedClock<>();
     }
@@ -123,7 +123,7 @@ final class ClockSync implements NetworkTime {
       Thread.currentThread().interrupt();
     } finally {
       keepIfUnanswered(earlier);
-      isInDoubt = false;
+      needsSync = false;
     }
     warnIfWrong();
   }

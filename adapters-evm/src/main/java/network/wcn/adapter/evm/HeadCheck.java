@@ -29,7 +29,7 @@ final class HeadCheck {
   private volatile long checkedNanos;
 
   /** A provider was passed over for a failure that has not opened its circuit breaker yet. */
-  private volatile boolean isInDoubt;
+  private volatile boolean needsCheck;
 
   /** A choice holds for {@code interval}. */
   HeadCheck(List<Provider> providers, Duration interval, Metrics metrics) {
@@ -64,7 +64,7 @@ final class HeadCheck {
       if (!isDue()) {
         return;
       }
-      isInDoubt = false;
+      needsCheck = false;
       Choice next = choose();
       if (next.provider() != preferred()) {
         log.atWarn()
@@ -81,7 +81,7 @@ final class HeadCheck {
   }
 
   private boolean isDue() {
-    return choice.isEmpty() || isInDoubt || System.nanoTime() - checkedNanos >= interval.toNanos();
+    return choice.isEmpty() || needsCheck || System.nanoTime() - checkedNanos >= interval.toNanos();
   }
 
   private Choice choose() {
@@ -95,7 +95,7 @@ final class HeadCheck {
       }
       Optional<Choice> answer = ask(i, failures);
       if (answer.isEmpty() && answers.isEmpty() && providers.get(i).isAvailable()) {
-        isInDoubt = true;
+        needsCheck = true;
       }
       long nowSeconds = Instant.now().getEpochSecond();
       if (answer.isPresent() && answer.get().head().isCurrent(head(), nowSeconds)) {

@@ -43,7 +43,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
   private static final long WINDOW_BYTES = 8 << 20;
 
   /** The least time that a peer has to answer when it seems to be gone. */
-  private static final long MIN_DOUBT_NANOS = Duration.ofMillis(50).toNanos();
+  private static final long MIN_SUSPICION_NANOS = Duration.ofMillis(50).toNanos();
 
   /** After so many checks without a packet an attempt to connect ends. */
   private static final int SILENT_CHECKS = 10;
@@ -69,7 +69,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
   private @Nullable SharedClientStream shared;
   private int checks;
   private int silentChecks;
-  private boolean isDoubted;
+  private boolean isSuspected;
 
   /** Begins to connect; the link is told when the connection ends. */
   ClientConnection(QuicTransport transport, QuicLink link) {
@@ -291,20 +291,20 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
 
   /** Asks the peer, and ends the connection if no packet comes. */
   @Override
-  public void doubted(LinkException cause) {
-    if (!isDoubted) {
-      isDoubted = true;
+  public void suspected(LinkException cause) {
+    if (!isSuspected) {
+      isSuspected = true;
       long asked = loop.deadlines().nanos();
       ping();
       loop.stack()
           .schedule(
               () -> {
-                isDoubted = false;
+                isSuspected = false;
                 if (!watch.hasHeardSince(asked)) {
                   closed(cause);
                 }
               },
-              MIN_DOUBT_NANOS + 2 * roundTripNanos());
+              MIN_SUSPICION_NANOS + 2 * roundTripNanos());
     }
   }
 

@@ -44,7 +44,7 @@ public interface QuicConnection {
     default void onPacket() {}
 
     /** Something says that nobody listens at the peer's address any more; that can be forged. */
-    default void doubted(LinkException cause) {}
+    default void suspected(LinkException cause) {}
 
     /**
      * The connection is over, or was never made; comes once.

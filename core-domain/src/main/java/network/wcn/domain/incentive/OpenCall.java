@@ -29,7 +29,7 @@ public sealed interface OpenCall extends IncentiveCall.OfOpenNetwork {
 
   record Leave(OperatorId operator) implements OpenCall {}
 
-  /** Records that there is a ground for an operator to go, or no longer. */
+  /** Records that there is a reason for an operator to go, or no longer. */
   record Review(OperatorId operator) implements OpenCall {}
 
   /** Starts, aborts or settles a migration, whichever is due. */

@@ -35,21 +35,27 @@ public record Claim(
 
     private static final long WAIT_FOR_TWO_MILLIS = 5_000;
 
-    /** A node in doubt makes its next claim within 2 s, unless it has lost its database. */
-    private static final long WAIT_FOR_DOUBTS_MILLIS = 10_000;
+    /**
+     * A node that has to check its database makes its next claim within 2 s, unless it has lost its
+     * database.
+     */
+    private static final long WAIT_FOR_CHECKS_MILLIS = 10_000;
 
     /**
      * Returns what a node may want that has asked others for heartbeats. It waits for them first,
      * or else a twin would take writes before it knows of its original. It also waits while one of
-     * them is in doubt, or else it could complete a quorum with a snapshot.
+     * them may be outdated, or else it could complete a quorum with a snapshot.
      *
      * @param reachedOperators how many other operators have responded
      */
     public static Purpose after(
-        long waitedMillis, boolean haveAllResponded, long reachedOperators, boolean isAnyInDoubt) {
+        long waitedMillis,
+        boolean haveAllResponded,
+        long reachedOperators,
+        boolean mayAnyBeOutdated) {
       long limit = reachedOperators >= 2 ? WAIT_FOR_ALL_MILLIS : WAIT_FOR_TWO_MILLIS;
       if ((!haveAllResponded && waitedMillis < limit)
-          || (isAnyInDoubt && waitedMillis < WAIT_FOR_DOUBTS_MILLIS)) {
+          || (mayAnyBeOutdated && waitedMillis < WAIT_FOR_CHECKS_MILLIS)) {
         return CHECK;
       }
       return reachedOperators > 0 ? USE_AND_BIND : USE;

@@ -24,7 +24,8 @@ import network.wcn.domain.membership.ClusterView;
  *
  * <p>After an outage a snapshot may start first, and hear nobody. That does no harm while it has no
  * quorum. Those who start later tell it what they remember, and {@linkplain Claim.Purpose#after
- * wait} with their own votes while it is {@linkplain HeartbeatResponse#isInDoubt in doubt}.
+ * wait} with their own votes while it is {@linkplain HeartbeatResponse#mayBeOutdated possibly
+ * outdated}.
  *
  * <p>Not safe for use by several threads. Times are of a monotonic clock.
  */
@@ -115,13 +116,13 @@ public final class HeartbeatWitness {
         request.ofCallee().filter(told -> own.equals(Optional.of(told.operator())));
     ofOurs.ifPresent(told -> onTestimony(view, operator, told, nowMillis));
     // A node that only checks will show its database everything before it uses it. The caller's
-    // word alone raises a doubt, since the second witness may have told another node of ours.
-    boolean isInDoubt =
+    // word alone is enough here, since the second witness may have told another node of ours.
+    boolean mayBeOutdated =
         purpose != Claim.Purpose.CHECK
             && ofOurs.stream()
                 .flatMap(told -> told.heartbeats().stream())
                 .anyMatch(this::isUnshown);
-    return Optional.of(new HeartbeatResponse(memory.of(operator, nowMillis), isInDoubt));
+    return Optional.of(new HeartbeatResponse(memory.of(operator, nowMillis), mayBeOutdated));
   }
 
   /** Heartbeats of the running database keep coming from the operator's other nodes. */

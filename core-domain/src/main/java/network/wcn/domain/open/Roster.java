@@ -73,7 +73,7 @@ public record Roster(
   }
 
   /** Returns why the facts say that an operator has to go, whatever is recorded. */
-  public Exit ground(Standing operator) {
+  public Exit dueExit(Standing operator) {
     if (operator.isSuspended()) {
       return Exit.SUSPENSION;
     }
@@ -87,10 +87,21 @@ public record Roster(
     return isOverdue && !hasPassed(operator) ? Exit.PROBATION : Exit.NONE;
   }
 
+  /**
+   * Returns {@link #dueExit} by its former name.
+   *
+   * @deprecated use that
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Exit ground(Standing operator) {
+    return dueExit(operator);
+  }
+
   /** Returns those for whom the facts differ from what is recorded. */
   public List<Standing> dueReviews() {
     return everyone().stream()
-        .filter(each -> !isPaused && !each.exit().isFinal() && each.exit() != ground(each))
+        .filter(each -> !isPaused && !each.exit().isFinal() && each.exit() != dueExit(each))
         .toList();
   }
 
@@ -128,7 +139,7 @@ public record Roster(
         needed == 0 && dropped.isEmpty() && (leaver.isEmpty() || staying == minimum());
     List<Standing> joining =
         candidates.stream()
-            .filter(each -> hasPassed(each) && ground(each) == Exit.NONE)
+            .filter(each -> hasPassed(each) && dueExit(each) == Exit.NONE)
             .limit(isOptional ? 1 : needed)
             .toList();
     if (joining.size() < needed) {

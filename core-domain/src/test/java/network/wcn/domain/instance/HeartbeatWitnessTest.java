@@ -102,18 +102,18 @@ class HeartbeatWitnessTest {
   }
 
   @Test
-  void aNodeIsInDoubtUntilItsDatabaseHasSeenWhatItWasTold() {
+  void aNodeMayBeOutdatedUntilItsDatabaseHasSeenWhatItWasTold() {
     claim();
-    assertFalse(tell(Purpose.USE, OWN, new Heartbeat(RUN, 5, 0)).isInDoubt());
+    assertFalse(tell(Purpose.USE, OWN, new Heartbeat(RUN, 5, 0)).mayBeOutdated());
 
-    assertTrue(tell(Purpose.USE, OWN, MISSED).isInDoubt());
+    assertTrue(tell(Purpose.USE, OWN, MISSED).mayBeOutdated());
 
     assertTrue(claim().heartbeats().contains(MISSED));
-    assertFalse(tell(Purpose.USE, OWN, MISSED).isInDoubt());
+    assertFalse(tell(Purpose.USE, OWN, MISSED).mayBeOutdated());
   }
 
   @Test
-  void oneWordRaisesADoubtAlsoWhereItDoesNotCountYet() {
+  void oneWordMakesANodeCheckAlsoWhereItDoesNotCountYet() {
     claim();
     HeartbeatRequest request =
         new HeartbeatRequest(
@@ -123,21 +123,21 @@ class HeartbeatWitnessTest {
     HeartbeatResponse response =
         witness.respond(FIVE, Optional.of(OWN), Purpose.USE, peer(1, 0), request, 0).orElseThrow();
 
-    assertTrue(response.isInDoubt());
+    assertTrue(response.mayBeOutdated());
     assertEquals(List.of(), witness.of(OWN, 0));
   }
 
   @Test
   void nobodyWaitsForANodeThatWaitsItselfOrMakesNoClaims() {
     claim();
-    assertFalse(tell(Purpose.CHECK, OWN, MISSED).isInDoubt());
+    assertFalse(tell(Purpose.CHECK, OWN, MISSED).mayBeOutdated());
 
     witness.onNoClaims();
-    assertFalse(tell(Purpose.USE, OWN, MISSED).isInDoubt());
+    assertFalse(tell(Purpose.USE, OWN, MISSED).mayBeOutdated());
   }
 
   @Test
-  void aNodeThatStartsWaitsForOneInDoubtButNotForEver() {
+  void aNodeThatStartsWaitsForOneThatMayBeOutdatedButNotForEver() {
     assertEquals(Purpose.CHECK, Purpose.after(9_000, true, 2, true));
     assertEquals(Purpose.USE_AND_BIND, Purpose.after(10_000, true, 2, true));
   }

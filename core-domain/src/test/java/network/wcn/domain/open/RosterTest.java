@@ -214,9 +214,9 @@ class RosterTest {
   void aCandidateIsOutIfItHasNotPassedAWeekAfterItsProbation() {
     long tenDaysAgo = NOW - Duration.ofDays(3 + 7).toSeconds();
 
-    assertEquals(NONE, roster().ground(candidate(7, tenDaysAgo + 1)));
-    assertEquals(Exit.PROBATION, roster().ground(candidate(7, tenDaysAgo)));
-    assertEquals(NONE, roster().ground(candidate(7, tenDaysAgo, ORACLE)));
+    assertEquals(NONE, roster().dueExit(candidate(7, tenDaysAgo + 1)));
+    assertEquals(Exit.PROBATION, roster().dueExit(candidate(7, tenDaysAgo)));
+    assertEquals(NONE, roster().dueExit(candidate(7, tenDaysAgo, ORACLE)));
   }
 
   @ParameterizedTest
@@ -231,7 +231,7 @@ class RosterTest {
   void aMemberStaysWithTheMinimumOfStakeAndScoreUnlessItIsSuspended(
       long weight, boolean isSuspended, int scoreBps, Exit expected) {
     assertEquals(
-        expected, roster().ground(facts(standing(0, NONE, 0), weight, isSuspended, scoreBps)));
+        expected, roster().dueExit(facts(standing(0, NONE, 0), weight, isSuspended, scoreBps)));
   }
 
   @Test

@@ -8,43 +8,43 @@ final class OutageBugs {
       List.of(
           bug(
               "incompleteDatabasesCountAsEmpty",
-              0,
+              1,
               "TransferTask",
               "!sources.apply(slot).isLostAndEmpty()",
               "!sources.apply(slot).hasLostItsData()"),
           bug(
               "silentReplicasAreNotAwaited",
-              0,
+              13,
               "TransferTask",
               "&& unread().isEmpty()",
               "&& isStuck()"),
           bug(
               "aRefillThatWaitsCopiesNothing",
-              0,
+              9,
               "TransferTask",
               "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos)",
               "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos) || count(slot -> sources.apply(slot).isAway()) > 0"),
           bug(
               "aReleaseIsAdvisedTooEarly",
-              0,
+              9,
               "TransferSchedule",
               "awaited.addAll(task.unread());",
               "awaited.addAll(task.transfer.others());"),
           bug(
               "aNewNetworkTakesWritesAtOnce",
-              0,
+              1,
               "FirstWrites",
               "return others.holdAnyData()",
               "return others != null"),
           bug(
               "daysWithoutPowerAgeAValue",
-              0,
+              7,
               "ForgettingPause",
               "MIN_DOWNTIME_SECONDS = 3_600;",
               "MIN_DOWNTIME_SECONDS = Long.MAX_VALUE;"),
           bug(
               "pausedReplicasHideTheirTombstones",
-              0,
+              7,
               "ReplicaState",
               "if (!header.isRemembered(forgottenBy)) {",
               "if (!header.isRemembered(nowUnixSeconds)) {"));

@@ -138,7 +138,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "tombstonesAreForgottenAfterAnHour",
-                  0,
+                  3,
                   "Retention",
                   "return header.isRemembered(nowUnixSeconds)",
                   "return header.isRemembered(nowUnixSeconds + TOMBSTONE_TTL_SECONDS - 3_600)")
@@ -173,7 +173,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "twoReplicasAreAMajority",
-                  3,
+                  2,
                   "MajorityQuorum",
                   "return size / 2 + 1;",
                   "return size / 2;")
@@ -194,7 +194,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "repairsRaiseThePayloadVersion",
-                  4,
+                  2,
                   "StorageRequest",
                   "write.incoming().map(this::withRepair)",
                   "write.incoming()")
@@ -310,7 +310,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  101,
+                  71,
                   "ReplicaState",
                   "return !exact && record.isEmpty();",
                   "return false;")
@@ -329,7 +329,7 @@ public final class SeededBugs {
               "if (merged.isLive(now) && !held.holds(Optional.of(merged), now) &&"),
           bug(
               "fieldsBehindAShorterPageCountAsMissing",
-              0,
+              1,
               "ReplicaPages",
               "bound == null ? fields : fields.headMap(bound, true)",
               "fields"),
@@ -354,7 +354,7 @@ public final class SeededBugs {
               "? merged.isPresent()"),
           bug(
               "replicasOfTheReferenceNeedNotAgree",
-              7,
+              8,
               "ComparableAnswer",
               "return expiration.equals(other.expiration)",
               "return exact != other.exact || expiration.equals(other.expiration)"),
@@ -401,21 +401,21 @@ public final class SeededBugs {
               .in(QUIET),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
-                  407,
+                  513,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "joiners.size()")
               .in(PLACED),
           bug(
                   "joinersWithoutALeaverCopyNothing",
-                  2,
+                  25,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "leavers.size()")
               .in(PLACED),
           bug(
                   "copiesTakeOldValuesWithoutAVote",
-                  6,
+                  203,
                   "ShardCopy",
                   "minHolders > 0 && !isVerified",
                   "minHolders > 5 && !isVerified")
@@ -447,7 +447,7 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directClientsAreSecondsBehind",
-                  67,
+                  62,
                   "NetworkClock",
                   "nowNanos + medianNanos.getAsLong()",
                   "nowNanos + medianNanos.getAsLong() - 4_000_000_000L")
@@ -489,14 +489,14 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "laterNodesVoteWithASnapshot",
-                  6,
+                  14,
                   "HeartbeatWitness",
-                  "nowMillis), isInDoubt)",
+                  "nowMillis), mayBeOutdated)",
                   "nowMillis), false)")
               .in(MISTAKES),
           bug(
                   "nodesMissTheRestartOfTheirDatabase",
-                  1,
+                  4,
                   "DatabaseInstance",
                   "claimedRun.getAsLong() != run",
                   "false")

@@ -35,7 +35,7 @@ final class SimulatedClaims {
   private final HeartbeatWitness witness = new HeartbeatWitness();
   private final NodeOwners owners = new NodeOwners();
   private final Set<Integer> responded = new HashSet<>();
-  private final Set<Integer> inDoubt = new HashSet<>();
+  private final Set<Integer> possiblyOutdated = new HashSet<>();
   private OptionalLong firstRoundMillis = OptionalLong.empty();
   private boolean hasAnswered;
   private boolean hasWaited;
@@ -109,7 +109,7 @@ final class SimulatedClaims {
             world.nowMillis() - firstRoundMillis.getAsLong(),
             responded.size() == world.operators.size(),
             responded.stream().filter(slot -> slot != node.slot).count(),
-            !hasWaited && !inDoubt.isEmpty());
+            !hasWaited && !possiblyOutdated.isEmpty());
     hasWaited |= purpose != Claim.Purpose.CHECK;
     return purpose;
   }
@@ -158,10 +158,10 @@ final class SimulatedClaims {
 
   private void answered(int slot, HeartbeatResponse response) {
     responded.add(slot);
-    if (response.isInDoubt()) {
-      inDoubt.add(slot);
+    if (response.mayBeOutdated()) {
+      possiblyOutdated.add(slot);
     } else {
-      inDoubt.remove(slot);
+      possiblyOutdated.remove(slot);
     }
     witness.onTestimony(
         node.view(), SimulatedChain.id(slot), response.ofCaller(), world.nowMillis());

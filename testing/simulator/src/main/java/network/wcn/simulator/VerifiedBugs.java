@@ -28,13 +28,13 @@ final class VerifiedBugs {
           bug("versionsAreNotSigned", 0, "SignedRecord", ".putLong(version.micros())", ""),
           bug(
               "verifiedReadsWriteNothingBack",
-              6,
+              17,
               "VerifiedCoordination",
               "writes.add(next.get());",
               ""),
           bug(
               "signedRecordsGoWhenTheyExpire",
-              3,
+              2,
               "SignedRecord",
               "envelope, keptUntil(version), version)",
               "envelope, new Expiration(Math.max(content.expiration().unixSeconds(), version.unixSeconds() + 86_400)), version)"),
@@ -46,7 +46,7 @@ final class VerifiedBugs {
               "replicas.isQuorum(listedUntil.keySet())"),
           bug(
               "theNewReplicasHaveNoSay",
-              14,
+              25,
               "ReplicaTally",
               "operation, nowUnixNanos);",
               "operation, nowUnixNanos).primary();"),

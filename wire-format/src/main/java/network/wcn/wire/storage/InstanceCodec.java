@@ -130,7 +130,7 @@ public final class InstanceCodec {
   public static Bytes encodeResponse(HeartbeatResponse response) {
     return PostcardWriter.encode(out -> {
       writeAnnouncement(out, response.ofCaller());
-      if (response.isInDoubt()) {
+      if (response.mayBeOutdated()) {
         out.bool(true);
       }
     });

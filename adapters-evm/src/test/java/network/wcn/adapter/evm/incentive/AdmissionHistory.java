@@ -153,8 +153,8 @@ final class AdmissionHistory {
       Standing before = roster.find(operator).orElseThrow();
       boolean isListed = roster.cluster().slotOf(operator).isPresent();
       assertThat(open.network.roster().find(operator).map(Standing::exit))
-          .isEqualTo(Optional.of(roster.ground(before)).filter(_ -> isListed));
-      outcomes.add(roster.ground(before).name());
+          .isEqualTo(Optional.of(roster.dueExit(before)).filter(_ -> isListed));
+      outcomes.add(roster.dueExit(before).name());
     }
   }
 

@@ -231,7 +231,7 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
   public void refused(IOException cause) {
     LinkException why = new LinkException(Kind.CONNECTION, cause.toString(), cause);
     if (state == State.OPEN) {
-      listener.doubted(why);
+      listener.suspected(why);
     } else {
       over(why);
     }

@@ -202,9 +202,9 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
 
   /** Returns whether replicas that may hide a deletion are a majority only with unheard ones. */
   private static boolean isDeletionUndecided(MajorityQuorum set, Map<Integer, ReplicaState> heard) {
-    int doubting = count(set, heard, ReplicaState::mayHideDeletion);
+    int uncertain = count(set, heard, ReplicaState::mayHideDeletion);
     int unheard = set.replicas().size() - count(set, heard, _ -> true);
-    return doubting > 0 && doubting < set.required() && doubting + unheard >= set.required();
+    return uncertain > 0 && uncertain < set.required() && uncertain + unheard >= set.required();
   }
 
   /** Returns how many replicas of {@code set} have answered with such a state. */

@@ -71,7 +71,7 @@ public final class HeartbeatExchange implements AutoCloseable {
   @GuardedBy("this")
   private long firstRoundNanos;
 
-  /** Whether the first wait is over: a doubt that arises later does not stop this node. */
+  /** Whether the first wait is over: after it, no other node's check stops this one. */
   @GuardedBy("this")
   private boolean hasWaited;
 
@@ -81,7 +81,7 @@ public final class HeartbeatExchange implements AutoCloseable {
     Deadline nextCall;
     int refusals;
     boolean hasResponded;
-    boolean isInDoubt;
+    boolean mayBeOutdated;
 
     Peer(OperatorId operator, Deadline nextCall) {
       this.operator = operator;
@@ -213,7 +213,7 @@ public final class HeartbeatExchange implements AutoCloseable {
       synchronized (HeartbeatExchange.this) {
         Announcement ofOurs = new Announcement(operator, told.ofCaller().heartbeats());
         witness.onTestimony(views.view(), peer.operator, ofOurs, nowMillis());
-        peer.isInDoubt = told.isInDoubt();
+        peer.mayBeOutdated = told.mayBeOutdated();
         peer.hasResponded = true;
         peer.refusals = 0;
       }
@@ -246,7 +246,7 @@ public final class HeartbeatExchange implements AutoCloseable {
             TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - firstRoundNanos),
             responded.size() == peers.size(),
             responded.stream().filter(peer -> !peer.operator.equals(id)).count(),
-            !hasWaited && responded.stream().anyMatch(peer -> peer.isInDoubt));
+            !hasWaited && responded.stream().anyMatch(peer -> peer.mayBeOutdated));
     hasWaited |= purpose != Claim.Purpose.CHECK;
     return purpose;
   }

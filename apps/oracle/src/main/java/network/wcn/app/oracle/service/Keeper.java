@@ -28,7 +28,7 @@ final class Keeper {
     this.metrics = metrics;
   }
 
-  /** Reviews come first, so that no migration starts for a ground that has ended. */
+  /** Reviews come first, so that no migration starts for a reason that has ended. */
   void keep(Roster roster) {
     List<Standing> reviews = roster.dueReviews();
     for (Standing operator : reviews) {

@@ -31,8 +31,8 @@ public record OpenNetworkSummary(Roster roster, List<Proposal> proposals) {
 
   /** Returns why an operator has to go: by the record, or by facts that nobody has recorded yet. */
   public static Exit exit(Roster roster, Standing operator) {
-    Exit ground = roster.ground(operator);
-    return operator.exit().isFinal() || ground == Exit.NONE ? operator.exit() : ground;
+    Exit due = roster.dueExit(operator);
+    return operator.exit().isFinal() || due == Exit.NONE ? operator.exit() : due;
   }
 
   /** Returns the first candidate that lists a node; no oracle vouches for a later one. */

@@ -42,9 +42,9 @@ public final class RosterText {
 
   /** Returns what a review of an operator records. */
   public static String review(Roster roster, Standing operator) {
-    Exit ground = roster.ground(operator);
+    Exit due = roster.dueExit(operator);
     return operator.address()
-        + (ground == Exit.NONE ? " may stay after all" : " has to go: " + ground.reason());
+        + (due == Exit.NONE ? " may stay after all" : " has to go: " + due.reason());
   }
 
   /** Returns what several operators of one party would hold, in a network of so many. */
