@@ -148,7 +148,7 @@ class PowerCutIT {
   private static String backUp(MachineProcesses machines, int machine) throws IOException {
     return new ObjectMapper()
         .readTree(machines.db(machine, "backup now --json"))
-        .get("path")
+        .get("dumpPath")
         .asText();
   }
 
