@@ -110,13 +110,13 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     out.println("seeds " + first + " to " + (first + seeds - 1));
     long started = System.nanoTime();
     long failed = 0;
-    long virtualNanos = 0;
+    double virtualNanos = 0; // A long holds only 292 years.
     long answered = 0;
     for (long done = 1; done <= seeds; done++) {
       long seed = first + done - 1;
       try {
         SimulationReport report = simulate(seed);
-        virtualNanos += report.virtualNanos();
+        virtualNanos += (double) report.virtualNanos();
         answered += report.answered();
       } catch (RuntimeException broken) {
         failed++;
@@ -131,7 +131,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
         out.println(done + " of " + seeds + " seeds, " + answered + " operations answered");
       }
     }
-    long ratio = virtualNanos / (System.nanoTime() - started);
+    long ratio = (long) (virtualNanos / (double) (System.nanoTime() - started));
     out.println(seeds + " seeds, " + failed + " failed, ratio " + ratio + " : 1");
     return failed;
   }
