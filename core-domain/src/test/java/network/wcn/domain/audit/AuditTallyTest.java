@@ -1,9 +1,12 @@
 package network.wcn.domain.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.Map;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import org.junit.jupiter.api.Test;
 
 class AuditTallyTest {
@@ -36,5 +39,16 @@ class AuditTallyTest {
   @Test
   void anOracleWithoutAuditsDoesNotVote() {
     assertThat(AuditTally.agreedFailedBps(List.of(AuditTally.NONE, tally(100, 9)))).isEqualTo(900);
+  }
+
+  @Test
+  void countsThatContradictEachOtherAreRefused() {
+    var example = new FailedAudit(Audit.Fault.MISSING, Namespace.SHARED, Bytes.empty(), 1, 2);
+
+    assertThrows(IllegalArgumentException.class, () -> new AuditTally(1, 2, Map.of(), List.of()));
+    assertThrows(
+        IllegalArgumentException.class, () -> new AuditTally(5, 1, Map.of(3, 2), List.of()));
+    assertThrows(
+        IllegalArgumentException.class, () -> new AuditTally(5, 0, Map.of(), List.of(example)));
   }
 }

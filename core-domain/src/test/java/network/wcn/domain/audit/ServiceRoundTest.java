@@ -3,6 +3,7 @@ package network.wcn.domain.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.audit.ServiceRound.Service;
@@ -39,5 +40,26 @@ class ServiceRoundTest {
   @Test
   void aCoordinatorIsExcusedIfMostFailed() {
     assertThat(isFirstUp(NO_CLIENTS, NO_CLIENTS, NO_CLIENTS, HONEST, HONEST)).isTrue();
+  }
+
+  @Test
+  void anOperatorHasAnsweredIfItsDatabaseOrACoordinatorHas() {
+    Service silent = new Service(Storage.FAILED, false, ALL_FIVE);
+
+    assertThat(new ServiceRound(Map.of(0, NO_DATABASE, 1, silent)).answers()).isEqualTo(1);
+    assertThat(new ServiceRound(Map.of(0, NO_CLIENTS, 1, NO_CLIENTS, 2, silent)).answers())
+        .isEqualTo(2);
+  }
+
+  @Test
+  void aCoordinatorIsExcusedIfHalfOfAllHaveFailed() {
+    assertThat(isFirstUp(NO_CLIENTS, NO_CLIENTS, NO_CLIENTS, HONEST, HONEST, HONEST)).isTrue();
+  }
+
+  @Test
+  void aReplicaThatWasNotAskedIsASpareIfItCoordinates() {
+    Service notAsked = new Service(Storage.NOT_ASKED, true, ALL_FIVE);
+
+    assertThat(isFirstUp(NO_CLIENTS, NO_DATABASE, notAsked, HONEST, HONEST)).isFalse();
   }
 }

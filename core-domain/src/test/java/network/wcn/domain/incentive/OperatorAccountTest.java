@@ -118,4 +118,27 @@ class OperatorAccountTest {
   void oraclesOfAnEarlierReleaseHaveNoVoteOnTheOwnWord() {
     assertThat(ownWord(NOTHING, said(reads(1, 0), reads(1, 40)), NOTHING).reads()).isEqualTo(40);
   }
+
+  @Test
+  void theLargestPlausibleReadingCountsAndOneOperationMoreDoesNot() {
+    long petabyte = 1_000_000_000_000_000L;
+
+    assertThat(
+            ownWord(said(reads(2, 0), reads(1, 0), new Usage(1, 300_000_000, 0, petabyte)))
+                .rejectedReadings())
+        .isZero();
+    assertThat(ownWord(said(reads(2, 0), reads(1, 0), reads(1, 300_000_001))).rejectedReadings())
+        .isOne();
+  }
+
+  @Test
+  void oraclesThatDoNotAuditHaveNoSayOnAudits() {
+    EpochSamples auditing = NOTHING.withAudits(0, Map.of(ID, AuditTally.PASSED));
+
+    assertThat(
+            OperatorAccount.of(EPOCH, ID, List.of(auditing, NOTHING, NOTHING))
+                .audited()
+                .auditsPassed())
+        .isOne();
+  }
 }

@@ -60,4 +60,10 @@ class OperatorUptimeTest {
     assertThat(new OperatorUptime(EPOCH, 1, List.of(oracle("DDDD"))).entry(HALF_LATENCY))
         .isEqualTo(new EpochReport.Entry(1, 40_316, 0, 4_999));
   }
+
+  @Test
+  void anOutageMayBeginWithItsEpoch() {
+    assertThat(new OperatorUptime(EPOCH, 1, List.of(oracle("DU"))).outages())
+        .containsExactly(new OperatorUptime.Outage(EPOCH.start(), EPOCH.start() + 15));
+  }
 }
