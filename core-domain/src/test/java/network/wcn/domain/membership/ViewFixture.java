@@ -93,6 +93,15 @@ public final class ViewFixture {
         1, List.of(FIRST_FIVE, LAST_FIVE), new ContractMigration(1, 10, 0, LAST_FIVE.operators()));
   }
 
+  /** Returns a migration whose two keyspaces both lack the operator in slot 6. */
+  public static ClusterView inMigrationWithASeventhOperator() {
+    return view(
+        verifiedInMigration()
+            .contract()
+            .withOperatorSlots(
+                IntStream.range(0, 7).mapToObj(slot -> Optional.of(entry(slot))).toList()));
+  }
+
   private static ClusterView verified(
       long version, List<KeyspaceSpec> keyspaces, ContractMigration migration) {
     FakeData data = new FakeData();

@@ -69,4 +69,14 @@ class CompletenessTest {
     assertFalse(Completeness.isEndangeredByCompaction(NOW_SECONDS, NOW_SECONDS + 86_400));
     assertTrue(Completeness.isEndangeredByCompaction(NOW_SECONDS, NOW_SECONDS + 86_401));
   }
+
+  @Test
+  void aDatabaseThatHadNoRequestIsStillNewAfterARestart() {
+    assertEquals(CREATED, Completeness.saved(State.NEW, CREATED.missing()));
+  }
+
+  @Test
+  void aSecondLossIsLaterThanTheFirstAlsoIfTheClockWentBack() {
+    assertEquals(NOW + 1, CREATED.afterLoss(NOW - 5).missing().since());
+  }
 }

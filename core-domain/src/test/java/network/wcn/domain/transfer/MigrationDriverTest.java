@@ -41,6 +41,10 @@ class MigrationDriverTest {
   private static final long SECOND = 1_000_000_000L;
   private static final OperatorId OWNER = ViewFixture.id(0xaa);
   private static final int JOINER = 5;
+
+  /** A sixteenth of the shards, since planning for all takes most of a second. */
+  private static final ShardSet SCOPE = ShardSet.ALL.filter(shard -> shard.index() < 4_096);
+
   private static final PeerId NODE = ViewFixture.peer(JOINER, 0);
   private static final PeerId OTHER_NODE = ViewFixture.peer(JOINER, 1);
   private static final KeyspaceSpec SIX = ViewFixture.spec(List.of(0, 1, 2, 3, 4, 5));
@@ -95,8 +99,7 @@ class MigrationDriverTest {
   }
 
   private static MigrationDriver driver(int slot, PeerId node) {
-    return new MigrationDriver(
-        node, true, view -> view.slotOf(ViewFixture.id(slot + 1)), ShardSet.ALL);
+    return new MigrationDriver(node, true, view -> view.slotOf(ViewFixture.id(slot + 1)), SCOPE);
   }
 
   /** Runs a driver, whose effects all succeed at once, and returns what it did since. */
@@ -172,7 +175,7 @@ class MigrationDriverTest {
 
   private static int newShards() {
     Keyspace six = Keyspace.of(List.of(0, 1, 2, 3, 4, 5));
-    return ShardSet.ALL.filter(shard -> six.replicas(shard).contains(JOINER)).count();
+    return SCOPE.filter(shard -> six.replicas(shard).contains(JOINER)).count();
   }
 
   @Tag("rebalancing")
@@ -205,10 +208,10 @@ class MigrationDriverTest {
   @Test
   void aNodeThatStartsAnewGoesOnWhereItWas() {
     startMigration(SIX);
-    mostCopies = 20_000;
+    mostCopies = 1_000;
     run(driver(JOINER, NODE), 20);
     int before = disk.orElseThrow().copied().count();
-    assertTrue(before >= 20_000, "20,000 were fetched, saved are " + before);
+    assertTrue(before >= 1_000, "1,000 were fetched, saved are " + before);
     mostCopies = Integer.MAX_VALUE;
     copied = 0;
 
@@ -222,7 +225,7 @@ class MigrationDriverTest {
   @Test
   void anotherNodeOfTheOperatorTakesOverFromOneThatIsSilent() {
     startMigration(SIX);
-    mostCopies = 20_000;
+    mostCopies = 1_000;
     run(driver(JOINER, NODE), 20);
     mostCopies = Integer.MAX_VALUE;
     MigrationDriver other = driver(JOINER, OTHER_NODE);
@@ -263,7 +266,7 @@ class MigrationDriverTest {
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 1);
     isSaving = false;
-    mostCopies = 10_000;
+    mostCopies = 500;
     run(driver, 40);
     assertTrue(copied >= mostCopies, "pulled " + copied);
     isSaving = true;
@@ -281,7 +284,7 @@ class MigrationDriverTest {
   @Test
   void anAbortEndsTheCopiesAndTheNextMigrationBeginsAnew() {
     startMigration(SIX);
-    mostCopies = 20_000;
+    mostCopies = 1_000;
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 20);
     call(OWNER, new ContractCall.AbortMigration(1));
@@ -321,7 +324,7 @@ class MigrationDriverTest {
   void anOperatorCopiesAnewIfTheChainTakesAnAbortBack() {
     startMigration(SIX);
     MigrationDriver driver = driver(JOINER, NODE);
-    mostCopies = 20_000;
+    mostCopies = 1_000;
     run(driver, 20);
     Ledger before = ledger;
     call(OWNER, new ContractCall.AbortMigration(1));
@@ -343,7 +346,7 @@ class MigrationDriverTest {
     completeAllBut();
 
     assertEquals(List.of("load", "save", "load"), run(leaver, 3_590));
-    assertEquals(List.of("load", "forget 65536", "save"), run(leaver, 60));
+    assertEquals(List.of("load", "forget " + SCOPE.count(), "save"), run(leaver, 60));
     assertEquals(List.of(), run(leaver, 60));
   }
 
@@ -463,7 +466,7 @@ class MigrationDriverTest {
     completeAllBut();
     MigrationDriver other =
         new MigrationDriver(
-            ViewFixture.peer(0, 1), false, view -> view.slotOf(ViewFixture.id(1)), ShardSet.ALL);
+            ViewFixture.peer(0, 1), false, view -> view.slotOf(ViewFixture.id(1)), SCOPE);
 
     assertEquals(List.of("load", "save", "load"), run(other, 3_700));
   }
@@ -487,7 +490,7 @@ class MigrationDriverTest {
     assertEquals(Phase.IDLE, driver.status(now).phase());
 
     missing = MissingShards.all(now);
-    mostCopies = 20_000;
+    mostCopies = 1_000;
     run(driver, 20);
     assertEquals(Phase.REFILLING, driver.status(now).phase());
     assertEquals(missing.shards().count(), driver.status(now).missing());
@@ -553,7 +556,7 @@ class MigrationDriverTest {
   @Test
   void aJoinerWhoseDatabaseIsLostOnTheWayCopiesItsShardsAnew() {
     startMigration(SIX);
-    mostCopies = 20_000;
+    mostCopies = 1_000;
     MigrationDriver driver = driver(JOINER, NODE);
     run(driver, 20);
     disk = Optional.empty();
@@ -571,7 +574,7 @@ class MigrationDriverTest {
     missing = MissingShards.all(now);
     MigrationDriver driver =
         new MigrationDriver(
-            ViewFixture.peer(2, 1), false, view -> view.slotOf(ViewFixture.id(3)), ShardSet.ALL);
+            ViewFixture.peer(2, 1), false, view -> view.slotOf(ViewFixture.id(3)), SCOPE);
     run(driver, 10);
     assertEquals(ShardSet.EMPTY, missing.shards());
 
@@ -680,5 +683,70 @@ class MigrationDriverTest {
     run(driver, 1);
 
     assertTrue(driver.takesWrites());
+  }
+
+  private MigrationDriver joinerWithCopiesInFlight() {
+    startMigration(SIX);
+    mostCopies = 0;
+    MigrationDriver driver = driver(JOINER, NODE);
+    run(driver, 10);
+    return driver;
+  }
+
+  @Test
+  void asManyCopiesRunAsTheNetworkAllows() {
+    MigrationDriver _ = joinerWithCopiesInFlight();
+
+    assertEquals(10, copies.size());
+  }
+
+  @Test
+  void copiesThatFailedOrWerePostponedAreMadeAgain() {
+    MigrationDriver driver = joinerWithCopiesInFlight();
+    MigrationEffect.Copy failed = copies.removeFirst();
+
+    driver.copyMissed(
+        failed, failed.attempt().sources().getFirst(), "away", TransferSchedule.Miss.FAILED, now);
+    copies.forEach(driver::copyPostponed);
+    mostCopies = Integer.MAX_VALUE;
+
+    assertTrue(run(driver, 5).contains("complete 1"));
+  }
+
+  @Test
+  void theStatusCountsWhatWasCopiedBeforeARestart() {
+    startMigration(SIX);
+    mostCopies = 1_000;
+    run(driver(JOINER, NODE), 20);
+    MigrationDriver restarted = driver(JOINER, NODE);
+    mostCopies = 2_000;
+
+    run(restarted, 5);
+
+    assertEquals(newShards(), restarted.status(now).shards());
+    assertEquals(copied, restarted.status(now).copied());
+  }
+
+  @Test
+  void aRefillCanBeAskedFor() {
+    MigrationDriver driver = driver(0, ViewFixture.peer(0, 0));
+
+    assertFalse(driver.status(now).takesWrites());
+
+    driver.refill(new MissingShards(now, SCOPE));
+    run(driver, 10);
+
+    assertEquals(SCOPE.count(), copied);
+  }
+
+  @Test
+  void noCopyIsAwaitedAfterAnAbort() {
+    MigrationDriver driver = joinerWithCopiesInFlight();
+    assertTrue(driver.awaits(copies.getFirst()));
+
+    call(OWNER, new ContractCall.AbortMigration(1));
+    run(driver, 1);
+
+    assertFalse(driver.awaits(copies.getFirst()));
   }
 }

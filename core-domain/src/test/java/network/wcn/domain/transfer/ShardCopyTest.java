@@ -161,4 +161,29 @@ class ShardCopyTest {
     assertEquals(Optional.of(old), copy.toStore(copy.passes().getFirst(), VERIFIED_KEY, old));
     assertEquals(Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), VERIFIED_KEY, old));
   }
+
+  @Test
+  void onlyAPartialCopyOrOurOwnSweepReadsAnIncompleteDatabase() {
+    ShardTransfer lost =
+        new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
+    ShardCopy partial = new ShardCopy(new Attempt(1, lost, List.of(1), true), NOW);
+    ShardCopy whole = copy(Purpose.REFILL, 3);
+
+    assertTrue(partial.isPartial());
+    assertFalse(whole.isPartial());
+    assertEquals(List.of(true), partial.passes().stream().map(partial::allowsIncomplete).toList());
+    assertEquals(
+        List.of(false, false, false, true),
+        whole.passes().stream().map(whole::allowsIncomplete).toList());
+  }
+
+  @Test
+  void theHolderOfOneKeyDoesNotCountForAnother() {
+    ShardCopy copy = copy(Purpose.REFILL, 4);
+    RecordKey other = new RecordKey.Single(KEY.namespace(), Bytes.utf8("other"));
+    StoredRecord old = valueAged(72 * HOUR);
+
+    assertEquals(Optional.empty(), copy.toStore(copy.passes().get(0), KEY, old));
+    assertEquals(Optional.empty(), copy.toStore(copy.passes().get(1), other, old));
+  }
 }

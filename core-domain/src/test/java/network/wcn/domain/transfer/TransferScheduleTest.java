@@ -62,6 +62,12 @@ class TransferScheduleTest {
         schedule, seconds, Stream.of(failing).collect(toMap(slot -> slot, _ -> Miss.FAILED)));
   }
 
+  private void runForADay(TransferSchedule schedule, Map<Integer, Miss> misses) {
+    run(schedule, 600, misses);
+    now += 86_400 * SECOND;
+    run(schedule, 600, misses);
+  }
+
   /** Lets some operators miss for a reason and the others send; returns who was asked. */
   private List<Integer> run(TransferSchedule schedule, int seconds, Map<Integer, Miss> misses) {
     List<Integer> asked = new ArrayList<>();
@@ -220,7 +226,7 @@ class TransferScheduleTest {
         Map.of(1, Miss.LACKS_THEM, 2, Miss.LACKS_THEM, 3, Miss.FAILED, 4, Miss.LACKS_THEM);
     TransferSchedule schedule = new TransferSchedule(lost(2), 10);
 
-    run(schedule, 86_400, nobodyHasAnything);
+    runForADay(schedule, nobodyHasAnything);
 
     assertFalse(schedule.isComplete(), "the fourth may hold data");
     assertEquals(Set.of(3), schedule.awaited());
@@ -280,7 +286,7 @@ class TransferScheduleTest {
   void operatorsThatDoNotSendTheirDataBlockARefill(Miss miss) {
     TransferSchedule schedule = new TransferSchedule(lost(2), 10);
 
-    run(schedule, 86_400, Map.of(1, miss, 2, miss));
+    runForADay(schedule, Map.of(1, miss, 2, miss));
 
     assertFalse(schedule.isComplete());
     assertTrue(schedule.isBlocked());
@@ -395,5 +401,57 @@ class TransferScheduleTest {
 
     var _ = run(schedule, 100, 1, 2);
     assertTrue(schedule.isComplete());
+  }
+
+  @Test
+  void sourcesThatAnsweredBeforeAnotherFailedHaveNoProblem() {
+    TransferSchedule schedule = new TransferSchedule(lost(1), 1);
+    run(schedule, 1, 1);
+
+    run(schedule, 1, 2);
+
+    assertEquals(Optional.empty(), schedule.sources().firstEntry().getValue().problem());
+  }
+
+  @Test
+  void copiesFromOneOperatorAreNotLimitedLikeVotes() {
+    assertEquals(3_000, new TransferSchedule(moving(3_000), 3_000).next(now).size());
+  }
+
+  @Test
+  void aCopyBeginsAsSoonAsTheLastProbeHasFoundData() {
+    TransferSchedule schedule = TransferSchedule.ofRefill(lost(1), 1);
+    assertEquals(List.of(), schedule.next(now));
+
+    schedule.nextProbes(now).forEach(probe -> schedule.probed(probe, Finding.HOLDS_DATA));
+
+    assertEquals(1, schedule.next(now).size());
+  }
+
+  @Test
+  void aFailedProbeIsRepeatedAfterASecondAndThenForgotten() {
+    TransferSchedule schedule = TransferSchedule.ofRefill(lost(1), 1);
+    TransferSchedule.Probe first = schedule.nextProbes(now).getFirst();
+    schedule.probeMissed(first, "away", Miss.FAILED, now);
+
+    assertEquals(List.of(first), schedule.nextProbes(now + SECOND));
+    schedule.probed(first, Finding.EMPTY);
+
+    assertEquals(Optional.empty(), schedule.sources().firstEntry().getValue().problem());
+  }
+
+  @Test
+  void aRefillEndsWhenTheLastProbeFindsOnlyALostAndEmptyDatabase() {
+    TransferSchedule schedule = TransferSchedule.ofRefill(lost(1), 1);
+    run(schedule, 1);
+
+    probe(schedule, 2, Map.of());
+
+    assertTrue(schedule.isComplete());
+  }
+
+  @Test
+  void aFailingDatabaseIsNotTakenForOneThatRefuses() {
+    assertEquals(Miss.FAILED, Miss.of(Refusal.internal("the disk fails")));
   }
 }

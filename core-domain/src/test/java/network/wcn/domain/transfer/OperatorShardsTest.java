@@ -1,0 +1,65 @@
+package network.wcn.domain.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ViewFixture;
+import org.junit.jupiter.api.Test;
+
+class OperatorShardsTest {
+  private static final ShardSet SOME = ShardSet.ALL.filter(shard -> shard.index() < 10);
+
+  /** Operator 5 replaces operator 0, since second 10. */
+  private static OperatorShards of(int slot) {
+    return new OperatorShards(ViewFixture.inMigrationWithASeventhOperator(), slot, SOME);
+  }
+
+  @Test
+  void aMigrationBringsWhatAJoinerHadLostBeforeItStarted() {
+    assertEquals(ShardSet.EMPTY, of(5).toRefill(MissingShards.all(10_000_000)));
+    assertEquals(SOME, of(5).toRefill(MissingShards.all(10_000_001)));
+  }
+
+  @Test
+  void aJoinerThatIsStillCopyingTakesLostShardsAsAJoiner() {
+    assertEquals(
+        ShardTransfer.Purpose.JOIN, of(5).toCopy(SOME, ShardSet.EMPTY, 0).getFirst().purpose());
+  }
+
+  @Test
+  void aRefillAlsoReadsJoinersAndIsOnlyOfTheOperatorsShards() {
+    assertEquals(List.of(5), of(1).refillOfAll().getFirst().joiners());
+    assertEquals(SOME, of(5).refillOfAll().getFirst().shards());
+    assertEquals(List.of(), of(6).refillOfAll());
+  }
+
+  @Test
+  void oneProbeThatFindsDataLetsWritesIn() {
+    FirstWrites ofComplete = new FirstWrites();
+    FirstWrites ofRestored = new FirstWrites();
+    ofComplete.checked(true, of(1));
+    ofRestored.checked(true, of(1));
+
+    ofComplete.probed(ofComplete.nextProbes(0).getFirst(), TransferSchedule.Finding.HOLDS_DATA);
+    ofRestored.probeMissed(
+        ofRestored.nextProbes(0).getFirst(), "refilling", TransferSchedule.Miss.LACKS_THEM, 0);
+
+    assertEquals(MigrationStatus.Writes.TAKEN, ofComplete.state());
+    assertEquals(MigrationStatus.Writes.TAKEN, ofRestored.state());
+  }
+
+  @Test
+  void aSilentOperatorIsNewsOnceWhenItIsGivenUp() {
+    TransferSources sources = TransferSources.toProbe(of(1).refillOfAll());
+    TransferSchedule.Probe probe = sources.nextProbes(0).getFirst();
+
+    assertEquals(
+        List.of(false, false, false, true, false),
+        IntStream.range(0, 5)
+            .mapToObj(_ -> sources.probeMissed(probe, "away", TransferSchedule.Miss.FAILED, 0))
+            .toList());
+  }
+}
