@@ -49,4 +49,15 @@ class RevokedTokensTest {
 
     assertTrue(revoked.contains(token(OWNER, "id")));
   }
+
+  @Test
+  void aFullListKeepsARevocationAsLongAsItsTokenCanBeValid() {
+    long lastSecond = A_DAY + TokenRequest.MAX_TTL_SECONDS + 2 * TokenClaims.LEEWAY_SECONDS;
+    for (int i = 0; i < RevokedTokens.MAX_TOKENS; i++) {
+      assertTrue(revoked.add(OWNER, "id" + i, A_DAY));
+    }
+
+    assertFalse(revoked.add(OWNER, "more", lastSecond));
+    assertTrue(revoked.add(OWNER, "more", lastSecond + 1));
+  }
 }

@@ -313,4 +313,59 @@ class ClientCallTest {
 
     assertEquals(List.of("a1"), asked);
   }
+
+  @Test
+  void aDirectCallLeavesHalfOfTheTimeToCoordinators() {
+    now = 100_000 * MILLI;
+    ClientCall<String> call = new ClientCall<>(policy, choice, _ -> true, now);
+    run(
+        call.startDirectly(
+            new Operation.Get(Namespace.SHARED, Bytes.empty()), Duration.ofSeconds(9), now));
+    assertEquals(now + 50 * MILLI, wakeAt);
+
+    assertEquals(0, sends(call.wake(now + 5_000 * MILLI - 1)));
+    assertEquals(1, sends(call.wake(now + 5_000 * MILLI)));
+  }
+
+  @Test
+  void aLargeDirectCallHasMoreTime() {
+    ClientCall<String> call = new ClientCall<>(policy, choice, _ -> true, now);
+    run(
+        call.startDirectly(
+            new Operation.Get(Namespace.SHARED, Bytes.wrap(new byte[1 << 20])),
+            Duration.ZERO,
+            now));
+
+    assertEquals(0, sends(call.wake(1_500 * MILLI)));
+    assertEquals(1, sends(call.wake(1_600 * MILLI)));
+  }
+
+  @Test
+  void aSilentNodeThatFailsLateStartsNoThirdAttempt() {
+    ClientCall<String> call = begin();
+    passUntil(call, 1_100);
+
+    assertEquals(
+        List.of(new ClientEffect.WakeAt<String>(now + 50 * MILLI)), call.failed(1, BROKEN, now));
+  }
+
+  @Test
+  void aNodeThatStillHasTheRequestDoesNotGetItAgain() {
+    choice.install(List.of(List.of("only")));
+
+    passUntil(begin(), 5_000);
+
+    assertEquals(List.of("only"), asked);
+  }
+
+  @Test
+  void aClientThatIsThrottledThreeTimesPauses() {
+    ClientCall<String> call = begin();
+
+    for (int attempt = 1; attempt <= 3; attempt++) {
+      run(call.failed(attempt, new AttemptFailure.Throttled(), now));
+    }
+
+    assertEquals(3, asked.size());
+  }
 }

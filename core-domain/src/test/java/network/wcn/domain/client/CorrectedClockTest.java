@@ -84,4 +84,45 @@ class CorrectedClockTest {
     sample("B", -50 * SECOND, 0);
     assertEquals(-2 * SECOND, clock.correctionMicros(NOON, 0));
   }
+
+  @Test
+  void halfASecondIsNeitherADisputeNorAStep() {
+    sample("A", SECOND / 2, 0);
+
+    assertFalse(clock.isDisputed(NOON, 0));
+    assertFalse(clock.hasStepped(NOON + SECOND / 2, 0));
+    assertTrue(clock.isDisputed(NOON - 1, 0));
+  }
+
+  @Test
+  void itTakesMoreThanHalfOfTheOperatorsToDisputeOrCorrect() {
+    sample("A", 0, 0);
+    sample("B", 0, 0);
+    sample("C", -9 * SECOND, 0);
+    sample("D", -9 * SECOND, 0);
+    assertFalse(clock.isDisputed(NOON, 0));
+    assertEquals(0, clock.correctionMicros(NOON, 0));
+
+    sample("E", -9 * SECOND, 0);
+
+    assertTrue(clock.isDisputed(NOON, 0));
+    assertEquals(5, clock.operatorCount());
+  }
+
+  @Test
+  void aStepOfTheMachinesClockDiscardsEarlierTimes() {
+    sample("A", 0, 0);
+
+    clock.onTime("B", NOON, 0, 0, NOON + 60 * SECOND);
+
+    assertEquals(1, clock.operatorCount());
+  }
+
+  @Test
+  void aSlowAnswerDoesNotBlurAnExactOne() {
+    sample("A", -9 * SECOND, 0);
+    sample("A", -9 * SECOND, 20 * SECOND);
+
+    assertTrue(clock.isDisputed(NOON, 0));
+  }
 }

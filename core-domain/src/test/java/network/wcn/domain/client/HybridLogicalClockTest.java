@@ -3,9 +3,18 @@ package network.wcn.domain.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +92,44 @@ class HybridLogicalClockTest {
   @Test
   void ignoresVersionsThatNobodyCanHaveWritten() {
     clock.observe(KEY, new RecordVersion(-1), NOON);
+    assertEquals(new RecordVersion(NOON), clock.next(KEY, NOON));
+  }
+
+  @Test
+  void aWriteFollowsWhatAReadOrAPageHasShown() {
+    LiveRecord ahead =
+        new LiveRecord(Bytes.empty(), new Expiration(1), new RecordVersion(NOON + 50));
+    MapKey map = new MapKey(Namespace.SHARED, Bytes.utf8("map"));
+    Bytes field = Bytes.utf8("field");
+
+    clock.observe(new Operation.Get(KEY), new Answer.Found(Optional.of(ahead)), NOON);
+    clock.observe(
+        new Operation.HScan(map, 10, Optional.empty()),
+        new Answer.Page(new MapPage(List.of(new MapEntry(field, ahead)), false)),
+        NOON);
+
+    assertEquals(new RecordVersion(NOON + 51), clock.next(KEY, NOON));
+    assertEquals(new RecordVersion(NOON + 51), clock.next(map.field(field), NOON));
+  }
+
+  @Test
+  void aWriteAtTheVeryTimeOfAVersionThatWasReadComesAfterIt() {
+    clock.observe(KEY, new RecordVersion(NOON + 50), NOON);
+
+    assertEquals(new RecordVersion(NOON + 51), clock.next(KEY, NOON + 50));
+  }
+
+  @Test
+  void aVersionOfThePresentRaisesThoseOfAllRecords() {
+    clock.observe(KEY, new RecordVersion(NOON), NOON);
+
+    assertEquals(new RecordVersion(NOON + 1), clock.next(key("other"), NOON));
+  }
+
+  @Test
+  void noVersionIsMoreThanTwoMinutesAheadOfAClockThatWasSetBack() {
+    var _ = clock.next(KEY, NOON + HybridLogicalClock.MAX_AHEAD_MICROS);
+
     assertEquals(new RecordVersion(NOON), clock.next(KEY, NOON));
   }
 }

@@ -144,4 +144,11 @@ class NodeChoiceTest {
     choice.install(List.of(List.of("a1", "a3")));
     assertEquals(List.of("a3", "a3"), take(2));
   }
+
+  @Test
+  void aRetryGoesToAnotherOperatorEvenIfItIsASiblingsTurn() {
+    choice.install(List.of(List.of("a1", "a2"), List.of("b1")));
+
+    assertEquals(Optional.of("b1"), next("a2"));
+  }
 }

@@ -1,6 +1,7 @@
 package network.wcn.domain.direct;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.math.BigInteger;
@@ -279,5 +280,27 @@ class DirectRightsTest {
         Verdict.Serve.class,
         check.apply(request(new Operation.Get(key), at(NOW - 60, Scope.LIVE))));
     assertRefused(DirectRefusal.LIMITS, check.apply(request(early)));
+  }
+
+  @Test
+  void aReadMayBeFiveSecondsAhead() {
+    assertInstanceOf(Verdict.Serve.class, check(GET, at(NOW + 5, Scope.LIVE)));
+  }
+
+  @Test
+  void aReadOfLiveValuesRevealsNoExpiredOne() {
+    assertFalse(DirectRights.mayRevealExpiredValue(request(GET, at(NOW, Scope.LIVE))));
+  }
+
+  @Test
+  void anOperatorOfNeitherKeyspaceServesNothingDuringAMigration() {
+    view = ViewFixture.inMigrationWithASeventhOperator();
+    keyspaceVersion = OptionalLong.of(1);
+    migrationId = 1;
+    assertInstanceOf(Verdict.Serve.class, check(SET));
+
+    replica = ViewFixture.id(7);
+
+    assertInstanceOf(Verdict.Refuse.class, check(SET));
   }
 }

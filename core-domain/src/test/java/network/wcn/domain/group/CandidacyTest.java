@@ -70,4 +70,11 @@ class CandidacyTest {
     assertEquals(
         new Step.Adopt(ALL), next(ALL, candidate(B, tickets(7)), candidate(C, tickets(8))));
   }
+
+  @Test
+  void theTicketsOfAnotherFoundingAreNoOffer() {
+    assertEquals(
+        new Step.Wait(List.of(B), List.of()),
+        next(tickets(1), candidate(B, tickets(2, 4)), candidate(C, tickets(3))));
+  }
 }

@@ -99,4 +99,17 @@ class FoundingRulesTest {
     assertTrue(new LogProgress(2, 20, 15).lossSince(reached).isPresent());
     assertTrue(new LogProgress(3, 20, 14).lossSince(reached).isPresent());
   }
+
+  @Test
+  void aVoterWithoutAFoundingIsNoRival() {
+    assertEquals(Optional.empty(), FoundingRules.rival(OLD, 3, List.of(founder(1))));
+  }
+
+  @Test
+  void aFoundingIsNamedByItsFirstDigits() {
+    assertEquals("00000000", OLD.name());
+    assertEquals(
+        "format-1/01020304",
+        new Founding(Founding.SHARED_ID, Optional.of(Bytes.fromHex("0102030405"))).name());
+  }
 }

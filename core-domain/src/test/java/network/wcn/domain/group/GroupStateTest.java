@@ -191,4 +191,20 @@ class GroupStateTest {
     assertEquals(VOTERS, VoterRules.admitted(peer(2), VOTERS, configured));
     assertEquals(configured, VoterRules.admitted(peer(4), VOTERS, configured));
   }
+
+  @Test
+  void aCommandMayBeSignedFiveMinutesBeforeOrAfterNow() {
+    assertEquals(new Outcome.Applied(), apply(command(1, 0, NOW - 300, START)));
+    assertEquals(new Outcome.Applied(), apply(command(1, 1, NOW + 300, FINISH)));
+  }
+
+  @Test
+  void votersLeaveCallsOfTheContractToTheLedger() {
+    assertFalse(isKeptOut(command(1, 0, NOW, START), VOTERS));
+  }
+
+  @Test
+  void aCauseIsNamedInLowerCase() {
+    assertEquals("nonce_taken", Outcome.Cause.NONCE_TAKEN.text());
+  }
 }

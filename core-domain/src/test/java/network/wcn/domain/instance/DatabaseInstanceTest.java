@@ -289,4 +289,54 @@ class DatabaseInstanceTest {
     use(released, beat(database));
     assertEquals(1, copy.losses);
   }
+
+  @Test
+  void anOwnerIsPrintedWithItsNetworkInAFormThatCanBeRead() {
+    use(database);
+
+    assertEquals(
+        "operator " + OPERATOR + " of network " + NETWORK,
+        database.owner().orElseThrow().toString());
+    assertEquals(NETWORK, NetworkId.parse(NETWORK.toString()));
+    assertThrows(IllegalArgumentException.class, () -> NetworkId.parse(CONTRACT.toString()));
+  }
+
+  @Test
+  void severalNodesCauseNoMoreThanAHeartbeatInASecondAndAHalf() {
+    use(database);
+    Claim claim = claim(NETWORK, OPERATOR);
+
+    assertEquals(
+        1,
+        database.answer(claim, START_SECONDS, nowMillis + 1_499).heartbeat().orElseThrow().count());
+    assertEquals(
+        2,
+        database.answer(claim, START_SECONDS, nowMillis + 1_500).heartbeat().orElseThrow().count());
+    assertEquals(1, directory.identity.runs().size());
+  }
+
+  @Test
+  void aRestoredBackupOfAnotherOperatorStopsADatabaseInUse() {
+    use(database);
+
+    database.found(new DirectoryOwner(NETWORK, OTHER));
+
+    assertEquals(Optional.empty(), use(database).heartbeat());
+    assertFalse(servesReferenceNodes(database));
+  }
+
+  @Test
+  void onlyAHeartbeatFromBeforeTheAdoptionIsOfAPredecessor() {
+    assertTrue(directory.identity.isOfPredecessor(new Heartbeat(9, 5, 1_000), START_SECONDS));
+    assertFalse(directory.identity.isOfPredecessor(new Heartbeat(9, 5, 1_000), START_SECONDS + 1));
+  }
+
+  @Test
+  void aDirectoryWithoutAnOwnerForgetsWhatItHasWitnessed() {
+    use(database);
+
+    assertEquals(
+        DirectoryIdentity.Witnessed.NOTHING,
+        directory.identity.withOwner(Optional.empty()).witnessed());
+  }
 }

@@ -149,4 +149,50 @@ class HeartbeatWitnessTest {
     assertEquals(List.of(), witness.of(OWN, 0));
     assertEquals(List.of(), witness.of(id(3), 0));
   }
+
+  @Test
+  void aNodeThatStartsWaitsTwoSecondsForAllAndFiveForTwoOperators() {
+    assertEquals(Purpose.CHECK, Purpose.after(1_999, false, 2, false));
+    assertEquals(Purpose.USE_AND_BIND, Purpose.after(2_000, false, 2, false));
+    assertEquals(Purpose.CHECK, Purpose.after(4_999, false, 1, false));
+    assertEquals(Purpose.USE, Purpose.after(5_000, false, 0, false));
+  }
+
+  @Test
+  void itRemembersTheHeartbeatsOfItsDatabaseAndOfCallers() {
+    Heartbeat own = new Heartbeat(RUN, 1, 0);
+    var request = new HeartbeatRequest(new Announcement(OTHER, List.of(MISSED)), Optional.empty());
+
+    witness.onAnswer(
+        claim(),
+        new ClaimAnswer(ClaimAnswer.Verdict.ACCEPTED, Optional.empty(), RUN, Optional.of(own)),
+        0);
+    var _ = witness.respond(FIVE, Optional.of(OWN), Purpose.USE, peer(1, 0), request, 0);
+
+    assertEquals(List.of(own), witness.of(OWN, 0));
+    assertEquals(List.of(MISSED), witness.of(OTHER, 0));
+  }
+
+  @Test
+  void aSecondWitnessCannotRaiseTheCountOfTheFirst() {
+    ClusterView moving = ViewFixture.verifiedInMigration();
+
+    hear(moving, OTHER, MISSED, 0);
+    hear(moving, id(3), new Heartbeat(MISSED.run(), 999, 0), 0);
+
+    assertEquals(List.of(MISSED), witness.of(OWN, 0));
+  }
+
+  @Test
+  void aDatabaseThatWasOnlyCheckedHasBeenShownNothing() {
+    hear(THREE, OWN, MISSED, 0);
+    Claim _ = claim();
+
+    witness.onAnswer(
+        Claim.check(NETWORK, Optional.of(OWN)),
+        new ClaimAnswer(ClaimAnswer.Verdict.ACCEPTED, Optional.empty(), RUN + 1, Optional.empty()),
+        0);
+
+    assertTrue(tell(Purpose.USE, OWN, MISSED).mayBeOutdated());
+  }
 }

@@ -43,4 +43,10 @@ class ChainHeadTest {
     assertFalse(newest.isUndoneBy(BigInteger.TWO, later));
     assertTrue(newest.isUndoneBy(BigInteger.ONE, later));
   }
+
+  @Test
+  void aVersionIsUndoneOnlyByABlockThatIsOverFiveMinutesLater() {
+    assertFalse(new NewestVersion(BigInteger.TWO, 700).isUndoneBy(BigInteger.ONE, head));
+    assertTrue(new NewestVersion(BigInteger.TWO, 699).isUndoneBy(BigInteger.ONE, head));
+  }
 }

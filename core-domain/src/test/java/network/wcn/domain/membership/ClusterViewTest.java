@@ -5,6 +5,7 @@ import static network.wcn.domain.membership.ViewFixture.LAST_FIVE;
 import static network.wcn.domain.membership.ViewFixture.NEVER;
 import static network.wcn.domain.membership.ViewFixture.id;
 import static network.wcn.domain.membership.ViewFixture.peer;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,12 +16,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.auth.NodeRights;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
@@ -225,5 +229,60 @@ class ClusterViewTest {
 
     InvariantException violation = assertThrows(InvariantException.class, update::orElseThrow);
     assertTrue(violation.toString().contains("names slot 4, which is empty"), violation.toString());
+  }
+
+  private ContractView withSlots(int count) {
+    return six.withOperatorSlots(
+            IntStream.range(0, count)
+                .mapToObj(slot -> Optional.of(ViewFixture.entry(slot)))
+                .toList())
+        .withMigration(0, List.of(ViewFixture.NOBODY, ViewFixture.NOBODY), ViewFixture.NEVER);
+  }
+
+  @Test
+  void aClusterHasThreeTo256Slots() {
+    assertTrue(ViewRules.problem(withSlots(2)).isPresent());
+    assertEquals(Optional.empty(), ViewRules.problem(withSlots(3)));
+    assertEquals(Optional.empty(), ViewRules.problem(withSlots(256)));
+    assertDoesNotThrow(() -> Ledger.restored(withSlots(256), OperatorId.ZERO, Map.of()));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Ledger.restored(withSlots(257), OperatorId.ZERO, Map.of()));
+  }
+
+  @Test
+  void anInvalidViewIsExplained() {
+    ContractView five = six.withOperatorSlots(six.operatorSlots().subList(0, 5));
+    ContractView abortedNever =
+        six.withMigration(
+            0, six.keyspaces(), new ContractMigration(1, 1, Long.MAX_VALUE, SlotMask.EMPTY));
+
+    assertEquals(
+        Optional.of("the keyspace names slot 5, which is empty"),
+        ViewRules.problem(migrating(five)));
+    assertEquals(
+        Optional.of("operator " + id(1) + " holds two slots"),
+        ViewRules.problem(replaced(six, 5, ViewFixture.entry(0))));
+    assertTrue(ViewRules.problem(abortedNever).orElseThrow().startsWith("abortedAt"));
+  }
+
+  @Test
+  void aViewMayHaveMoreSlotsThanTheOneBefore() {
+    ClusterView five = ViewFixture.view(six.withOperatorSlots(six.operatorSlots().subList(0, 5)));
+
+    assertEquals(6, ViewFixture.reader().read(six, five).orElseThrow().operators().size());
+  }
+
+  @Test
+  void aViewNamesWhoIsInMaintenance() {
+    assertEquals(
+        Optional.of(id(2)),
+        ViewFixture.view(six.withMaintenance(Optional.of(id(2)))).maintenance());
+  }
+
+  @Test
+  void aMigrationCanBeAbortedInTheSecondOfItsStart() {
+    assertTrue(new ContractMigration(1, 10, 10, SlotMask.EMPTY).isAborted());
+    assertFalse(new ContractMigration(2, 11, 10, SlotMask.EMPTY).isAborted());
   }
 }

@@ -169,4 +169,13 @@ class LedgerTest {
   private static OperatorId account(int number) {
     return OperatorId.parse(String.format("0x%040x", 0x1000 + number));
   }
+
+  @Test
+  void itKnowsItsOperatorsAndTheirSlots() {
+    Ledger ledger = deployed(5);
+
+    assertEquals(2, ledger.slotOf(operator(3).id()));
+    assertTrue(ledger.isOperator(operator(3).id()));
+    assertFalse(ledger.isOperator(operator(6).id()));
+  }
 }

@@ -8,6 +8,8 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeEndpointTest {
   @Test
@@ -54,5 +56,36 @@ class NodeEndpointTest {
 
     assertThrows(IllegalArgumentException.class, one::requireNodesForChain);
     assertThrows(IllegalArgumentException.class, () -> one.withNodes(List.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.255.0.1, true, false",
+    "100.127.0.1, true, false",
+    "100.128.0.1, false, false",
+    "127.0.0.1, true, false",
+    "172.31.0.1, true, false",
+    "172.32.0.1, false, false",
+    "192.168.0.1, true, false",
+    "0.1.2.3, false, true",
+    "169.254.0.1, false, true",
+    "223.1.0.1, false, false",
+    "240.0.0.1, false, true"
+  })
+  void anAddressIsPrivateReservedOrPublic(String text, boolean isPrivate, boolean isReserved) {
+    Ipv4Address address = Ipv4Address.parse(text);
+
+    assertEquals(isPrivate, address.isPrivate());
+    assertEquals(isReserved, address.isReserved());
+    assertEquals(text, address.toString());
+  }
+
+  @Test
+  void twoNodesAndANameOf32BytesFitAChain() {
+    var operator =
+        new NodeOperator(
+            ViewFixture.id(1), "x".repeat(32), List.of(endpoint(1), endpoint(2)), List.of());
+
+    assertEquals(operator, operator.requireNodesForChain().requireWritable());
   }
 }

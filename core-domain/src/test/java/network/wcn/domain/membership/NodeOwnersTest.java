@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import org.junit.jupiter.api.Test;
@@ -113,5 +114,27 @@ class NodeOwnersTest {
     assertFalse(
         new Affiliation(NODE, Optional.of(BORROWER), Optional.empty(), Optional.empty())
             .mayServe(HONEST));
+  }
+
+  @Test
+  void onlyNodesThatSeveralListAreDisputed() {
+    assertEquals(Set.copyOf(NODES), NodeOwners.disputed(BORROWED));
+  }
+
+  @Test
+  void anOperatorThatNoLongerListsANodeIsNotItsFirstLister() {
+    owners.follow(HONEST);
+
+    assertEquals(Optional.empty(), owners.firstLister(listing(2, 0), NODE));
+  }
+
+  @Test
+  void twoWitnessesAgainstTwoDecideNothing() {
+    for (int witness = 0; witness < 4; witness++) {
+      owners.witnessSaid(
+          ViewFixture.id(10 + witness), Map.of(NODE, witness < 2 ? OWNER : BORROWER));
+    }
+
+    assertEquals(Optional.empty(), owners.firstLister(BORROWED, NODE));
   }
 }

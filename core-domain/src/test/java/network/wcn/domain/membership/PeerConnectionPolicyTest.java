@@ -110,4 +110,10 @@ class PeerConnectionPolicyTest {
     // One that replication needs, and a tenth of the ten others.
     assertEquals(2, ofAttacker / 1_000.0, 0.3);
   }
+
+  @Test
+  void anyNodeOfAnOperatorMayBeItsOnlyConnectedOne() {
+    assertEquals(
+        Set.of("0/3"), new PeerConnectionPolicy(1).choose(operators(1, 4), Set.of(), 0, () -> 0.9));
+  }
 }

@@ -52,4 +52,12 @@ class RefillTimingTest {
     assertTrue(aborted.acceptsRefill(0, nanos(4.5)));
     assertFalse(aborted.acceptsRefill(1, nanos(4.5)));
   }
+
+  @Test
+  void aNodeWhoseClockIsAheadUsesTheJointQuorumEarly() {
+    KeyspaceSchedule moving = new KeyspaceSchedule(0, 1, true, 9_000, 2_000);
+
+    assertFalse(moving.mayHaveUsedJointQuorum(KeyspaceSchedule.unixNanos(6)));
+    assertTrue(moving.mayHaveUsedJointQuorum(KeyspaceSchedule.unixNanos(7)));
+  }
 }

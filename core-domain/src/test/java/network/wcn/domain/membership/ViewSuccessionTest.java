@@ -96,4 +96,16 @@ class ViewSuccessionTest {
     assertServes(at(8));
     assertInstanceOf(Verdict.Lagging.class, succession.onVersion(version(7)));
   }
+
+  @Test
+  void aViewOfTheSameVersionOnlyConfirms() {
+    assertEquals(new Verdict.Confirmed(), succession.onView(at(7)));
+  }
+
+  @Test
+  void aNewerViewOfMostPeersReplacesOurs() {
+    assertInstanceOf(
+        Verdict.Replaced.class,
+        succession.onPeerViews(Collections.nCopies(5, at(8))).orElseThrow());
+  }
 }

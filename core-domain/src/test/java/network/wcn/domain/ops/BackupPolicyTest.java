@@ -169,4 +169,26 @@ class BackupPolicyTest {
     assertFalse(BackupPolicy.isTooOldToRestore(NOON, NOON.plus(DAY).minusSeconds(1)));
     assertTrue(BackupPolicy.isTooOldToRestore(NOON, NOON.plus(DAY)));
   }
+
+  @Test
+  void failuresBeforeTheLastSuccessDoNotCountAsAttempts() {
+    for (int attempt = 3; attempt > 0; attempt--) {
+      add(DumpStatus.FAILED, NOON.minus(Duration.ofHours(attempt)));
+    }
+    add(DumpStatus.COMPLETED, NOON);
+    add(DumpStatus.FAILED, NOON.plus(DAY));
+
+    assertEquals(
+        NOON.plus(DAY).plus(Duration.ofMinutes(15)), policy.nextRun(catalogue, NOON.plus(DAY)));
+  }
+
+  @Test
+  void dumpsAgeByADayEachEvenIfTheyAreDueMoreOften() {
+    addDaily(NOON, 8);
+
+    assertEquals(
+        List.of(catalogue.getFirst()),
+        new BackupPolicy(Duration.ofHours(1), 7)
+            .outdated(catalogue, NOON.plus(DAY.multipliedBy(8))));
+  }
 }

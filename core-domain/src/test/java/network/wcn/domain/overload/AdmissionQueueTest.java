@@ -2,6 +2,7 @@ package network.wcn.domain.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -280,5 +282,35 @@ class AdmissionQueueTest {
     }
 
     assertEquals(List.of("a1", "b1", "a2", "a3"), order);
+  }
+
+  @Test
+  void anOperationLeavesTheQueueAfterOneSecond() {
+    AdmissionQueue<String, String> queue = new AdmissionQueue<>(OperationCost.COSTLY, 0);
+    int started = 0;
+    while (queue.admit(CLIENT, "read", SECOND)) {
+      started++;
+    }
+
+    assertEquals(
+        List.of(new AdmissionQueue.Decision<>("read", true, SECOND)),
+        queue.takeOverdue(2 * SECOND));
+
+    IntStream.range(0, started).forEach(_ -> queue.cancelled(CLIENT));
+    assertEquals(Optional.empty(), queue.next(2 * SECOND));
+  }
+
+  @Test
+  void aConnectionWithoutOperationsIsForgotten() {
+    AdmissionQueue<String, String> queue = new AdmissionQueue<>(OperationCost.COSTLY, 0);
+    assertTrue(queue.admit("served", "read", 0));
+    assertTrue(queue.admit("gone", "read", 0));
+
+    queue.answered("served", 1, 1);
+    queue.sent("served", 0);
+    queue.cancelled("gone");
+
+    assertThrows(NullPointerException.class, () -> queue.sent("served", 0));
+    assertThrows(NullPointerException.class, () -> queue.sent("gone", 0));
   }
 }

@@ -78,4 +78,14 @@ class ViewRefreshTest {
     assertEquals(Duration.ofMillis(200), ViewRefresh.pauseAfter(1));
     assertEquals(Duration.ofSeconds(2), ViewRefresh.pauseAfter(100));
   }
+
+  @Test
+  void bootstrapNodesCannotReplaceAViewByAnotherOfItsVersion() {
+    ViewRefresh search = new ViewRefresh(Optional.of(ViewFixture.sixOperators()));
+    search.onPolled(Optional.empty());
+
+    search.onPolled(Optional.of(ViewFixture.withVerifiedNamespaces(ViewFixture.sixOperators())));
+
+    assertEquals(Optional.empty(), search.newView());
+  }
 }

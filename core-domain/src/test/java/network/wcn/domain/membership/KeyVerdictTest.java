@@ -1,0 +1,140 @@
+package network.wcn.domain.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterKeyCheck.Verdict;
+import network.wcn.domain.membership.KeyEvidence.Database;
+import network.wcn.domain.membership.KeyEvidence.Standing;
+import org.junit.jupiter.api.Test;
+
+class KeyVerdictTest {
+  private static final String MATCHES = "matches";
+  private static final String DIFFERS = "differs";
+  private static final String SILENT = "silent";
+
+  /** Reads an entry as one node at {@code PUBLIC[/PRIVATE]}, or as the result of a check value. */
+  private static final class TextData implements ContractDataReader {
+    @Override
+    public ClusterOperator operator(OperatorEntry entry) {
+      String text = entry.data().toUtf8();
+      if (!text.contains(".")) {
+        return new CorruptedOperator(entry.id(), entry.data(), "no nodes");
+      }
+      List<Ipv4Address> at = Stream.of(text.split("/")).map(Ipv4Address::parse).toList();
+      PeerId peer = ViewFixture.peer(entry.id().address().at(0), 0);
+      var node = new NodeEndpoint(peer, at.getFirst(), at.stream().skip(1).findFirst(), 1, 2);
+      return new NodeOperator(entry.id(), "name", List.of(node), List.of());
+    }
+
+    @Override
+    public Optional<Boolean> matchesKey(OperatorEntry entry) {
+      return Optional.of(entry.data().toUtf8())
+          .filter(Set.of(MATCHES, DIFFERS)::contains)
+          .map(MATCHES::equals);
+    }
+
+    @Override
+    public NetworkSettings settings(ContractSettings settings) {
+      return NetworkSettings.DEFAULTS;
+    }
+  }
+
+  private static ContractView listing(String... entries) {
+    return ViewFixture.sixOperators()
+        .withOperatorSlots(
+            IntStream.range(0, entries.length)
+                .mapToObj(slot ->
+                    Optional.of(
+                        new OperatorEntry(ViewFixture.id(slot + 1), Bytes.utf8(entries[slot]))))
+                .toList());
+  }
+
+  private static Verdict verdict(String... entries) {
+    return ClusterKeyCheck.verdictOn(listing(entries), new TextData(), Set.of());
+  }
+
+  /** Returns these entries, and so many more with public addresses that are far apart. */
+  private static String[] among(int others, String... entries) {
+    return Stream.concat(
+            Stream.of(entries), IntStream.range(0, others).mapToObj(i -> "20." + i + ".0.1"))
+        .toArray(String[]::new);
+  }
+
+  private static Standing standing(
+      int self, boolean expectsListing, Database database, int callers, String... entries) {
+    ClusterView view =
+        new ClusterViewReader(new TextData(), layout -> Keyspace.of(layout, ShardSet.EMPTY))
+            .read(listing(entries))
+            .orElseThrow();
+    Map<PeerId, Ipv4Address> calling =
+        IntStream.range(0, callers)
+            .boxed()
+            .collect(Collectors.toMap(i -> ViewFixture.peer(i + 2, 0), Ipv4Address::new));
+    return new KeyEvidence(ViewFixture.peer(self, 0), Set.of(), expectsListing, calling, database)
+        .standing(view, new TextData());
+  }
+
+  @Test
+  void aMajorityOfCheckValuesOutweighsAnyAddress() {
+    assertEquals(Verdict.WRONG, verdict(DIFFERS, DIFFERS, DIFFERS, "10.0.0.1", SILENT));
+    assertEquals(Verdict.RIGHT, verdict(DIFFERS, DIFFERS, SILENT, "10.0.0.1", SILENT));
+  }
+
+  @Test
+  void aMinorityOnlyDisputesAKey() {
+    assertEquals(Verdict.DISPUTED, verdict(DIFFERS, DIFFERS, MATCHES, MATCHES, SILENT));
+    assertEquals(Verdict.RIGHT, verdict(DIFFERS, MATCHES, MATCHES, SILENT, SILENT));
+  }
+
+  @Test
+  void impossibleAddressesSpeakAgainstAKey() {
+    assertEquals(Verdict.UNKNOWN, verdict(among(3, "224.0.0.1", "30.0.0.1/10.0.0.1")));
+    assertEquals(Verdict.DOUBTFUL, verdict(among(3, "224.0.0.1", "30.0.0.1/40.0.0.1")));
+    assertEquals(Verdict.WRONG, verdict(among(2, "224.0.0.1", "30.0.0.1/40.0.0.1", DIFFERS)));
+  }
+
+  @Test
+  void twoNeighbouringAddressesOfOneOperatorSpeakForAKey() {
+    assertEquals(Verdict.RIGHT, verdict(among(4, "30.0.0.1/30.0.0.2")));
+  }
+
+  @Test
+  void threePrivateAddressesConfirmAKeyIfTheyAreAThirdOfAll() {
+    assertEquals(Verdict.RIGHT, verdict(among(6, "10.1.0.1", "10.2.0.1", "10.3.0.1")));
+    assertEquals(Verdict.UNKNOWN, verdict(among(7, "10.1.0.1", "10.2.0.1", "10.3.0.1")));
+  }
+
+  @Test
+  void neighboursConfirmAKeyUnlessChanceExplainsThem() {
+    assertEquals(Verdict.UNKNOWN, verdict("30.0.0.1", "30.0.0.2"));
+    assertEquals(Verdict.RIGHT, verdict(among(24, "30.0.0.1", "30.0.0.2", "30.0.0.3")));
+    assertEquals(Verdict.UNKNOWN, verdict(among(25, "30.0.0.1", "30.0.0.2", "30.0.0.3")));
+  }
+
+  @Test
+  void aNodesDatabaseConfirmsAKeyThatIsNotWrong() {
+    assertEquals(Standing.CONFIRMED, standing(1, false, Database.OF_THIS_NETWORK, 0, among(5)));
+    assertEquals(
+        Standing.WRONG,
+        standing(1, false, Database.OF_THIS_NETWORK, 0, among(2, DIFFERS, DIFFERS, DIFFERS)));
+  }
+
+  @Test
+  void aListedNodePresumesAKeyAgainstWhichNothingSpeaks() {
+    assertEquals(Standing.PRESUMED, standing(1, false, Database.OF_NO_NETWORK, 1, among(5)));
+    assertEquals(Standing.UNCONFIRMED, standing(1, false, Database.OF_NO_NETWORK, 2, among(5)));
+    assertEquals(Standing.UNCONFIRMED, standing(1, true, Database.OF_NO_NETWORK, 0, among(5)));
+    assertEquals(Standing.UNCONFIRMED, standing(9, false, Database.OF_NO_NETWORK, 0, among(5)));
+  }
+}
