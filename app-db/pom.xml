@@ -17,6 +17,7 @@
   <properties>
     <!-- Keys out of passphrases take long. -->
     <wcn.test.compiler>4</wcn.test.compiler>
+    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
   </properties>
 
   <dependencies>

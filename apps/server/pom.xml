@@ -15,6 +15,10 @@
   <name>apps/server</name>
   <description>A machine of a private network in one process, and the commands that make and mend such a network.</description>
 
+  <properties>
+    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
