@@ -6,6 +6,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
 
 /**
  * Shows an operator how far its nodes are with copying shards, in a migration or after a data loss.
@@ -58,7 +61,16 @@ public record MigrationStatus(
     UNDECIDED,
     /** The network may be new, and a write could not outlast a machine yet. */
     HELD_BACK,
-    TAKEN
+    TAKEN;
+
+    /**
+     * Returns whether {@code request} has to wait until writes are taken. A repair does not: it
+     * shows that another replica holds a record, and a read of that record depends on it.
+     */
+    public static boolean include(StorageRequest request) {
+      return request.operation() instanceof Operation.Write
+          && !(request.trailer().orElse(null) instanceof RequestTrailer.Repair);
+    }
   }
 
   /** Returns whether the node passes writes on to its database. */

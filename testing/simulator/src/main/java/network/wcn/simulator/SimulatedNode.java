@@ -27,6 +27,7 @@ import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.routing.ReadPlanner;
+import network.wcn.domain.transfer.MigrationStatus;
 
 /**
  * Simulates one node: runs the state machines of the production code, and passes requests on to its
@@ -327,7 +328,7 @@ final class SimulatedNode {
           slot,
           slot,
           () -> {
-            if (request.operation() instanceof Operation.Write && !takesWrites()) {
+            if (MigrationStatus.Writes.include(request) && !takesWrites()) {
               answer.accept(StorageResponse.of(Refusal.newNetwork()));
             } else if (mayUseDatabase()) {
               database.serve(request, answer);

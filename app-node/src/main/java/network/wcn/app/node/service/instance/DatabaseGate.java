@@ -24,6 +24,7 @@ import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.InstanceCodec;
 import network.wcn.wire.storage.StorageCodec;
 
@@ -98,6 +99,15 @@ public final class DatabaseGate {
       this.writes = writes;
     }
 
+    private static boolean isNewWrite(RpcMethod method, Bytes request) {
+      try {
+        return StorageMethod.WRITES.contains(method)
+            && Writes.include(StorageCodec.decodeRequest(method, request));
+      } catch (MalformedMessageException _) {
+        return true;
+      }
+    }
+
     @Override
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
       OptionalLong accepted = run.get();
@@ -106,7 +116,7 @@ public final class DatabaseGate {
         return;
       }
       Writes now = writes.get();
-      if (now != Writes.TAKEN && StorageMethod.WRITES.contains(method)) {
+      if (now != Writes.TAKEN && isNewWrite(method, request)) {
         if (now == Writes.HELD_BACK) {
           outcome.answered(NEW_NETWORK);
         } else {

@@ -15,10 +15,14 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.MigrationStatus.Writes;
@@ -109,5 +113,28 @@ class DatabaseGateTest {
 
     assertFalse(write(Writes.TAKEN).isDone());
     assertEquals(1, database.calls().size());
+  }
+
+  @Test
+  void aRepairPassesWhileFirstWritesAreHeldBack() {
+    gate.admit(OptionalLong.of(7));
+    Operation.Del del =
+        new Operation.Del(
+            new RecordKey.Single(Namespace.SHARED, Bytes.utf8("key")), new RecordVersion(1));
+    var repair = new RequestTrailer.Repair(del.incoming().orElseThrow().header());
+
+    for (var trailer :
+        List.of(Optional.<RequestTrailer>empty(), Optional.<RequestTrailer>of(repair))) {
+      Bytes request =
+          StorageCodec.encodeRequest(new StorageRequest(del, OptionalLong.of(0), trailer));
+      gate.guard(database, () -> Writes.HELD_BACK)
+          .call(
+              StorageMethod.DEL,
+              request,
+              TestNetwork.soon(),
+              CallOutcome.completing(new CompletableFuture<>()));
+
+      assertEquals(trailer.isPresent() ? 1 : 0, database.calls().size());
+    }
   }
 }
