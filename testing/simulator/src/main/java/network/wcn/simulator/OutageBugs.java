@@ -38,13 +38,13 @@ final class OutageBugs {
               "return others != null"),
           bug(
               "daysWithoutPowerAgeAValue",
-              7,
+              10,
               "ForgettingPause",
               "MIN_DOWNTIME_SECONDS = 3_600;",
               "MIN_DOWNTIME_SECONDS = Long.MAX_VALUE;"),
           bug(
               "pausedReplicasHideTheirTombstones",
-              7,
+              13,
               "ReplicaState",
               "if (!header.isRemembered(forgottenBy)) {",
               "if (!header.isRemembered(nowUnixSeconds)) {"));
