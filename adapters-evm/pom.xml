@@ -14,10 +14,6 @@
   <name>adapters-evm</name>
   <description>The cluster contract on an EVM chain.</description>
 
-  <properties>
-    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>

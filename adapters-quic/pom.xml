@@ -14,10 +14,6 @@
   <name>adapters-quic</name>
   <description>The transport over QUIC: libp2p mutual TLS, calls, links and limits.</description>
 
-  <properties>
-    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>

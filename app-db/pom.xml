@@ -17,7 +17,6 @@
   <properties>
     <!-- Keys out of passphrases take long. -->
     <wcn.test.compiler>4</wcn.test.compiler>
-    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
   </properties>
 
   <dependencies>
