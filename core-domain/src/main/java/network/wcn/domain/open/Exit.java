@@ -29,7 +29,7 @@ public enum Exit {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns whether only a vote can take it back. The others end with their reason. */
+  /** Returns whether only a vote can take it back. The others end when their cause is gone. */
   public boolean isFinal() {
     return this == LEFT || isDropped();
   }

@@ -20,7 +20,7 @@ import network.wcn.domain.record.Retention;
  *  from            event                                               to
  *  (no directory)  it is created                                       NEW
  *  any             it is restored, copied or has lost files            INCOMPLETE
- *  any             it is compacted after a day without use             INCOMPLETE
+ *  not NEW         it is compacted after a day without use             INCOMPLETE
  *  NEW             the first request comes                             UNDECIDED
  *  UNDECIDED       a request of another keyspace version comes         INCOMPLETE
  *  NEW, UNDECIDED  a node of the reference delivers a migration's data COMPLETE
@@ -100,7 +100,7 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
    * has confirmed. A long downtime cannot be told from a clock that is far ahead, by which live
    * records look expired.
    */
-  public static boolean isEndangeredByCompaction(long lastUsedUnixSeconds, long nowUnixSeconds) {
+  public static boolean compactionMayLoseWrites(long lastUsedUnixSeconds, long nowUnixSeconds) {
     return nowUnixSeconds - lastUsedUnixSeconds > Retention.TOMBSTONE_TTL_SECONDS;
   }
 

@@ -67,7 +67,7 @@ public record MigrationStatus(
      * Returns whether {@code request} has to wait until writes are taken. A repair does not: it
      * shows that another replica holds a record, and a read of that record depends on it.
      */
-    public static boolean include(StorageRequest request) {
+    public static boolean mustWait(StorageRequest request) {
       return request.operation() instanceof Operation.Write
           && !(request.trailer().orElse(null) instanceof RequestTrailer.Repair);
     }

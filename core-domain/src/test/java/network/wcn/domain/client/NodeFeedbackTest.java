@@ -82,7 +82,7 @@ class NodeFeedbackTest {
   }
 
   @Test
-  void soDoesTheRefusalOfAnInvalidRequest() {
+  void theRefusalOfAnInvalidRequestEndsTheAvoidance() {
     choice.failed("near", 0);
 
     var _ = callNear().refused(1, Refusal.invalid("too large"), 0);

@@ -37,7 +37,7 @@ class FieldWidthsTest {
     "1, 5, 0, 0, 0, 4294967296, 0",
     "1, 5, 0, 0, 0, 0, 4294967296"
   })
-  void soIsEachSettingOfTheNetwork(
+  void aSettingOutsideItsRangeIsRefused(
       int dataBytes, int operators, long latency, long skew, int copies, long sent, long received) {
     assertThrows(
         IllegalArgumentException.class,

@@ -66,8 +66,8 @@ class CompletenessTest {
 
   @Test
   void aCompactionMayLoseWritesIfItsClockIsOverADayAfterTheLastUse() {
-    assertFalse(Completeness.isEndangeredByCompaction(NOW_SECONDS, NOW_SECONDS + 86_400));
-    assertTrue(Completeness.isEndangeredByCompaction(NOW_SECONDS, NOW_SECONDS + 86_401));
+    assertFalse(Completeness.compactionMayLoseWrites(NOW_SECONDS, NOW_SECONDS + 86_400));
+    assertTrue(Completeness.compactionMayLoseWrites(NOW_SECONDS, NOW_SECONDS + 86_401));
   }
 
   @Test

@@ -21,10 +21,10 @@ class MigrationStatusTest {
     Operation.Del del = new Operation.Del(key, new RecordVersion(1));
     RequestTrailer repair = new RequestTrailer.Repair(del.incoming().orElseThrow().header());
 
-    assertTrue(MigrationStatus.Writes.include(StorageRequest.ofClient(del)));
-    assertFalse(MigrationStatus.Writes.include(StorageRequest.ofClient(new Operation.Get(key))));
+    assertTrue(MigrationStatus.Writes.mustWait(StorageRequest.ofClient(del)));
+    assertFalse(MigrationStatus.Writes.mustWait(StorageRequest.ofClient(new Operation.Get(key))));
     assertFalse(
-        MigrationStatus.Writes.include(
+        MigrationStatus.Writes.mustWait(
             new StorageRequest(del, OptionalLong.of(0), Optional.of(repair))));
   }
 }

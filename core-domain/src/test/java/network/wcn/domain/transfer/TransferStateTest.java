@@ -37,7 +37,7 @@ class TransferStateTest {
   }
 
   @Test
-  void soIsItsLoss() {
+  void theLossOfTheRecordIsReportedOnce() {
     assertTrue(load(SELF, 10, FIRST));
     assertTrue(state.loaded(Optional.empty()));
     assertFalse(state.loaded(Optional.empty()));

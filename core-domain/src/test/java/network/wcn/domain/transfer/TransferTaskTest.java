@@ -54,7 +54,7 @@ class TransferTaskTest {
   }
 
   @Test
-  void theSameGoesForWitnesses() {
+  void unusableWitnessesAreAskedAgainOnlyIfTooFewAreLeft() {
     assertEquals(List.of(9, 3, 4), task(WITNESSED, 1, 2).sourcesToAsk(0));
     assertEquals(List.of(9, 1, 2), task(WITNESSED, 1, 2, 3).sourcesToAsk(0));
   }

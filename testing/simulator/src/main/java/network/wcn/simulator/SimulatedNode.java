@@ -328,7 +328,7 @@ final class SimulatedNode {
           slot,
           slot,
           () -> {
-            if (MigrationStatus.Writes.include(request) && !takesWrites()) {
+            if (MigrationStatus.Writes.mustWait(request) && !takesWrites()) {
               answer.accept(StorageResponse.of(Refusal.newNetwork()));
             } else if (mayUseDatabase()) {
               database.serve(request, answer);

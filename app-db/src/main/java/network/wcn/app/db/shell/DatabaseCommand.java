@@ -123,7 +123,7 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
   private static JsonNode compact(RestorableStore store, Path directory) {
     MissingShardsFile missing = store.missing();
     if (missing.completeness().state() != Completeness.State.NEW
-        && Completeness.isEndangeredByCompaction(
+        && Completeness.compactionMayLoseWrites(
             missing.lastUseBeforeOpening(), WallClock.system().unixSeconds())) {
       missing.markIncomplete();
     }

@@ -51,7 +51,7 @@ class SlowReplicaTest {
   }
 
   @Test
-  void soDoesTheReadBeforeAChangeOfTheExpiration() {
+  void aChangeOfTheExpirationAsksTheOthersOnceThreeAreLate() {
     group.beginWithThree(new Operation.SetExp(single(), new Expiration(NOW + 9), version(5)));
 
     group.pass(Duration.ofMillis(50));
@@ -128,7 +128,7 @@ class SlowReplicaTest {
   }
 
   @Test
-  void neitherDoTheyForAnEmptyMap() {
+  void threeReplicasOfTheReferenceDecideThatAMapIsEmpty() {
     group.makePlain(0, 1, 2, 3, 4);
     group.begin(COUNT);
 

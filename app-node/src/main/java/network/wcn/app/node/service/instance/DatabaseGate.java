@@ -99,10 +99,10 @@ public final class DatabaseGate {
       this.writes = writes;
     }
 
-    private static boolean isNewWrite(RpcMethod method, Bytes request) {
+    private static boolean mustWait(RpcMethod method, Bytes request) {
       try {
         return StorageMethod.WRITES.contains(method)
-            && Writes.include(StorageCodec.decodeRequest(method, request));
+            && Writes.mustWait(StorageCodec.decodeRequest(method, request));
       } catch (MalformedMessageException _) {
         return true;
       }
@@ -116,7 +116,7 @@ public final class DatabaseGate {
         return;
       }
       Writes now = writes.get();
-      if (now != Writes.TAKEN && isNewWrite(method, request)) {
+      if (now != Writes.TAKEN && mustWait(method, request)) {
         if (now == Writes.HELD_BACK) {
           outcome.answered(NEW_NETWORK);
         } else {

@@ -71,7 +71,7 @@ public final class HeartbeatExchange implements AutoCloseable {
   @GuardedBy("this")
   private long firstRoundNanos;
 
-  /** Whether the first wait is over: after it, no other node's check stops this one. */
+  /** Whether the wait at the start is over. A node waits for outdated peers only once. */
   @GuardedBy("this")
   private boolean hasWaited;
 
