@@ -749,4 +749,15 @@ class MigrationDriverTest {
 
     assertFalse(driver.awaits(copies.getFirst()));
   }
+
+  @Test
+  void aNodeThatStandsByReadsTheOthersRecordOnlyNowAndThen() {
+    startMigration(SIX);
+    mostCopies = 1_000;
+    run(driver(JOINER, NODE), 20);
+
+    List<String> steps = run(driver(JOINER, OTHER_NODE), 12);
+
+    assertEquals(List.of("load", "load", "load"), steps);
+  }
 }

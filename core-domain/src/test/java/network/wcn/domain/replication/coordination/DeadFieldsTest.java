@@ -170,4 +170,75 @@ class DeadFieldsTest {
           mixed.answer());
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whetherAFieldFollowsAPageIsMergedWhereAllReplicasDiffer(boolean isLive) {
+    group.limitPages(new PageLimits(10, 1 << 20));
+    storeRun("a", 1, value("live", 2), ALL);
+    storeRun("d", 15, expired(LARGE, 1), ALL);
+    for (int replica : ALL) {
+      storeRun("z", 1, value("v", 1 + replica), replica);
+    }
+    if (!isLive) {
+      storeRun("z", 1, StoredRecord.tombstone(version(9)), 0);
+    }
+
+    assertPage(List.of("a0000"), isLive);
+  }
+
+  @Test
+  void aRepairLooksBehindASegmentThatHasHealedByItself() {
+    group.limitPages(new PageLimits(10, 1 << 20));
+    storeRun("a", 1, value("late", 1), 0, 1, 2, 3);
+    storeRun("m", 15, value("v", 1), ALL);
+    storeRun("z", 1, value("missed", 1), 0, 1, 2, 3);
+    group.begin(new Operation.HCard(MAP));
+    group.deliver(ALL);
+    storeRun("a", 1, value("late", 1), 4);
+
+    group.settle();
+
+    assertEquals(group.replica(0).fields, group.replica(4).fields);
+  }
+
+  @Test
+  void segmentsThatDifferTooMuchToMergeCountAsTheirMedians() {
+    group.limitPages(new PageLimits(1_000, 1 << 20));
+    for (int replica : ALL) {
+      storeRun("f", 2_500 + replica, value("v", 1 + replica), replica);
+    }
+
+    assertEquals(new Answer.Cardinality(2_502), read(new Operation.HCard(MAP)));
+  }
+
+  @Test
+  void aPageBehindMoreDifferencesThanOneReadRepairsIsRefusedForNow() {
+    for (int replica : ALL) {
+      storeRun("f", 2_000, value("v", 1 + replica), replica);
+    }
+    storeRun("f", 2_000, StoredRecord.tombstone(version(9)), 0);
+
+    group.begin(SCAN);
+    group.settle();
+
+    assertTrue(group.refusal().toString().contains("the next try gets further"));
+  }
+
+  @Test
+  void replicasThatStopSendingMetadataDuringAMergeAreReadPlainly() {
+    storeRun("a", 1, value("v", 1), ALL);
+    for (int replica : ALL) {
+      storeRun("z" + replica, 1, value("v", 1), replica);
+    }
+    group.begin(new Operation.HCard(MAP));
+    while (group.waiting().getFirst().request().operation() instanceof Operation.HCard) {
+      group.deliver(group.waiting().getFirst().replica());
+    }
+
+    group.makePlain(ALL);
+    group.settle();
+
+    assertEquals(new Answer.Cardinality(1), group.answer());
+  }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
@@ -24,6 +25,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.reads.PageLimits;
 import org.junit.jupiter.api.Test;
 
 /** Maps on replicas without metadata that have missed writes, as after restarts in turn. */
@@ -213,5 +215,47 @@ class FieldVoteTest {
       live.compute(name, (_, _) -> record.isLive(NOW) ? entry(name, record) : null);
     }
     return List.copyOf(live.values());
+  }
+
+  @Test
+  void aFieldThatCannotBeDecidedIsListedTwiceBeforeTheReadFails() {
+    group.store(field("a"), VALUE, 0, 1);
+    group.kill(4);
+
+    read(new Operation.HScan(MAP, 9, Optional.empty()));
+
+    assertTrue(group.refusal().isNetwork());
+    assertEquals(3 + 2 * ALL.length, listings(), "three digests, and two rounds of pages");
+  }
+
+  @Test
+  void theLargestMapThatIsListedIsCountedExactly() {
+    fill(FieldVote.MAX_COUNTED_FIELDS - 1, VALUE);
+    missDeletions(ALL);
+
+    assertEquals(FieldVote.MAX_COUNTED_FIELDS - 1, count());
+  }
+
+  @Test
+  void aLongCountDoesNotWaitForASilentReplica() {
+    fill(30, VALUE);
+    group.limitPages(new PageLimits(10, 1 << 20, 100));
+    group.begin(new Operation.HCard(MAP));
+
+    for (int round = 0; round < 9; round++) {
+      group.deliver(0, 1, 2, 3);
+    }
+
+    assertEquals(new Answer.Cardinality(30), group.answer());
+  }
+
+  @Test
+  void largeCountsThatDifferGiveTheMedianOfAllReplicas() {
+    fill(FieldVote.MAX_COUNTED_FIELDS + 1, VALUE);
+    for (int first = 1; first < ALL.length; first++) {
+      group.store(field("x" + first), VALUE, IntStream.range(first, ALL.length).toArray());
+    }
+
+    assertEquals(FieldVote.MAX_COUNTED_FIELDS + 3, count());
   }
 }
