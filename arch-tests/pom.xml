@@ -107,14 +107,6 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-app-rewards</artifactId>
     </dependency>
-    <!-- Only so that its tests run first, and count for the coverage. -->
-    <dependency>
-      <groupId>network.wcn</groupId>
-      <artifactId>wcn-end-to-end</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
     <!-- Optional for the client, but one of its public types shows it. -->
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -166,6 +158,16 @@
           <name>wcn.coverage</name>
         </property>
       </activation>
+      <dependencies>
+        <!-- Only so that its tests run first. -->
+        <dependency>
+          <groupId>network.wcn</groupId>
+          <artifactId>wcn-end-to-end</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -240,4 +240,17 @@ class DevnetIT {
         "b\t2\n",
         network.owner("client", "hscan", "box", encrypted, next, "--skip-unreadable").out());
   }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void serversAreSwitchedToTheProgramsOfTheReference(@TempDir Path programs) throws Exception {
+    ReferenceStandIns.writeTo(programs);
+
+    for (String server : List.of("4/node-2", "4/db")) {
+      network.devnet("switch", server, "--to", "reference", "--reference", programs.toString());
+
+      assertEquals(1, Files.readAllLines(directory.resolve(server).resolve("starts")).size());
+    }
+    assertEquals("value-0\n", network.owner("client", "get", "key-0").out());
+  }
 }

@@ -8,52 +8,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.Main;
-import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks {@code wcn devnet --reference}. The stand-ins for the reference's programs are scripts
- * that note how they were started, and then run our servers. They get only the modules of Java that
- * packages have, so this also fails when a library needs another one.
- */
+/** Checks {@code wcn devnet --reference}, with {@link ReferenceStandIns}. */
 class ReferenceDevnetIT {
   @TempDir private Path programs = Path.of("");
   @TempDir private Path directory = Path.of("");
 
   @BeforeEach
   void writeStandIns() throws IOException {
-    writeStandIn("wcn_db", network.wcn.app.db.Main.class);
-    writeStandIn("wcn_node", network.wcn.app.node.Main.class);
-  }
-
-  private void writeStandIn(String name, Class<?> main) throws IOException {
-    List<String> command = new ArrayList<>(ChildProcess.java(main).command());
-    command.add(1, "--limit-modules=" + modulesOfPackages());
-    String java = command.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-    Path script = programs.resolve(name);
-    Files.writeString(
-        script,
-        "#!/bin/sh\necho %s with $# arguments >>starts\nSHUTDOWN_GRACE_SECS=1 exec %s\n"
-            .formatted(name, java));
-    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-  }
-
-  private static String modulesOfPackages() throws IOException {
-    return Files.readAllLines(ProjectDirectory.root().resolve("packaging/build")).stream()
-        .filter(line -> line.startsWith("modules="))
-        .findFirst()
-        .orElseThrow()
-        .substring("modules=".length());
+    ReferenceStandIns.writeTo(programs);
   }
 
   private List<String> starts(String server) throws IOException {
@@ -74,6 +47,7 @@ class ReferenceDevnetIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void anOperatorSwitchesServersOneAtATime() throws IOException {
     try (TestDevnet network =
         new TestDevnet(

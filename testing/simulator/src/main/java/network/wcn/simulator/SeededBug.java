@@ -121,18 +121,23 @@ record SeededBug(
         .newInstance(values.toArray());
   }
 
-  /** Returns the classes of the changed source, by name. */
-  private Map<String, ByteArrayOutputStream> compile(Sources sources) throws IOException {
-    String source = Files.readString(findSource(sources.project()));
+  /** Returns the source of its class, with the bug in it. */
+  String changedSource(Path project) throws IOException {
+    String source = Files.readString(findSource(project));
     if (source.split(Pattern.quote(line), -1).length != 2) {
       throw new IllegalStateException(file + " does not have exactly once: " + line);
     }
+    return source.replace(line, broken);
+  }
+
+  /** Returns the classes of the changed source, by name. */
+  private Map<String, ByteArrayOutputStream> compile(Sources sources) throws IOException {
     JavaCompiler compiler = Objects.requireNonNull(ToolProvider.getSystemJavaCompiler(), "no JDK");
     StringWriter errors = new StringWriter();
     try (CompiledClasses classes =
         new CompiledClasses(compiler.getStandardFileManager(null, null, null))) {
       List<String> options = List.of("-proc:none", "-nowarn", "-cp", sources.classPath());
-      JavaFileObject changed = new ChangedSource(file, source.replace(line, broken));
+      JavaFileObject changed = new ChangedSource(file, changedSource(sources.project()));
       if (!compiler.getTask(errors, classes, null, options, null, List.of(changed)).call()) {
         throw new IllegalStateException(name + " does not compile: " + errors);
       }

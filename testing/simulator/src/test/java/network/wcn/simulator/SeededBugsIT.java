@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the simulator finds bugs: puts one at a time into the code, and a simulation must
- * fail.
+ * fail. Each takes seconds, so only the long tier runs all of them.
  */
 class SeededBugsIT {
   private static final SeededBug.Sources SOURCES =
@@ -18,7 +20,17 @@ class SeededBugsIT {
           Path.of(System.getProperty("wcn.root", "../..")), System.getProperty("java.class.path"));
 
   static List<SeededBug> bugs() {
-    return SeededBugs.ALL;
+    int step = Boolean.getBoolean("wcn.long") ? 1 : 8;
+    return IntStream.iterate(0, i -> i < SeededBugs.ALL.size(), i -> i + step)
+        .mapToObj(SeededBugs.ALL::get)
+        .toList();
+  }
+
+  @Test
+  void everyBugStillFitsItsClass() {
+    for (SeededBug bug : SeededBugs.ALL) {
+      assertDoesNotThrow(() -> bug.changedSource(SOURCES.project()), bug.name());
+    }
   }
 
   @ParameterizedTest
