@@ -193,8 +193,12 @@ final class DataFileCheck {
             0,
             0,
             (row, value) ->
-                checked.ifPresent(
-                    table -> CheckedRow.header(new RowKey(table, row), value.asByteBuffer()))));
+                checked.ifPresent(table -> checkRow(table, row, value.asByteBuffer()))));
+  }
+
+  private static void checkRow(RowTable table, byte[] stored, ByteBuffer value) {
+    byte[] key = LongKeys.restore(stored, value);
+    CheckedRow.header(new RowKey(table, key), LongKeys.row(key, value));
   }
 
   /** Checks a tree, which {@code tree} begins to describe. */

@@ -13,8 +13,6 @@ import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
 import org.jspecify.annotations.Nullable;
-import org.lmdbjava.Cursor;
-import org.lmdbjava.GetOp;
 import org.lmdbjava.LmdbException;
 import org.lmdbjava.Txn;
 
@@ -28,7 +26,7 @@ final class LmdbExport implements ExportCursor {
   private final Optional<RowKey> from;
   private final Txn<ByteBuffer> transaction;
   private final Iterator<LmdbTable> left;
-  private @Nullable Cursor<ByteBuffer> cursor;
+  private @Nullable RowCursor cursor;
   private @Nullable LmdbTable table;
   private boolean begun;
 
@@ -57,7 +55,7 @@ final class LmdbExport implements ExportCursor {
   private void openNext() {
     begun = false;
     table = left.hasNext() ? left.next() : null;
-    cursor = table == null ? null : table.rows().openCursor(transaction);
+    cursor = table == null ? null : new RowCursor(tables, table.rows().openCursor(transaction));
   }
 
   @Override
@@ -74,8 +72,8 @@ final class LmdbExport implements ExportCursor {
   private Optional<ExportedRecord> read() {
     while (cursor != null && table != null) {
       if (advance(cursor, table.content())) {
-        RowKey place = new RowKey(table.content(), bytes(cursor.key()));
-        StoredRecord record = table.decode(place, cursor.val());
+        RowKey place = new RowKey(table.content(), cursor.key());
+        StoredRecord record = table.decode(place, cursor.row());
         RecordKey key = place.decode();
         if (Long.compareUnsigned(position(place), range.last()) <= 0) {
           return Optional.of(new ExportedRecord(key, record));
@@ -91,13 +89,13 @@ final class LmdbExport implements ExportCursor {
     return ByteBuffer.wrap(place.content()).getLong();
   }
 
-  private boolean advance(Cursor<ByteBuffer> on, RowTable content) {
+  private boolean advance(RowCursor on, RowTable content) {
     if (begun) {
       return on.next();
     }
     begun = true;
     byte[] start = RowKey.start(content, from, range.first());
-    return on.get(tables.key(start), GetOp.MDB_SET_RANGE);
+    return on.seek(start);
   }
 
   /** Copies a buffer that is read again: LMDB hands out the same one until the cursor moves. */

@@ -10,8 +10,6 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
 import network.wcn.wire.stored.StoredKeyCodec;
-import org.lmdbjava.Cursor;
-import org.lmdbjava.GetOp;
 import org.lmdbjava.Txn;
 
 /** Shows the fields of a map to a visitor, in their order. */
@@ -24,19 +22,19 @@ final class LmdbMapScan {
 
   /** Goes on until the map ends, or the visitor wants no more. */
   void run(Txn<ByteBuffer> seen, MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
-    try (Cursor<ByteBuffer> cursor = tables.table(RowTable.FIELDS).openCursor(seen)) {
+    try (RowCursor cursor = new RowCursor(tables, tables.table(RowTable.FIELDS).openCursor(seen))) {
       visit(cursor, map, after, visitor);
     }
   }
 
-  private void visit(
-      Cursor<ByteBuffer> cursor, MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+  private static void visit(
+      RowCursor cursor, MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
     Bytes prefix = StoredKeyCodec.prefix(map);
     byte[] start = after.map(map::field).map(StoredKeyCodec::encode).orElse(prefix).unsafeArray();
-    boolean more = cursor.get(tables.key(start), GetOp.MDB_SET_RANGE);
+    boolean more = cursor.seek(start);
     while (more) {
-      RowKey key = new RowKey(RowTable.FIELDS, LmdbExport.bytes(cursor.key()));
-      ByteBuffer value = cursor.val();
+      RowKey key = new RowKey(RowTable.FIELDS, cursor.key());
+      ByteBuffer value = cursor.row();
       RecordHeader header = CheckedRow.header(key, value);
       if (!Bytes.wrap(key.content()).startsWith(prefix)) {
         return; // nor is it a field with a damaged key: its header would have shown that

@@ -24,6 +24,7 @@ import network.wcn.domain.record.MergeBatch;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
@@ -54,9 +55,6 @@ import org.lmdbjava.Txn;
  * #purge} refuse virtual threads.
  */
 public final class LmdbRecordStore implements CopyableStore {
-  /** What the stored form adds to a key: position, size, kind, namespace, and a field's size. */
-  private static final int KEY_OVERHEAD_BYTES = 8 + 4 + 1 + 21 + 2;
-
   private static final int PURGED_AT_ONCE = 10_000;
 
   /** The stores that this process has open, by the real paths of their directories. */
@@ -152,7 +150,7 @@ public final class LmdbRecordStore implements CopyableStore {
 
   @Override
   public int longestKeyBytes() {
-    return LmdbTables.MAX_KEY_BYTES - KEY_OVERHEAD_BYTES;
+    return RequestLimits.MAX_RECORD_BYTES;
   }
 
   private boolean fits(RecordKey key) {

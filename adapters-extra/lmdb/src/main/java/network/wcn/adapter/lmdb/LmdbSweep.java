@@ -117,7 +117,8 @@ final class LmdbSweep {
         boolean found = seek(cursor);
         for (int judged = 0; found && judged < rows; judged++) {
           reached = LmdbExport.bytes(cursor.key());
-          sweep(new RowKey(table, reached), cursor.val());
+          byte[] key = LongKeys.restore(reached, cursor.val());
+          sweep(new RowKey(table, key), LongKeys.row(key, cursor.val()));
           found = cursor.next();
         }
         return found;

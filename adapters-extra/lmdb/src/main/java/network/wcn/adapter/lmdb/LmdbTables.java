@@ -173,22 +173,21 @@ final class LmdbTables implements AutoCloseable {
   }
 
   /**
-   * Returns this thread's buffer outside the heap, holding {@code content}, or as much of it as a
-   * row's key can have.
+   * Returns this thread's buffer outside the heap, holding the key under which LMDB has {@code
+   * content}.
    */
   ByteBuffer key(byte[] content) {
-    int size = Math.min(content.length, MAX_KEY_BYTES);
-    return keys.get().clear().put(content, 0, size).flip();
+    return keys.get().clear().put(LongKeys.shorten(content)).flip();
   }
 
   Optional<StoredRecord> read(Txn<ByteBuffer> transaction, RowKey key) {
     return Optional.ofNullable(table(key.table()).get(transaction, key(key.content())))
-        .map(value -> CheckedRow.decode(key, value));
+        .map(value -> CheckedRow.decode(key, LongKeys.row(key.content(), value)));
   }
 
   Optional<RecordHeader> readHeader(Txn<ByteBuffer> transaction, RowKey key) {
     return Optional.ofNullable(table(key.table()).get(transaction, key(key.content())))
-        .map(value -> CheckedRow.header(key, value));
+        .map(value -> CheckedRow.header(key, LongKeys.row(key.content(), value)));
   }
 
   /** Returns the rows as {@code transaction} sees them. */
@@ -207,9 +206,10 @@ final class LmdbTables implements AutoCloseable {
   }
 
   void put(Txn<ByteBuffer> transaction, RowKey key, StoredRecord record) {
-    ByteBuffer row =
-        table(key.table()).reserve(transaction, key(key.content()), CheckedRow.sizeBytes(record));
-    CheckedRow.put(row, key, record);
+    int size = LongKeys.restBytes(key.content()) + CheckedRow.sizeBytes(record);
+    ByteBuffer value = table(key.table()).reserve(transaction, key(key.content()), size);
+    LongKeys.putRest(value, key.content());
+    CheckedRow.put(value.slice(), key, record);
   }
 
   /**

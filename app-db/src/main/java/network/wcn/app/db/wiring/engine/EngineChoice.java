@@ -73,8 +73,7 @@ public record EngineChoice(String name, StoreEngineProvider.Maker maker) {
       in.problem(VARIABLE, "cannot look up what there is: " + reason, "jars that fit");
     }
     SettingType<String> names = SettingType.oneOf(engines.keySet().toArray(String[]::new));
-    String about =
-        "storage engine; lmdb holds no key over 475 bytes, and leaves such records out of copies";
+    String about = "storage engine";
     String chosen = in.optional(VARIABLE, names, USUAL, about);
     return new EngineChoice(chosen, Objects.requireNonNull(engines.get(chosen)).apply(in));
   }

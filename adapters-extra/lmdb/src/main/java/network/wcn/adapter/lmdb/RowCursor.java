@@ -1,0 +1,78 @@
+package network.wcn.adapter.lmdb;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import network.wcn.domain.Bytes;
+import org.jspecify.annotations.Nullable;
+import org.lmdbjava.Cursor;
+import org.lmdbjava.GetOp;
+
+/** Walks over a table in the order of the whole keys, also of {@link LongKeys}. */
+final class RowCursor implements AutoCloseable {
+  private final LmdbTables tables;
+  private final Cursor<ByteBuffer> cursor;
+
+  /** The keys to come that begin like the current one, and that LMDB has in another order. */
+  private final NavigableSet<byte[]> group = new TreeSet<>(Arrays::compareUnsigned);
+
+  /** The last of that group in LMDB's order; null outside a group. */
+  private byte @Nullable [] groupEnd;
+
+  private byte[] key = {};
+
+  RowCursor(LmdbTables tables, Cursor<ByteBuffer> cursor) {
+    this.tables = tables;
+    this.cursor = cursor;
+  }
+
+  /** Moves to the first row at or behind {@code start}, and returns whether there is one. */
+  boolean seek(byte[] start) {
+    byte[] ordered = Arrays.copyOf(start, Math.min(start.length, LongKeys.ORDERED_BYTES));
+    boolean isFound = cursor.get(tables.key(ordered), GetOp.MDB_SET_RANGE) && arrive();
+    while (isFound && Arrays.compareUnsigned(key, start) < 0) {
+      isFound = next();
+    }
+    return isFound;
+  }
+
+  boolean next() {
+    if (!group.isEmpty()) {
+      return moveTo(group.removeFirst());
+    }
+    return (groupEnd == null || moveTo(groupEnd)) && cursor.next() && arrive();
+  }
+
+  byte[] key() {
+    return key;
+  }
+
+  ByteBuffer row() {
+    return LongKeys.row(key, cursor.val());
+  }
+
+  private boolean arrive() {
+    key = LmdbExport.bytes(cursor.key());
+    groupEnd = null;
+    if (key.length <= LongKeys.ORDERED_BYTES) {
+      return true;
+    }
+    Bytes shared = Bytes.wrap(key).slice(0, LongKeys.ORDERED_BYTES);
+    do {
+      groupEnd = LmdbExport.bytes(cursor.key());
+      group.add(LongKeys.restore(groupEnd, cursor.val()));
+    } while (cursor.next() && Bytes.wrap(LmdbExport.bytes(cursor.key())).startsWith(shared));
+    return next();
+  }
+
+  private boolean moveTo(byte[] known) {
+    key = known;
+    return cursor.get(tables.key(known), GetOp.MDB_SET_RANGE);
+  }
+
+  @Override
+  public void close() {
+    cursor.close();
+  }
+}
