@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 
 /**
@@ -16,8 +20,9 @@ import network.wcn.domain.membership.ClusterView;
  *
  * <p>Two nodes tell each other what they know of their two operators. So an operator that goes back
  * to a snapshot of all its machines still hears what its database has lost. What other operators
- * say counts once so many agree that they make a quorum with this one: two of five replicas, or one
- * of three.
+ * say counts only if they hold shards, and once so many agree that they make a quorum with this
+ * one: two of five replicas, or one of three. A network with verified namespaces expects liars, so
+ * there it also takes a third of its members.
  *
  * <p>The memory outlasts the node: each {@link Claim} takes it to the database, which keeps it in
  * its directory, and each answer brings it back.
@@ -142,6 +147,7 @@ public final class HeartbeatWitness {
     Map<Long, Said> byRun = new HashMap<>();
     told.heartbeats().forEach(each -> byRun.put(each.run(), new Said(each, nowMillis)));
     testimonies.put(witness, byRun);
+    testimonies.keySet().retainAll(membersOf(view));
     for (Heartbeat heartbeat : told.heartbeats()) {
       testimonies.values().stream()
           .flatMap(testimony -> Stream.ofNullable(testimony.get(heartbeat.run())))
@@ -152,10 +158,21 @@ public final class HeartbeatWitness {
     }
   }
 
-  /** A majority less one, of the smaller replica set while their size changes. */
+  /** While the size of replica sets changes, the smaller one counts. */
   private static int witnessesNeeded(ClusterView view) {
     int replicas = view.primary().replicaCount();
     int next = view.migration().map(running -> running.target().replicaCount()).orElse(replicas);
-    return Math.min(replicas, next) / 2;
+    int ofMembers =
+        replicas == ReplicaSet.MAX_SIZE && view.settings().allowsVerifiedNamespaces()
+            ? Math.ceilDiv(view.primary().members().size(), 3)
+            : 0;
+    return Math.max(Math.min(replicas, next) / 2, ofMembers);
+  }
+
+  private static Set<OperatorId> membersOf(ClusterView view) {
+    return view.primary().members().stream()
+        .flatMap(slot -> view.operator(slot).stream())
+        .map(ClusterOperator::id)
+        .collect(Collectors.toSet());
   }
 }

@@ -8,9 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.instance.Claim.Purpose;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.Genesis;
+import network.wcn.domain.membership.Ledger;
+import network.wcn.domain.membership.LedgerOutcome;
+import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.ViewFixture;
 import org.junit.jupiter.api.Test;
 
@@ -194,5 +199,29 @@ class HeartbeatWitnessTest {
         0);
 
     assertTrue(tell(Purpose.USE, OWN, MISSED).mayBeOutdated());
+  }
+
+  @Test
+  void operatorsWithoutShardsAreNoWitnesses() {
+    for (OperatorId stranger : List.of(id(6), id(7), OTHER)) {
+      hear(FIVE, stranger, MISSED, 0);
+    }
+
+    assertEquals(List.of(), witness.of(OWN, 0));
+  }
+
+  @Test
+  void whereLiarsAreExpectedItTakesAThirdOfTheMembers() {
+    List<OperatorEntry> ten = IntStream.range(0, 10).mapToObj(ViewFixture::entry).toList();
+    var founded =
+        (LedgerOutcome.Changed)
+            Ledger.initialize(new Genesis(id(99), ViewFixture.settings(1, 1), ten));
+    ClusterView view = ViewFixture.view(ViewFixture.withVerifiedNamespaces(founded.next().view()));
+    IntStream.of(2, 3, 4).forEach(liar -> hear(view, id(liar), MISSED, 0));
+    assertEquals(List.of(), witness.of(OWN, 0));
+
+    hear(view, id(5), MISSED, 0);
+
+    assertEquals(List.of(MISSED), witness.of(OWN, 0));
   }
 }
