@@ -51,14 +51,14 @@ final class AgreedView implements AutoCloseable {
    * @throws OperationException if they agree on none that can be used
    */
   ClusterView start(Deadline deadline) throws InterruptedException {
-    Optional<ViewPoll.Agreed> agreed = poll.askBootstrap(bootstrap, deadline);
+    Optional<ContractView> agreed = poll.askBootstrap(bootstrap, deadline);
     if (agreed.isEmpty()) {
       throw OperationException.of(
           OperationException.Kind.NO_NODE,
           "a verified namespace needs the same view from more than half of the %d bootstrap nodes"
               .formatted(bootstrap.size()));
     }
-    follow(agreed.get().view());
+    follow(agreed.get());
     ClusterView view =
         network
             .view()
@@ -117,8 +117,7 @@ final class AgreedView implements AutoCloseable {
           switch (refresh.nextPoll().orElseThrow()) {
             case MEMBERS -> askMembers(current.orElseThrow());
             case BOOTSTRAP ->
-                poll.askBootstrap(bootstrap, Deadline.after(poll.ticker(), POLL_TIMEOUT))
-                    .map(ViewPoll.Agreed::view);
+                poll.askBootstrap(bootstrap, Deadline.after(poll.ticker(), POLL_TIMEOUT));
           });
     }
     refresh.newView().ifPresent(this::follow);
@@ -132,8 +131,7 @@ final class AgreedView implements AutoCloseable {
             .collect(Collectors.toSet());
     List<ClientNode> asked =
         nodes.stream().filter(node -> members.contains(node.operator())).toList();
-    return poll.ask(asked, members.size(), Deadline.after(poll.ticker(), POLL_TIMEOUT))
-        .map(ViewPoll.Agreed::view);
+    return poll.ask(asked, members.size(), Deadline.after(poll.ticker(), POLL_TIMEOUT));
   }
 
   private void follow(ContractView view) {

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,8 +35,11 @@ final class Connector implements AutoCloseable {
   private final Optional<DirectCalls> direct;
   private final VerifiedNamespaces verified;
   private final Ticker ticker = Ticker.system();
+
+  /** Two at most: if there are two, one differs from what most bootstrap nodes tell. */
+  private final Set<ContractView> firstViews = ConcurrentHashMap.newKeySet();
+
   private volatile CompletableFuture<NodeSelection.Selected> first = new CompletableFuture<>();
-  private volatile Optional<ContractView> toldView = Optional.empty();
   private volatile Optional<ViewFollower> follower = Optional.empty();
 
   /**
@@ -82,22 +87,33 @@ final class Connector implements AutoCloseable {
 
   /**
    * The fastest bootstrap node tells the first view, and a false one could keep this client from
-   * its verified namespaces. So if most bootstrap nodes tell another, it begins again with those.
+   * its verified namespaces. So if most bootstrap nodes tell another, it begins again without that
+   * node, whatever the node says now.
    */
   private void connectDespiteLiar(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
-    try {
-      connectThrough(bootstrap, unknownHosts);
-    } catch (OperationException failure) {
-      follower.ifPresent(ViewFollower::close);
-      Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
-      ViewPoll viewPoll = new ViewPoll(transport, settings.linkSettings(), ticker);
-      List<ClientNode> witnesses =
-          toldView
-              .flatMap(told -> viewPoll.witnessesAgainst(told, bootstrap, deadline))
-              .orElseThrow(() -> failure);
-      first = new CompletableFuture<>();
-      connectThrough(witnesses, unknownHosts);
+    List<ClientNode> believed = new ArrayList<>(bootstrap);
+    while (true) {
+      try {
+        connectThrough(List.copyOf(believed), unknownHosts);
+        return;
+      } catch (OperationException failure) {
+        follower.ifPresent(ViewFollower::close);
+        believed.remove(findLiar(bootstrap).orElseThrow(() -> failure));
+        if (2 * believed.size() <= bootstrap.size()) {
+          throw failure;
+        }
+        first = new CompletableFuture<>();
+        firstViews.clear();
+      }
     }
+  }
+
+  private Optional<ClientNode> findLiar(List<ClientNode> bootstrap) {
+    Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
+    ViewPoll poll = new ViewPoll(transport, settings.linkSettings(), ticker);
+    return follower
+        .flatMap(ViewFollower::firstTeller)
+        .filter(_ -> poll.contradicts(firstViews, bootstrap, deadline));
   }
 
   private void connectThrough(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
@@ -133,7 +149,9 @@ final class Connector implements AutoCloseable {
 
   /** Uses the nodes of a view, and returns those that may tell the next one. */
   private List<ClientNode> apply(ContractView view, NodeSelection selection) {
-    toldView = Optional.of(view);
+    if (firstViews.size() < 2) {
+      firstViews.add(view);
+    }
     verified.refreshViewSoon();
     NodeSelection.Selected selected = selection.select(view);
     if (first.isDone() || selected.problem().isEmpty()) {

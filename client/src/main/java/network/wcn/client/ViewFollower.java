@@ -49,6 +49,7 @@ final class ViewFollower implements AutoCloseable {
   private final AtomicReference<@Nullable Thread> follower = new AtomicReference<>();
   private final Map<ClientNode, LinkException> faults = new ConcurrentHashMap<>();
   private volatile List<ClientNode> sources;
+  private volatile Optional<ClientNode> firstTeller = Optional.empty();
   private volatile boolean closed;
 
   /**
@@ -82,6 +83,11 @@ final class ViewFollower implements AutoCloseable {
     return bootstrap.stream()
         .map(node -> NodeFailure.of(node, Optional.ofNullable(faults.get(node)), Optional.empty()))
         .toList();
+  }
+
+  /** Returns the bootstrap node that told the first view, and so chose who tells the later ones. */
+  Optional<ClientNode> firstTeller() {
+    return firstTeller;
   }
 
   private void run(ClientNode first) {
@@ -145,7 +151,7 @@ final class ViewFollower implements AutoCloseable {
     try (FrameStream events = reader.events(Deadline.after(ticker, VIEW_TIMEOUT))) {
       while (!closed) {
         ContractView view = reader.view(Deadline.after(ticker, VIEW_TIMEOUT));
-        if (!tryBecomeFollower()) {
+        if (!tryBecomeFollower(node)) {
           return;
         }
         List<ClientNode> next = heard.apply(view);
@@ -160,9 +166,10 @@ final class ViewFollower implements AutoCloseable {
     }
   }
 
-  private boolean tryBecomeFollower() {
+  private boolean tryBecomeFollower(ClientNode teller) {
     Thread self = Thread.currentThread();
     if (follower.compareAndSet(null, self)) {
+      firstTeller = Optional.of(teller);
       threads.stream().filter(thread -> !thread.equals(self)).forEach(Thread::interrupt);
     }
     return isFollower();

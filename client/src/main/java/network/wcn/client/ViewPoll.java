@@ -1,6 +1,5 @@
 package network.wcn.client;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +23,8 @@ import network.wcn.wire.MalformedMessageException;
 record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
   private record Told(ClientNode node, Optional<ContractView> view) {}
 
-  /** A view that has won, and the nodes that told it. */
-  record Agreed(ContractView view, List<ClientNode> witnesses) {}
-
   /** Returns what most bootstrap nodes tell. One that is named twice has one vote. */
-  Optional<Agreed> askBootstrap(List<ClientNode> nodes, Deadline deadline)
+  Optional<ContractView> askBootstrap(List<ClientNode> nodes, Deadline deadline)
       throws InterruptedException {
     return ask(nodes, oneOfEachVoter(nodes).size(), deadline);
   }
@@ -39,16 +35,15 @@ record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
     return nodes.stream().filter(node -> seen.add(voter(node))).toList();
   }
 
-  /** Returns the bootstrap nodes that tell another view than {@code told}, if they are most. */
-  Optional<List<ClientNode>> witnessesAgainst(
-      ContractView told, List<ClientNode> bootstrap, Deadline deadline) {
+  /** Returns whether most bootstrap nodes agree on a view, and one of {@code told} is another. */
+  boolean contradicts(Set<ContractView> told, List<ClientNode> bootstrap, Deadline deadline) {
     try {
       return askBootstrap(bootstrap, deadline)
-          .filter(agreed -> !agreed.view().equals(told))
-          .map(Agreed::witnesses);
+          .filter(agreed -> !told.stream().allMatch(agreed::equals))
+          .isPresent();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return Optional.empty();
+      return false;
     }
   }
 
@@ -57,7 +52,7 @@ record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
    *
    * @param voters how many there are, also those without a node in {@code nodes}
    */
-  Optional<Agreed> ask(List<ClientNode> nodes, int voters, Deadline deadline)
+  Optional<ContractView> ask(List<ClientNode> nodes, int voters, Deadline deadline)
       throws InterruptedException {
     if (voters < 2) {
       return Optional.empty();
@@ -77,22 +72,17 @@ record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
     }
   }
 
-  private Optional<Agreed> count(
+  private Optional<ContractView> count(
       BlockingQueue<Told> answers, int expected, ViewVote<Object> vote, Deadline deadline)
       throws InterruptedException {
-    List<Told> all = new ArrayList<>();
-    while (all.size() < expected) {
+    for (int i = 0; i < expected; i++) {
       Told told = answers.poll(deadline.remainingNanos(ticker), TimeUnit.NANOSECONDS);
       if (told == null) {
         break;
       }
-      all.add(told);
       Optional<ContractView> winner = told.view.flatMap(view -> vote.add(voter(told.node), view));
       if (winner.isPresent()) {
-        return Optional.of(
-            new Agreed(
-                winner.get(),
-                all.stream().filter(each -> each.view.equals(winner)).map(Told::node).toList()));
+        return winner;
       }
     }
     return Optional.empty();

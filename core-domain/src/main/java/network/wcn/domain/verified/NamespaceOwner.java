@@ -65,6 +65,17 @@ public final class NamespaceOwner {
         new SignedRecord.Content(record.content().value(), change.version(), change.expiration()));
   }
 
+  /**
+   * Returns the record that replicas keep of two, with the later change of the expiration. So a
+   * write that appears late does not undo a change that has a greater version.
+   */
+  SignedRecord merge(SignedRecord kept, SignedRecord replaced) {
+    SignedRecord.Content change = replaced.content();
+    return kept.content().value().isPresent() && change.changed().isAfter(kept.content().changed())
+        ? sign(new Operation.SetExp(kept.key(), change.expiration(), change.changed()), kept)
+        : kept;
+  }
+
   private SignedRecord sign(RecordKey key, RecordVersion version, SignedRecord.Content content) {
     return SignedRecord.sign(key, version, content, publicKey, signer);
   }

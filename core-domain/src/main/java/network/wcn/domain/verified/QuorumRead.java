@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -139,7 +138,7 @@ final class QuorumRead {
     return page.hasNext() ? MapPosition.at(page.entries().getLast().field()) : MapPosition.END;
   }
 
-  /** Returns false for a forged entry. Only one that is the newest so far is checked. */
+  /** Returns false for a forged entry. Only one that tells something new is checked. */
   private boolean merge(int replica, MapEntry entry) {
     RecordKey key =
         read instanceof Operation.HScan scan
@@ -152,15 +151,20 @@ final class QuorumRead {
     }
     HeldRecord known = newest.get(position);
     int order = known == null ? -1 : known.record().compareWith(entry.record());
-    if (order < 0) {
+    if (known == null || order < 0 || known.record().mayLackChangeOf(entry.record())) {
       Optional<SignedRecord> signed = owner.verify(key, entry.record());
       if (signed.isEmpty()) {
         return false;
       }
-      newest.put(position, new HeldRecord(signed.get()));
+      SignedRecord before = known == null ? signed.get() : known.record();
+      known =
+          new HeldRecord(
+              order < 0 ? owner.merge(signed.get(), before) : owner.merge(before, signed.get()));
+      newest.put(position, known);
+      order = known.record().compareWith(entry.record());
     }
-    if (order <= 0) {
-      Objects.requireNonNull(newest.get(position)).holders().add(replica);
+    if (order == 0) {
+      known.holders().add(replica);
     }
     return true;
   }

@@ -136,6 +136,18 @@ public final class SignedRecord {
             .array());
   }
 
+  /**
+   * Returns whether {@code shown} claims a later change of the expiration than this value has.
+   * Nothing is verified.
+   */
+  boolean mayLackChangeOf(LiveRecord shown) {
+    int at = shown.value().size() - SIGNATURE_SIZE_BYTES - 2 * Long.BYTES;
+    return content.value().isPresent()
+        && at >= HEAD_SIZE_BYTES
+        && new RecordVersion(ByteBuffer.wrap(shown.value().unsafeArray()).getLong(at))
+            .isAfter(content.changed());
+  }
+
   /** Returns until when replicas keep a record of {@code version}. */
   static Expiration keptUntil(RecordVersion version) {
     return new TimeToLive(TimeToLive.MAX).expirationFrom(version.micros());

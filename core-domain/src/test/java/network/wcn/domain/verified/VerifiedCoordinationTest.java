@@ -508,4 +508,19 @@ class VerifiedCoordinationTest {
 
     assertEquals(List.of(field(10).field()), fieldsOf(((Answer.Page) response.answer()).page()));
   }
+
+  @ParameterizedTest
+  @CsvSource({"0", "2"})
+  void aFailedWriteThatIsShownLateKeepsAnAcknowledgedExpiration(int shownBy) {
+    run(set(KEY, "first", 9, 60));
+    run(new Operation.SetExp(KEY, new Expiration(NOW + DAY), secondsAgo(1)));
+
+    store(OWNER.sign(set(KEY, "second", 5, 1)), shownBy);
+
+    var kept = new LiveRecord(Bytes.utf8("second"), new Expiration(NOW + DAY), secondsAgo(1));
+    for (int read = 0; read < 2; read++) {
+      assertEquals(
+          StorageResponse.of(new Answer.Found(Optional.of(kept))), run(new Operation.Get(KEY)));
+    }
+  }
 }

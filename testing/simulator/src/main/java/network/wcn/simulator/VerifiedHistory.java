@@ -71,6 +71,18 @@ final class VerifiedHistory {
     return Objects.requireNonNull(states.get(key));
   }
 
+  /** A read may give a value the expiration of a later change that was made to an older value. */
+  private static void addMerges(NavigableSet<State> states) {
+    for (State change :
+        states.stream().filter(each -> each.changed.isAfter(each.version)).toList()) {
+      for (State kept : List.copyOf(states.tailSet(change, false))) {
+        if (kept.value.isPresent() && change.changed.isAfter(kept.changed)) {
+          states.add(new State(kept.version, kept.value, change.changed, change.expiration));
+        }
+      }
+    }
+  }
+
   private void raiseFloor(RecordKey key, State state) {
     floors.merge(key, state, (one, other) -> ORDER.compare(one, other) < 0 ? other : one);
   }
@@ -111,6 +123,7 @@ final class VerifiedHistory {
 
     private void write(RecordKey key, State state) {
       statesOf(key).add(state);
+      addMerges(statesOf(key));
       written = Optional.of(state);
     }
 
