@@ -130,8 +130,13 @@ contract Cluster is Ownable2StepUpgradeable, UUPSUpgradeable {
 
     /// Begins to move to another keyspace. Every operator of it has to pull its data and say so.
     function startMigration(Keyspace calldata newKeyspace) external onlyOwner {
-        uint256 mask = newKeyspace.operatorBitmask;
         if (maintenanceSlot != address(0)) revert MaintenanceInProgress();
+        forceMigration(newKeyspace);
+    }
+
+    /// The same during maintenance, so that no operator can prevent its own removal. WalletConnect's contract lacks it.
+    function forceMigration(Keyspace calldata newKeyspace) public onlyOwner {
+        uint256 mask = newKeyspace.operatorBitmask;
         if (migration.pullingOperatorBitmask != 0) revert MigrationInProgress();
         if (_count(mask) < settings.minOperators) revert InsufficientOperators();
         if (mask & ~operatorBitmask != 0) revert OperatorNotFound();

@@ -21,6 +21,17 @@ struct Progress {
     uint16 newcomers;
 }
 
+/// The slots of the members that have to go, by their recorded reasons.
+struct Exits {
+    uint256 left;
+    uint256 expelled;
+    uint256 stalled;
+    /// Those whose reason could have ended, and has not in time.
+    uint256 pastGrace;
+    /// Those that are suspended or have a low score.
+    uint256 failing;
+}
+
 // It changes only the cluster and the registry, and neither calls back.
 // slither-disable-start reentrancy-no-eth,reentrancy-benign,reentrancy-events
 
@@ -30,12 +41,28 @@ contract Admission is Enrolment {
     /// Fewer operators cannot hold five replicas, whatever the cluster's settings say.
     uint256 private constant MIN_MEMBERS = 5;
 
+    /// So many members are a minority of every shard's replicas.
+    uint256 private constant MINORITY = 2;
+
+    /// More candidates would not fit into one transaction.
+    uint256 private constant MAX_JOINING = 5;
+
     /// Nodes need some seconds to follow the end of a migration, and the next one may use its version again.
     uint256 private constant REST = 1 minutes;
 
     address public governor;
     Progress private progress;
 
+    /// It keeps the proposals of the time before `governor`.
+    address public formerGovernor;
+
+    /// When a member last had to go for its stake, its score or a suspension.
+    uint48 private lastRemovalEpoch;
+
+    /// The slots of the members that may not have shown yet that they hold their data.
+    uint256 private unproven;
+
+    event GovernorSet(address governor);
     event MaintenanceNoticed(uint256 endsAt);
 
     error ClusterNotReady();
@@ -46,6 +73,7 @@ contract Admission is Enrolment {
     error NothingToDo();
     error Resting(uint256 until);
     error TooFewCandidates(uint256 ready, uint256 needed);
+    error TooManyUnproven();
 
     struct Peers {
         address timelock;
@@ -72,19 +100,21 @@ contract Admission is Enrolment {
     /// Accepts the cluster from its owner, if it is at rest, spreads its shards evenly, and lists only operators that
     /// have shards and are registered.
     function takeOver() external {
-        (uint256 members, uint8 strategy) = cluster.keyspaces(cluster.keyspaceVersion() % 2);
-        if (strategy != 0 || _copying() != 0 || members != cluster.operatorBitmask()) revert ClusterNotReady();
+        (uint256 members, uint8 strategy) = _keyspace(0);
+        if (strategy != 0 || _copying() != 0 || members != _listed()) revert ClusterNotReady();
         for (uint256 slot = 0; members >> slot != 0; slot++) {
-            if (_has(members, slot) && registry.idOfClusterAddress(_at(slot)) == 0) revert ClusterNotReady();
+            if (_has(members, slot) && _idOf(_at(slot)) == 0) revert ClusterNotReady();
         }
-        (uint16 maxDataBytes, uint8 minOperators,) = cluster.settings();
+        (uint16 maxDataBytes, uint8 minOperators) = _limits();
         _checkSettings(maxDataBytes, minOperators);
         cluster.acceptOwnership();
     }
 
     /// Settles a migration that has ended, aborts one that is overdue, or starts the next.
     function advance() external whenNotPaused {
-        if (progress.deadline == 0) return _start();
+        bool awaitsReport;
+        (unproven, awaitsReport) = getHolders();
+        if (progress.deadline == 0) return _start(awaitsReport);
         uint256 copying = _copying();
         if (copying != 0) {
             if (block.timestamp < progress.deadline) revert MigrationRuns(progress.deadline);
@@ -107,24 +137,46 @@ contract Admission is Enrolment {
         cluster.transferOwnership(owner);
     }
 
+    /// Names the governor to the tools. Its rights come from the roles of its timelock.
+    // slither-disable-next-line missing-zero-check
+    function setGovernor(address next) external onlyRole(DEFAULT_ADMIN_ROLE) {
+        formerGovernor = governor;
+        governor = _nonZero(next);
+        emit GovernorSet(next);
+    }
+
+    /// The slots of the unproven members, and whether the last removal's epoch still lacks its report.
+    function getHolders() public view returns (uint256 slots, bool awaitsReport) {
+        uint64 epoch = _lastReviewedEpoch();
+        slots = unproven;
+        for (uint256 slot = 0; slots >> slot != 0; slot++) {
+            if (_has(slots, slot) && _hasProven(_at(slot), epoch)) slots ^= 1 << slot;
+        }
+        awaitsReport = epoch < lastRemovalEpoch;
+    }
+
     function getState() external view returns (AdmissionRules memory, Progress memory, address[] memory) {
         return (rules, progress, queue);
     }
 
     /// Those that must go come first, and alone if they can, so that no candidate can hold them back.
-    function _start() private {
+    function _start(bool awaitsReport) private {
         if (block.timestamp < progress.restsUntil) revert Resting(progress.restsUntil);
         uint256 members = _newestKeyspace();
-        (uint256 dropped, uint256 leaver) = _leavers(members);
+        (uint256 dropped, uint256 leaver) = _leavers(members, awaitsReport);
         uint256 staying = _count(members & ~dropped);
         uint256 minimum = _minimum();
         uint256 needed = Math.saturatingSub(minimum, staying);
         bool isOptional = needed == 0 && dropped == 0 && (leaver == 0 || staying == minimum);
+        if (needed > MAX_JOINING) revert TooManyUnproven();
         address[] memory newcomers = _pick(isOptional ? 1 : needed, isOptional);
-        if (_waitsForMaintenance()) return;
-
         uint256 target = members & ~dropped;
         if (staying + newcomers.length > minimum) target &= ~leaver;
+        if (newcomers.length != 0 && _count(target & unproven) + newcomers.length > _maxUnproven()) revert TooManyUnproven();
+        if (!_waitsForMaintenance()) _migrate(target, newcomers);
+    }
+
+    function _migrate(uint256 target, address[] memory newcomers) private {
         uint48 epoch = uint48(Epochs.at(block.timestamp));
         progress = Progress(uint48(block.timestamp + rules.deadline), 0, 0, epoch, uint16(_newcomers() + newcomers.length));
         for (uint256 i = 0; i < newcomers.length; i++) {
@@ -134,13 +186,16 @@ contract Admission is Enrolment {
         cluster.startMigration(Keyspace(target, 0));
     }
 
-    /// The first candidates that are ready. The limit does not hold for those without which no migration could end.
+    /// The first candidates that have passed. The limit does not hold for those without which no migration could end.
     function _pick(uint256 count, bool isLimited) private view returns (address[] memory picked) {
         picked = new address[](count);
         uint256 found = 0;
         uint256 waiting = queue.length;
         for (uint256 i = 0; i < waiting && found < count; i++) {
-            if (_isReady(queue[i])) picked[found++] = queue[i];
+            address candidate = queue[i];
+            if (!_hasPassed(candidate)) continue;
+            _checkReviewed(candidate);
+            picked[found++] = candidate;
         }
         if (!isLimited && found < count) revert TooFewCandidates(found, count);
         if (found < count) revert NothingToDo();
@@ -148,58 +203,110 @@ contract Admission is Enrolment {
     }
 
     /// The cluster starts no migration during maintenance, so an operator could otherwise hold all up for ever.
+    /// A notice that nobody has acted on lapses, so that it cannot cut a later maintenance short.
     function _waitsForMaintenance() private returns (bool) {
-        if (cluster.maintenanceSlot() == address(0)) return false;
-        if (progress.heldUpSince == 0) {
-            progress.heldUpSince = uint48(block.timestamp);
-            emit MaintenanceNoticed(block.timestamp + rules.deadline);
-            return true;
+        address holder = _permitHolder();
+        if (holder == address(0)) return false;
+        if (_isListed(holder) && exits[holder] < Exit.Expelled) {
+            uint256 limit = rules.deadline;
+            uint256 until = progress.heldUpSince + limit;
+            if (block.timestamp < until) revert HeldUpByMaintenance(until);
+            if (block.timestamp > until + limit) {
+                progress.heldUpSince = uint48(block.timestamp);
+                emit MaintenanceNoticed(block.timestamp + limit);
+                return true;
+            }
         }
-        uint256 until = uint256(progress.heldUpSince) + rules.deadline;
-        if (block.timestamp < until) revert HeldUpByMaintenance(until);
-        cluster.setMaintenance(false);
+        _endMaintenance();
         return false;
     }
 
-    /// Candidates that have not finished are out. So is the youngest such member, unless nobody has finished: one at a
-    /// time, since the cause may lie elsewhere.
-    function _abort(uint256 copying) private {
-        address youngest = address(0);
-        for (uint256 slot = 0; copying >> slot != 0; slot++) {
-            if (!_has(copying, slot)) continue;
-            address operator = _at(slot);
-            if (_isCandidate(operator)) _setExit(operator, Exit.Stalled);
-            else if (_joinedAt(operator) >= _joinedAt(youngest)) youngest = operator;
-        }
-        if (youngest != address(0) && copying != _newestKeyspace()) _setExit(youngest, Exit.Stalled);
-        (uint64 id,,,) = cluster.migration();
-        cluster.abortMigration(id);
+    function _endMaintenance() private {
+        cluster.setMaintenance(false);
     }
 
-    /// Leaves only members in the cluster. A candidate whose migration failed for others keeps its place in the queue.
+    /// Candidates that have not finished are out. A member is blamed only if few are late, and more of the proven
+    /// members have finished: a stranger's word shows nothing.
+    function _abort(uint256 copying) private {
+        uint256 finished = _newestKeyspace() & ~copying;
+        (uint64 id,,,) = cluster.migration();
+        cluster.abortMigration(id);
+        uint256 members = _newestKeyspace();
+        for (uint256 late = copying & ~members; late != 0; late &= late - 1) {
+            _setExit(_at(_first(late)), Exit.Stalled);
+        }
+        Exits memory recorded = _exits(members);
+        copying &= members & ~recorded.expelled;
+        uint256 suspects = copying | recorded.stalled;
+        if (_count(suspects) <= MINORITY && _count(finished & members & ~unproven) > _count(suspects & ~unproven)) {
+            _stallYoungest(copying);
+        }
+    }
+
+    /// One at a time, since one may have held the other up.
+    function _stallYoungest(uint256 late) private {
+        address youngest = address(0);
+        for (; late != 0; late &= late - 1) {
+            address operator = _at(_first(late));
+            if (_joinedAt(operator) >= _joinedAt(youngest)) youngest = operator;
+        }
+        if (youngest != address(0)) _setExit(youngest, Exit.Stalled);
+    }
+
+    /// Leaves only members in the cluster. Each call removes one operator, since that costs gas for all its data.
     function _settle() private {
+        uint256 members = _newestKeyspace();
+        uint256 others = _listed() & ~members;
+        if (others != 0) _remove(_first(others));
+        if (_count(others) > 1) return;
         progress.deadline = 0;
         progress.restsUntil = uint48(block.timestamp + REST);
-        uint256 members = _newestKeyspace();
-        uint256 listed = cluster.operatorBitmask();
-        for (uint256 slot = 0; listed >> slot != 0; slot++) {
-            if (!_has(listed, slot)) continue;
-            address operator = _at(slot);
-            if (_has(members, slot)) {
-                if (_isCandidate(operator)) _join(operator);
-            } else {
-                cluster.removeNodeOperator(operator);
-                if (!_isCandidate(operator) || exits[operator] != Exit.None) _release(operator);
+        for (uint256 slot = 0; members >> slot != 0; slot++) {
+            if (_has(members, slot) && _isCandidate(_at(slot))) {
+                unproven |= 1 << slot;
+                _join(_at(slot));
             }
         }
     }
 
-    /// The members that no migration may wait for, and the first of the others that has to go. Those go one at a time.
-    function _leavers(uint256 members) private view returns (uint256 dropped, uint256 leaver) {
+    /// A candidate whose migration failed for others keeps its place in the queue.
+    function _remove(uint256 slot) private {
+        address operator = _at(slot);
+        unproven &= ~(1 << slot);
+        if (_permitHolder() == operator) _endMaintenance();
+        cluster.removeNodeOperator(operator);
+        bool isMember = !_isCandidate(operator);
+        Exit exit = exits[operator];
+        if (isMember && exit < Exit.Left) lastRemovalEpoch = uint48(Epochs.at(block.timestamp));
+        if (isMember || exit != Exit.None) _release(operator);
+    }
+
+    /// The members that no migration may wait for, and one of the others that have to go. Where many fail at once, the
+    /// cause lies elsewhere, and the others could not take their data.
+    function _leavers(uint256 members, bool awaitsReport) private view returns (uint256 dropped, uint256 leaver) {
+        Exits memory recorded = _exits(members);
+        dropped = recorded.expelled | (_count(recorded.stalled) <= MINORITY ? recorded.stalled : 0);
+        uint256 due = awaitsReport ? 0 : recorded.pastGrace;
+        if (2 * _count(recorded.failing) >= _count(members)) due &= ~recorded.failing;
+        due |= recorded.left;
+        if (due != 0) {
+            uint256 slot = _first(due & unproven == 0 ? due : due & unproven);
+            _checkReviewed(_at(slot));
+            leaver = 1 << slot;
+        }
+    }
+
+    function _exits(uint256 members) private view returns (Exits memory recorded) {
         for (uint256 slot = 0; members >> slot != 0; slot++) {
-            Exit exit = _has(members, slot) ? exits[_at(slot)] : Exit.None;
-            if (exit >= Exit.Expelled) dropped |= uint256(1) << slot;
-            else if (exit != Exit.None && leaver == 0) leaver = uint256(1) << slot;
+            if (!_has(members, slot)) continue;
+            address member = _at(slot);
+            Exit exit = exits[member];
+            uint256 bit = 1 << slot;
+            if (exit == Exit.Stalled) recorded.stalled |= bit;
+            else if (exit == Exit.Expelled) recorded.expelled |= bit;
+            else if (exit == Exit.Left) recorded.left |= bit;
+            else if (exit != Exit.None && block.timestamp >= exitSince[member] + rules.probation) recorded.pastGrace |= bit;
+            if (exit == Exit.Suspension || exit == Exit.LowScore) recorded.failing |= bit;
         }
     }
 
@@ -207,10 +314,15 @@ contract Admission is Enrolment {
     function _checkSettings(uint256 maxDataBytes, uint256 minOperators) private view {
         uint256 members = _count(_newestKeyspace());
         if (_copying() != 0) {
-            (uint256 inForce,) = cluster.keyspaces((cluster.keyspaceVersion() + 1) % 2);
+            (uint256 inForce,) = _keyspace(1);
             members = Math.min(members, _count(inForce));
         }
         if (maxDataBytes < MAX_DATA_BYTES || members < Math.max(MIN_MEMBERS, minOperators)) revert InvalidClusterSettings();
+    }
+
+    /// A newcomer takes two epochs to prove itself.
+    function _maxUnproven() private view returns (uint256) {
+        return MINORITY * Math.max(1, rules.newcomersPerEpoch);
     }
 
     function _newcomers() private view returns (uint256) {
@@ -218,12 +330,29 @@ contract Admission is Enrolment {
     }
 
     function _minimum() private view returns (uint256) {
-        (, uint8 minOperators,) = cluster.settings();
+        (, uint8 minOperators) = _limits();
         return Math.max(MIN_MEMBERS, minOperators);
     }
 
     function _newestKeyspace() private view returns (uint256 mask) {
-        (mask,) = cluster.keyspaces(cluster.keyspaceVersion() % 2);
+        (mask,) = _keyspace(0);
+    }
+
+    /// The newest has the age 0, and the one before it 1.
+    function _keyspace(uint64 age) private view returns (uint256 mask, uint8 strategy) {
+        return cluster.keyspaces((cluster.keyspaceVersion() + age) % 2);
+    }
+
+    function _limits() private view returns (uint16 maxDataBytes, uint8 minOperators) {
+        (maxDataBytes, minOperators,) = cluster.settings();
+    }
+
+    function _listed() private view returns (uint256) {
+        return cluster.operatorBitmask();
+    }
+
+    function _permitHolder() private view returns (address) {
+        return cluster.maintenanceSlot();
     }
 
     function _copying() private view returns (uint256 mask) {
@@ -236,6 +365,11 @@ contract Admission is Enrolment {
 
     function _has(uint256 mask, uint256 slot) private pure returns (bool) {
         return (mask >> slot) & 1 == 1;
+    }
+
+    /// The lowest slot of a mask that is not empty.
+    function _first(uint256 mask) private pure returns (uint256 slot) {
+        while (!_has(mask, slot)) slot++;
     }
 
     function _count(uint256 mask) private pure returns (uint256 count) {

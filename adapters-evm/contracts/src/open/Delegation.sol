@@ -21,6 +21,12 @@ struct Backing {
     Backer[] backers;
 }
 
+struct Displaced {
+    address owner;
+    address earlier;
+    address later;
+}
+
 /// Lets a holder put its stake weight behind an operator's owner. No token moves, and the holder keeps its votes.
 ///
 /// Every change counts from the start of an epoch. In each epoch an account's weight counts for exactly one account:
@@ -44,6 +50,10 @@ contract Delegation is Governed {
     /// The epochs in which an owner's backers changed, and who they were from then on.
     mapping(address owner => Checkpoints.Trace208) private changes;
     mapping(address owner => mapping(uint256 epoch => address[])) private lists;
+
+    /// The holders that lost their place with an owner, as a linked list. The last is the first to get it back.
+    mapping(address owner => address) private lastDisplaced;
+    mapping(address holder => Displaced) private displaced;
 
     event CommissionScheduled(address indexed owner, uint48 indexed fromEpoch, uint16 commission);
     event BackingScheduled(address indexed holder, address indexed owner, uint48 indexed fromEpoch);
@@ -73,10 +83,19 @@ contract Delegation is Governed {
     function back(address owner) external {
         uint48 from = _nextEpoch();
         address before = backedIn(msg.sender, from);
-        if (owner == before) revert UnchangedState();
-        if (before != address(0)) _takeOut(before, msg.sender, from);
+        if (awaitedBy(msg.sender) != address(0)) _stopWaiting(msg.sender);
+        else if (owner == before) revert UnchangedState();
+        if (before != address(0)) {
+            _takeOut(before, msg.sender, from);
+            _giveBackPlace(before, from);
+        }
         if (owner != address(0)) _add(owner, from);
         _record(msg.sender, owner, from);
+    }
+
+    /// The owner with which a holder has lost its place, and gets it back when another backer leaves; else 0.
+    function awaitedBy(address holder) public view returns (address) {
+        return displaced[holder].owner;
     }
 
     function backedIn(address holder, uint48 epoch) public view returns (address) {
@@ -122,8 +141,32 @@ contract Delegation is Governed {
         if (lightest.account != address(0)) {
             _takeOut(owner, lightest.account, from);
             _record(lightest.account, address(0), from);
+            _wait(lightest.account, owner);
         }
         _listFrom(owner, from).push(msg.sender);
+    }
+
+    function _giveBackPlace(address owner, uint48 from) private {
+        address holder = lastDisplaced[owner];
+        if (holder == address(0)) return;
+        _stopWaiting(holder);
+        _listFrom(owner, from).push(holder);
+        _record(holder, owner, from);
+    }
+
+    function _wait(address holder, address owner) private {
+        address earlier = lastDisplaced[owner];
+        displaced[holder] = Displaced(owner, earlier, address(0));
+        if (earlier != address(0)) displaced[earlier].later = holder;
+        lastDisplaced[owner] = holder;
+    }
+
+    function _stopWaiting(address holder) private {
+        Displaced memory entry = displaced[holder];
+        delete displaced[holder];
+        if (entry.earlier != address(0)) displaced[entry.earlier].later = entry.later;
+        if (entry.later != address(0)) displaced[entry.later].earlier = entry.earlier;
+        else lastDisplaced[entry.owner] = entry.earlier;
     }
 
     function _takeOut(address owner, address holder, uint48 from) private {

@@ -101,8 +101,11 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
     /// When each operator got its shards: 0 for those of the time before, and never for a candidate.
     mapping(uint64 id => uint48) public joinedAt;
 
+    /// Since when a reason to go is recorded. A member has as long as a probation to end it.
+    mapping(address operator => uint256) public exitSince;
+
     /// Leaves room for later fields of this contract in front of those of `Admission`.
-    uint256[8] private enrolmentGap;
+    uint256[7] private enrolmentGap;
 
     event Applied(address indexed operator, uint64 indexed id, address indexed owner);
     event Vouched(address indexed operator, address indexed oracle);
@@ -118,6 +121,7 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
     error NotCandidate(address operator);
     error NotEnrolled(address operator);
     error NotOwner(address caller, uint256 id);
+    error ReviewDue(address operator);
     error TooLittleWeight(uint256 weight, uint256 needed);
     error UnchangedState();
 
@@ -133,7 +137,7 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
 
         // The registry refuses a known operator, and a second one of the same owner.
         uint64 id = registry.register(a.operator, msg.sender, a.networkKey, a.keySignature, a.validUntil);
-        if (cluster.isOperator(a.operator) || _isCandidate(a.operator)) revert InvalidAddress(a.operator);
+        if (_isListed(a.operator) || _isCandidate(a.operator)) revert InvalidAddress(a.operator);
         queue.push(a.operator);
         candidates[a.operator] = Candidate(uint48(block.timestamp), new address[](0), a.data);
         joinedAt[id] = type(uint48).max;
@@ -144,7 +148,7 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
     function vouch(address operator, uint64 id) external whenNotPaused {
         if (!manager.hasRole(ORACLE_ROLE, msg.sender)) revert AccessControlUnauthorizedAccount(msg.sender, ORACLE_ROLE);
         Candidate storage candidate = candidates[operator];
-        if (!_isCandidate(operator) || registry.idOfClusterAddress(operator) != id) revert NotCandidate(operator);
+        if (!_isCandidate(operator) || _idOf(operator) != id) revert NotCandidate(operator);
         uint256 until = uint256(candidate.appliedAt) + rules.probation;
         if (block.timestamp < until) revert InProbation(until);
         for (uint256 i = 0; i < candidate.oracles.length; i++) {
@@ -162,19 +166,19 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         _setExit(operator, Exit.Left);
     }
 
-    /// Anybody may record that there is a ground for an operator to go, or no longer.
+    /// Anybody may record that there is a reason for an operator to go, or no longer.
     function review(address operator) external whenNotPaused {
         Standing memory standing = _enrolled(operator);
-        Exit ground = _ground(standing);
-        if (standing.exit >= Exit.Left || standing.exit == ground) revert UnchangedState();
-        _setExit(operator, ground);
+        Exit due = _dueExit(standing);
+        if (standing.exit >= Exit.Left || standing.exit == due) revert UnchangedState();
+        _setExit(operator, due);
     }
 
-    /// With `false`, lets an operator stay whatever was recorded.
+    /// With `false`, lets an operator stay whatever was recorded. It never refuses, so that no operator can make a
+    /// proposal fail that names others too.
     function setExpelled(address operator, bool isExpelled) external onlyRole(DEFAULT_ADMIN_ROLE) {
-        Standing memory standing = _enrolled(operator);
-        if (isExpelled ? standing.exit >= Exit.Expelled : standing.exit == Exit.None) revert UnchangedState();
-        _setExit(operator, isExpelled ? Exit.Expelled : Exit.None);
+        if (!_isEnrolled(operator)) return;
+        if (isExpelled || exits[operator] != Exit.None) _setExit(operator, isExpelled ? Exit.Expelled : Exit.None);
     }
 
     function setRules(AdmissionRules calldata next) external onlyRole(DEFAULT_ADMIN_ROLE) {
@@ -199,14 +203,15 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
 
     /// A candidate that the cluster does not list is out at once; everybody else needs a migration first.
     function _setExit(address operator, Exit exit) internal {
+        if (exits[operator] == Exit.None) exitSince[operator] = block.timestamp;
         exits[operator] = exit;
         emit ExitUpdated(operator, exit);
-        if (!cluster.isOperator(operator)) _release(operator);
+        if (!_isListed(operator)) _release(operator);
     }
 
     function _join(address operator) internal {
         _dequeue(operator);
-        uint64 id = registry.idOfClusterAddress(operator);
+        uint64 id = _idOf(operator);
         if (id != 0) joinedAt[id] = uint48(block.timestamp);
         emit Joined(operator);
     }
@@ -215,21 +220,45 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         emit Released(operator, exits[operator]);
         delete exits[operator];
         if (_isCandidate(operator)) _dequeue(operator);
-        uint64 id = registry.idOfClusterAddress(operator);
+        uint64 id = _idOf(operator);
         if (id != 0) registry.remove(id);
     }
 
     function _joinedAt(address operator) internal view returns (uint48) {
-        return joinedAt[registry.idOfClusterAddress(operator)];
+        return joinedAt[_idOf(operator)];
     }
 
     function _isCandidate(address operator) internal view returns (bool) {
         return candidates[operator].appliedAt != 0;
     }
 
-    /// Whether the candidate has passed its probation, and nothing speaks against it.
-    function _isReady(address operator) internal view returns (bool) {
-        return _hasPassed(_oracles(operator)) && _ground(_standing(operator)) == Exit.None;
+    function _isListed(address operator) internal view returns (bool) {
+        return cluster.isOperator(operator);
+    }
+
+    function _idOf(address operator) internal view returns (uint64) {
+        return registry.idOfClusterAddress(operator);
+    }
+
+    function _hasPassed(address candidate) internal view returns (bool) {
+        return _areEnough(_oracles(candidate));
+    }
+
+    /// The facts are dear to read, so a migration reads only those of the operators that it moves.
+    function _checkReviewed(address operator) internal view {
+        if (exits[operator] < Exit.Left && exits[operator] != _dueExit(_standing(operator))) revert ReviewDue(operator);
+    }
+
+    /// Whether a member has shown for a whole epoch that it holds its data.
+    function _hasProven(address operator, uint64 epoch) internal view returns (bool) {
+        uint64 id = _idOf(operator);
+        return _counts(epoch, id) && _finalScore(epoch, id) >= Math.max(1, rules.minScore)
+            && manager.penaltyOf(epoch, id).failedAudits == 0;
+    }
+
+    function _lastReviewedEpoch() internal view returns (uint64 epoch) {
+        epoch = manager.nextEpoch() - 1;
+        if (!_isFinal(epoch)) epoch--;
     }
 
     function _dequeue(address operator) private {
@@ -243,12 +272,16 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
     }
 
     function _enrolled(address operator) private view returns (Standing memory) {
-        if (operator == address(0) || !(_isCandidate(operator) || cluster.isOperator(operator))) revert NotEnrolled(operator);
+        if (!_isEnrolled(operator)) revert NotEnrolled(operator);
         return _standing(operator);
     }
 
+    function _isEnrolled(address operator) private view returns (bool) {
+        return operator != address(0) && (_isCandidate(operator) || _isListed(operator));
+    }
+
     function _standing(address operator) private view returns (Standing memory s) {
-        s.id = registry.idOfClusterAddress(operator);
+        s.id = _idOf(operator);
         s.owner = registry.ownerAt(s.id, uint48(block.timestamp));
         s.weight = delegation.weightAt(s.owner, block.timestamp);
         s.isSuspended = manager.isSuspended(s.id);
@@ -260,26 +293,27 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         s.data = candidates[operator].data;
     }
 
-    function _ground(Standing memory s) private view returns (Exit) {
+    function _dueExit(Standing memory s) private view returns (Exit) {
         if (s.isSuspended) return Exit.Suspension;
         if (s.weight < _minWeight()) return Exit.Stake;
         if (s.recentScore < rules.minScore) return Exit.LowScore;
         bool isOverdue = s.appliedAt != 0 && block.timestamp >= uint256(s.appliedAt) + rules.probation + GRACE;
-        return isOverdue && !_hasPassed(s.oracles) ? Exit.Probation : Exit.None;
+        return isOverdue && !_areEnough(s.oracles) ? Exit.Probation : Exit.None;
     }
 
     function _recentScore(uint64 id) private view returns (uint256) {
-        uint64 newest = manager.nextEpoch() - 1;
-        if (!_isFinal(newest)) newest--;
+        uint64 newest = _lastReviewedEpoch();
         return Math.max(_finalScore(newest, id), _finalScore(newest - 1, id));
     }
 
-    /// An epoch counts as perfect unless it has a final report, and the operator was a member for all of it.
     function _finalScore(uint64 epoch, uint64 id) private view returns (uint256) {
+        return _counts(epoch, id) ? manager.scoreOf(epoch, id) : BPS;
+    }
+
+    /// Whether the epoch has a final report, and the operator was a member for all of it.
+    function _counts(uint64 epoch, uint64 id) private view returns (bool) {
         (,, bytes32 reportHash) = manager.accepted(epoch);
-        bool counts =
-            reportHash != 0 && _isFinal(epoch) && registry.isEligible(id, epoch) && joinedAt[id] <= Epochs.start(epoch);
-        return counts ? manager.scoreOf(epoch, id) : BPS;
+        return reportHash != 0 && _isFinal(epoch) && registry.isEligible(id, epoch) && joinedAt[id] <= Epochs.start(epoch);
     }
 
     function _isFinal(uint64 epoch) private view returns (bool) {
@@ -299,7 +333,7 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         }
     }
 
-    function _hasPassed(address[] memory oracles) private view returns (bool) {
+    function _areEnough(address[] memory oracles) private view returns (bool) {
         return oracles.length >= manager.requiredOracles();
     }
 

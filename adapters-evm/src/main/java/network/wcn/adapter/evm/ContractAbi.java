@@ -52,6 +52,10 @@ final class ContractAbi {
           encode(
               "startMigration(" + KEYSPACE + ")",
               Tuple.of(target.operators().bits(), target.replicationStrategy()));
+      case ContractCall.ForceMigration(KeyspaceSpec target) ->
+          encode(
+              "forceMigration(" + KEYSPACE + ")",
+              Tuple.of(target.operators().bits(), target.replicationStrategy()));
       case ContractCall.CompleteMigration(long id) ->
           encode("completeMigration(uint64)", unsigned(id));
       case ContractCall.AbortMigration(long id) -> encode("abortMigration(uint64)", unsigned(id));

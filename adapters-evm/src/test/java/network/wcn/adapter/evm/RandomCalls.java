@@ -55,6 +55,7 @@ final class RandomCalls {
           known(ledger.view().maintenance().orElseGet(this::anyAccount));
       case ContractCall.AcceptOwnership _ -> known(ledger.pendingOwner());
       case ContractCall.StartMigration _,
+          ContractCall.ForceMigration _,
           ContractCall.AbortMigration _,
           ContractCall.AddNodeOperator _,
           ContractCall.RemoveNodeOperator _,
@@ -81,7 +82,8 @@ final class RandomCalls {
   ContractCall call(Ledger ledger) {
     ContractView view = ledger.view();
     return switch (random.nextInt(22)) {
-      case 0, 1, 2 -> new ContractCall.StartMigration(keyspace(view));
+      case 0, 1 -> new ContractCall.StartMigration(keyspace(view));
+      case 2 -> new ContractCall.ForceMigration(keyspace(view));
       case 3, 4, 5, 6, 7 -> new ContractCall.CompleteMigration(migrationId(view));
       case 8 -> new ContractCall.AbortMigration(migrationId(view));
       case 9, 10, 11 -> new ContractCall.AddNodeOperator(new OperatorEntry(anybody(), data()));

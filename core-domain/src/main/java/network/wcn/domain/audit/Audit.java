@@ -4,6 +4,9 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
@@ -30,7 +33,7 @@ import network.wcn.domain.replication.StorageResponse;
  *
  * @param write with a random key and value
  * @param dueAt Unix seconds
- * @param migrationId of the cluster's latest migration at the write
+ * @param migrationId of the cluster's latest migration when {@code otherReplicas} were named
  * @param forwarder the slot of the operator through which it was written, if any
  * @param otherReplicas the slots of those that got the record too
  */
@@ -84,9 +87,40 @@ public record Audit(
   /**
    * Returns whether the audit says nothing any more: its time is over, or a migration has begun,
    * which may move the record and shows its key to others.
+   *
+   * @deprecated audits outlast migrations: use {@link #carriedInto}
    */
+  @Deprecated
   public boolean isVoid(long latestMigrationId, long nowUnixSeconds) {
     return latestMigrationId != migrationId || nowUnixSeconds > dueAt + WINDOW_SECONDS;
+  }
+
+  /**
+   * Returns the audit as it stands in {@code view}; nothing if its time is over, or its operator
+   * may have given the shard up. A migration shows the record to the shard's new replicas.
+   *
+   * @param slot of the audited operator
+   */
+  public Optional<Audit> carriedInto(ClusterView view, int slot, long nowUnixSeconds) {
+    ShardId shard = ShardId.of(write.key());
+    ReplicaSet holders = view.primaryReplicas(shard);
+    long latest = view.contract().migration().id();
+    // In two migrations, an operator can lose a shard and get it again.
+    if (nowUnixSeconds > dueAt + WINDOW_SECONDS
+        || !holders.contains(slot)
+        || latest > migrationId + 1) {
+      return Optional.empty();
+    }
+    Set<Integer> others = new HashSet<>(otherReplicas);
+    if (view.migration().isPresent()) {
+      view.migratingReplicas(shard).stream()
+          .flatMap(next -> next.slots().stream())
+          .filter(other -> !holders.contains(other))
+          .forEach(others::add);
+    } else if (latest != migrationId) {
+      return Optional.empty(); // It has come and gone unseen, so nobody knows who copied.
+    }
+    return Optional.of(new Audit(write, dueAt, latest, forwarder, others));
   }
 
   public long ageSeconds(long nowUnixSeconds) {
@@ -116,7 +150,10 @@ public record Audit(
     return Optional.of(new Failure(found.isPresent() ? Fault.WRONG : Fault.MISSING, suspects));
   }
 
-  /** Of two values with one version the greater wins, so a smaller one is no later write. */
+  /**
+   * Of two values with one version the greater wins, so a smaller one is damage. But a later
+   * expiration may have made the database drop the value, and then any value can take its place.
+   */
   private boolean showsLaterWrite(StorageResponse.Succeeded response, Optional<LiveRecord> found) {
     if (!(response.metadata().orElse(null) instanceof ReplicaMetadata.OfRecord stored)
         || stored.header().isEmpty()) {
@@ -125,6 +162,7 @@ public record Audit(
     RecordHeader header = stored.header().get();
     boolean isDamaged =
         header.payloadVersion().equals(write.version())
+            && header.version().equals(write.version())
             && found.filter(record -> record.value().compareTo(write.value()) < 0).isPresent();
     return !isDamaged && !write.version().isAfter(header.version());
   }

@@ -6,7 +6,8 @@ import network.wcn.domain.Checks;
 /**
  * How an open network lets operators in and out.
  *
- * @param probation how long the oracles watch a candidate: a minute to 30 days
+ * @param probation how long the oracles watch a candidate, and a member may end its reason to go: a
+ *     minute to 30 days
  * @param deadline how long a migration may take, and maintenance may hold one up: an hour to 30
  *     days
  * @param newcomersPerEpoch at most 16; 0 admits only those that the network's minimum needs
@@ -16,7 +17,7 @@ public record AdmissionRules(
     Duration probation, Duration deadline, int newcomersPerEpoch, int minScoreBps) {
   private static final int MAX_NEWCOMERS = 16;
 
-  /** Nobody is audited during a migration, so those of newcomers must not fill an epoch. */
+  /** With one newcomer in an epoch, the unproven members are a minority of every shard. */
   public static final AdmissionRules DEFAULTS =
       new AdmissionRules(Duration.ofDays(3), Duration.ofDays(3), 1, 5_000);
 

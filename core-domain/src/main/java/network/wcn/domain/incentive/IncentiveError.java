@@ -194,7 +194,26 @@ public enum IncentiveError {
       "proposal {0:proposal} exists already, or is in no state for this"),
   ALREADY_VOTED("GovernorAlreadyCastVote(address)", "{0:account} has voted already"),
   TIMELOCK_NOT_READY(
-      "TimelockUnexpectedOperationState(bytes32,bytes32)", "the timelock's delay has not passed");
+      "TimelockUnexpectedOperationState(bytes32,bytes32)", "the timelock's delay has not passed"),
+  REVIEW_DUE(
+      "ReviewDue(address)", "the facts about {0:account} have changed, and must be recorded first"),
+  TOO_MANY_UNPROVEN(
+      "TooManyUnproven()",
+      "with more newcomers, too many members would not have shown that they hold their data"),
+  INVALID_VOTING_RULES(
+      "InvalidVotingRules()",
+      "that would leave the rules of voting out of range, or the governor without its timelock"),
+  UNREACHED_VOTING_RULES(
+      "UnreachedVotingRules()",
+      "a proposal can raise the quorum only to its own turnout, and the threshold only to its proposer's weight"),
+  INVALID_QUORUM("InvalidQuorum(uint256)", "a quorum is 1 to 10000 basis points, got {0:number}"),
+  INVALID_VOTING_PERIOD(
+      "GovernorInvalidVotingPeriod(uint256)", "a vote cannot last {0:number} seconds"),
+  TOO_MANY_PROPOSALS(
+      "TooManyProposals(address)", "{0:account} has 8 open proposals, and must cancel one or wait"),
+  UNABLE_TO_CANCEL(
+      "GovernorUnableToCancel(uint256,address)",
+      "{1:account} cannot cancel proposal {0:proposal}: it is not its proposer, or it is too late");
 
   private final String signature;
   private final String template;

@@ -84,6 +84,12 @@ public sealed interface OpenCall extends IncentiveCall.OfOpenNetwork {
 
   record Execute(ProposalId proposal) implements OpenCall {}
 
+  /** Takes an open proposal back. Only its proposer may. */
+  record Cancel(ProposalId proposal) implements OpenCall {}
+
+  /** Names another governor to the tools. Its rights come from the roles of its timelock. */
+  record SetGovernor(OperatorId governor) implements OpenCall {}
+
   record SetVotingDelay(Duration delay) implements OpenCall {}
 
   record SetVotingPeriod(Duration period) implements OpenCall {}

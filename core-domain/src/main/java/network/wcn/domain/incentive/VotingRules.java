@@ -23,7 +23,7 @@ public record VotingRules(
           RewardParameters.DEFAULT_MIN_STAKE_WEIGHT);
 
   /**
-   * Returns these rules if a network can still decide under them. The contracts take any.
+   * Returns these rules if a network can still decide under them.
    *
    * @param totalWeight of all stakers
    * @throws IllegalArgumentException otherwise

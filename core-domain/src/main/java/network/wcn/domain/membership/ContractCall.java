@@ -10,6 +10,12 @@ public sealed interface ContractCall {
 
   record StartMigration(KeyspaceSpec newKeyspace) implements ByOwner {}
 
+  /**
+   * Starts a migration although somebody has the maintenance permit, who could otherwise take it
+   * again and again. Only our contract and our voters know this call, from 0.5.0 on.
+   */
+  record ForceMigration(KeyspaceSpec newKeyspace) implements ByOwner {}
+
   record CompleteMigration(long migrationId) implements ContractCall {}
 
   record AbortMigration(long migrationId) implements ByOwner {}

@@ -152,7 +152,11 @@ public final class Ledger {
     }
     return switch (call) {
       case ContractCall.StartMigration start ->
-          startMigration(start.newKeyspace(), blockTimeSeconds);
+          view.maintenance().isPresent()
+              ? refuse(MAINTENANCE_IN_PROGRESS)
+              : startMigration(start.newKeyspace(), blockTimeSeconds);
+      case ContractCall.ForceMigration force ->
+          startMigration(force.newKeyspace(), blockTimeSeconds);
       case ContractCall.CompleteMigration complete ->
           completeMigration(caller, complete.migrationId());
       case ContractCall.AbortMigration abort ->
@@ -172,9 +176,6 @@ public final class Ledger {
   }
 
   private LedgerOutcome startMigration(KeyspaceSpec newKeyspace, long now) {
-    if (view.maintenance().isPresent()) {
-      return refuse(MAINTENANCE_IN_PROGRESS);
-    }
     if (view.migration().isRunning()) {
       return refuse(MIGRATION_IN_PROGRESS);
     }

@@ -20,7 +20,7 @@ import network.wcn.domain.incentive.Scores;
  * @param commissionBps of the backers' part; empty if the owner takes no backers
  */
 public record Backing(BigInteger ownWeight, OptionalInt commissionBps, List<Backer> backers) {
-  /** A heavier holder takes the place of the lightest. */
+  /** A heavier holder takes the place of the lightest, which gets it back when one leaves. */
   public static final int MAX_BACKERS = 32;
 
   private static final BigInteger BPS = BigInteger.valueOf(Scores.MAX_BPS);

@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
-import network.wcn.domain.incentive.Epoch;
-import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OracleQuorum;
 import network.wcn.domain.membership.ContractView;
 
@@ -100,97 +98,32 @@ public record Roster(
 
   /** Returns those for whom the facts differ from what is recorded. */
   public List<Standing> dueReviews() {
-    return everyone().stream()
-        .filter(each -> !isPaused && !each.exit().isFinal() && each.exit() != dueExit(each))
-        .toList();
+    return everyone().stream().filter(each -> !isPaused && isReviewDue(each)).toList();
+  }
+
+  boolean isReviewDue(Standing operator) {
+    return !operator.exit().isFinal() && operator.exit() != dueExit(operator);
+  }
+
+  /** Returns whether a migration is taking a member's shards, or has just done so. */
+  public boolean isBeingRemoved(Standing member) {
+    return cluster.slotOf(member.address()).stream()
+        .noneMatch(cluster.newestKeyspace().operators()::contains);
   }
 
   /** Returns the one step that is due. Migrations run one at a time. */
+  public Step nextStep(Holders holders) {
+    return new StepRules(this, holders).next();
+  }
+
+  /**
+   * Returns the step that would be due if all members were proven, and none had a period of grace.
+   *
+   * @deprecated use {@link #nextStep(Holders)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Step nextStep() {
-    if (isPaused) {
-      return new Step.Wait(IncentiveError.PAUSED.with());
-    }
-    if (progress.deadline() == 0) {
-      return now < progress.restsUntil()
-          ? new Step.Wait(IncentiveError.RESTING.with(progress.restsUntil()))
-          : start();
-    }
-    if (!cluster.migration().isRunning()) {
-      return new Step.Settle();
-    }
-    return now < progress.deadline()
-        ? new Step.Wait(IncentiveError.MIGRATION_RUNS.with(progress.deadline()))
-        : new Step.Abort(addresses(stalled()));
-  }
-
-  /**
-   * Those that must go come first, and alone if they can, so that no candidate can hold them back.
-   * The limit of newcomers does not hold for those without which no migration could end.
-   */
-  private Step start() {
-    List<Standing> dropped = members.stream().filter(each -> each.exit().isDropped()).toList();
-    Optional<Standing> leaver =
-        members.stream()
-            .filter(each -> each.exit() != Exit.NONE && !each.exit().isDropped())
-            .findFirst();
-    int staying = members.size() - dropped.size();
-    int needed = Math.max(0, minimum() - staying);
-    boolean isOptional =
-        needed == 0 && dropped.isEmpty() && (leaver.isEmpty() || staying == minimum());
-    List<Standing> joining =
-        candidates.stream()
-            .filter(each -> hasPassed(each) && dueExit(each) == Exit.NONE)
-            .limit(isOptional ? 1 : needed)
-            .toList();
-    if (joining.size() < needed) {
-      return new Step.Wait(IncentiveError.TOO_FEW_CANDIDATES.with(joining.size(), needed));
-    }
-    if (isOptional && joining.isEmpty()) {
-      return new Step.Wait(IncentiveError.NOTHING_TO_DO.with());
-    }
-    if (isOptional && progress.newcomersAt(now) >= rules.newcomersPerEpoch()) {
-      return new Step.Wait(IncentiveError.NEWCOMER_LIMIT.with(Epoch.at(now).end()));
-    }
-    Stream<Standing> relieved = leaver.stream().filter(_ -> staying + joining.size() > minimum());
-    List<Standing> leaving = Stream.concat(dropped.stream(), relieved).toList();
-    return heldUp().orElseGet(() -> new Step.Start(addresses(joining), addresses(leaving)));
-  }
-
-  /** The cluster starts no migration during maintenance, so that may last only until a deadline. */
-  private Optional<Step> heldUp() {
-    long limit = rules.deadline().toSeconds();
-    if (cluster.maintenance().isEmpty()) {
-      return Optional.empty();
-    }
-    if (progress.heldUpSince() == 0) {
-      return Optional.of(new Step.NoticeMaintenance(now + limit));
-    }
-    long until = progress.heldUpSince() + limit;
-    return now < until
-        ? Optional.of(new Step.Wait(IncentiveError.HELD_UP_BY_MAINTENANCE.with(until)))
-        : Optional.empty();
-  }
-
-  /**
-   * Candidates that have not finished are out. So is the youngest such member, unless nobody has
-   * finished: one at a time, since the cause may lie elsewhere.
-   */
-  private List<Standing> stalled() {
-    boolean hasAnyFinished =
-        !cluster.migration().pulling().equals(cluster.newestKeyspace().operators());
-    Optional<Standing> youngest =
-        members.stream()
-            .filter(member -> hasAnyFinished && isCopying(member))
-            .reduce((first, later) -> later.joinedAt() >= first.joinedAt() ? later : first);
-    return Stream.concat(candidates.stream().filter(this::isCopying), youngest.stream()).toList();
-  }
-
-  private boolean isCopying(Standing operator) {
-    return cluster.slotOf(operator.address()).stream()
-        .anyMatch(cluster.migration().pulling()::contains);
-  }
-
-  private static List<OperatorId> addresses(List<Standing> operators) {
-    return operators.stream().map(Standing::address).toList();
+    return nextStep(Holders.UNKNOWN);
   }
 }

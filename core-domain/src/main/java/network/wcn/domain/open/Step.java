@@ -27,6 +27,9 @@ public sealed interface Step {
     }
   }
 
-  /** After a migration, makes members of those that have shards, and removes the others. */
+  /**
+   * After a migration, removes one operator that has no shards. With the last of them, it makes
+   * members of the candidates that have.
+   */
   record Settle() implements Step {}
 }

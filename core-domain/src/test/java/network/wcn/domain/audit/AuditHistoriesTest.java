@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * Audits of one operator by seeded histories, on the rules by which databases merge, forget and
  * answer.
  */
+@SuppressWarnings("deprecation") // Its histories have no view, and no migration.
 class AuditHistoriesTest {
   private static final long FIRST_SEED = Long.getLong("wcn.seed", 1);
   private static final int HISTORIES = 200;

@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
@@ -43,6 +46,7 @@ class RosterTest {
   private Optional<OperatorId> maintenance = Optional.empty();
   private OracleQuorum quorum = OracleQuorum.ONE;
   private boolean isPaused;
+  private Holders holders = Holders.UNKNOWN;
 
   /** They have the slots after the members. */
   private final List<Standing> listedCandidates = new ArrayList<>();
@@ -106,7 +110,7 @@ class RosterTest {
   }
 
   private Step next() {
-    return roster().nextStep();
+    return roster().nextStep(holders);
   }
 
   private Roster roster() {
@@ -179,7 +183,7 @@ class RosterTest {
     members(NONE, NONE, NONE, NONE, NONE);
     progress = new Progress(NOW, 0, 0, Epoch.at(NOW), 0);
 
-    copying = SlotMask.of(List.of(0, 2, 3));
+    copying = SlotMask.of(List.of(0, 3));
     assertEquals(new Step.Abort(List.of(address(3))), next());
     copying = SlotMask.of(List.of(0, 1, 2, 3, 4));
     assertEquals(new Step.Abort(List.of()), next());
@@ -239,7 +243,7 @@ class RosterTest {
     members(NONE, NONE, NONE, NONE, NONE);
     candidates.add(facts(standing(7, NONE, 1), 9, false, 10_000));
 
-    assertEquals(new Step.Wait(IncentiveError.NOTHING_TO_DO.with()), next());
+    assertEquals(new Step.Wait(IncentiveError.REVIEW_DUE.with(address(7))), next());
   }
 
   @Test
@@ -348,5 +352,115 @@ class RosterTest {
   void anExitHasALabelForMachinesAndAReasonForPeople() {
     assertEquals("low_score", Exit.LOW_SCORE.label());
     assertEquals("it has asked to leave", LEFT.reason());
+  }
+
+  private void unproven(int... numbers) {
+    holders =
+        new Holders(
+            IntStream.of(numbers).mapToObj(RosterTest::address).collect(Collectors.toSet()),
+            false,
+            Map.of());
+  }
+
+  private void overdueFor(Integer... slots) {
+    progress = new Progress(NOW, 0, 0, Epoch.at(NOW), 0);
+    copying = SlotMask.of(List.of(slots));
+  }
+
+  @Test
+  void aCandidateThatSaysItHasFinishedBlamesNoMember() {
+    members(NONE, NONE, NONE, NONE, NONE);
+    passedCandidates(7);
+    listedCandidates.addAll(candidates);
+    overdueFor(0, 1, 2, 3, 4);
+
+    assertEquals(new Step.Abort(List.of()), next());
+  }
+
+  @Test
+  void unprovenMembersAreNoWitnessesAgainstProvenOnes() {
+    members(NONE, NONE, NONE, NONE, NONE);
+    unproven(4);
+    overdueFor(0, 1);
+
+    assertEquals(new Step.Abort(List.of()), next());
+  }
+
+  @Test
+  void noThirdMemberIsStalled() {
+    members(STALLED, STALLED, NONE, NONE, NONE, NONE, NONE, NONE);
+    overdueFor(2);
+
+    assertEquals(new Step.Abort(List.of()), next());
+  }
+
+  @Test
+  void threeThatAnEarlierReleaseHasStalledAreNotDropped() {
+    members(STALLED, STALLED, STALLED, NONE, NONE, NONE, NONE, NONE);
+
+    assertEquals(new Step.Wait(IncentiveError.NOTHING_TO_DO.with()), next());
+  }
+
+  @Test
+  void notEvenAReplacementIsTheThirdUnprovenMember() {
+    members(STALLED, NONE, NONE, NONE, NONE);
+    passedCandidates(7);
+    unproven(3, 4);
+    assertEquals(new Step.Wait(IncentiveError.TOO_MANY_UNPROVEN.with()), next());
+
+    unproven(0, 4);
+    assertEquals(new Step.Start(List.of(address(7)), List.of(address(0))), next());
+  }
+
+  @Test
+  void anUnprovenLeaverGoesFirst() {
+    members(LEFT, NONE, NONE, NONE, NONE, LEFT);
+    unproven(5);
+
+    assertEquals(new Step.Start(List.of(), List.of(address(5))), next());
+  }
+
+  @Test
+  void aMemberGoesForItsStakeAfterItsGraceAndTheLastRemovalsReport() {
+    long since = NOW - AdmissionRules.DEFAULTS.probation().toSeconds();
+    members(NONE, NONE, NONE, NONE, NONE);
+    members.add(facts(standing(5, Exit.STAKE, 0), 9, false, 10_000));
+
+    holders = new Holders(Set.of(), false, Map.of(address(5), since + 1));
+    assertEquals(new Step.Wait(IncentiveError.NOTHING_TO_DO.with()), next());
+    holders = new Holders(Set.of(), true, Map.of(address(5), since));
+    assertEquals(new Step.Wait(IncentiveError.NOTHING_TO_DO.with()), next());
+    holders = new Holders(Set.of(), false, Map.of(address(5), since));
+    assertEquals(new Step.Start(List.of(), List.of(address(5))), next());
+  }
+
+  @Test
+  void aRecordedReasonThatHasEndedRemovesNobody() {
+    members(NONE, NONE, NONE, NONE, NONE, Exit.STAKE);
+
+    assertEquals(new Step.Wait(IncentiveError.REVIEW_DUE.with(address(5))), next());
+  }
+
+  @Test
+  void nobodyGoesForItsScoreWhileHalfOfTheMembersFail() {
+    IntStream.range(0, 3)
+        .forEach(i -> members.add(facts(standing(i, Exit.LOW_SCORE, 0), 10, false, 0)));
+    members(NONE, NONE, NONE);
+    assertEquals(new Step.Wait(IncentiveError.NOTHING_TO_DO.with()), next());
+
+    members(NONE);
+    assertEquals(new Step.Start(List.of(), List.of(address(0))), next());
+  }
+
+  @Test
+  void anOldNoticeCutsNoMaintenanceShortAndAnExpelledMemberGetsNone() {
+    long limit = AdmissionRules.DEFAULTS.deadline().toSeconds();
+    members(NONE, NONE, NONE, NONE, NONE, Exit.EXPELLED);
+    progress = new Progress(0, 0, NOW - 2 * limit - 1, Epoch.at(NOW), 0);
+
+    maintenance = Optional.of(address(0));
+    assertEquals(new Step.NoticeMaintenance(NOW + limit), next());
+    maintenance = Optional.of(address(5));
+    assertEquals(new Step.Start(List.of(), List.of(address(5))), next());
   }
 }

@@ -60,6 +60,7 @@ final class CallDecoder {
           of(
               "updateClusterSettings(" + OpenCallAbi.SETTINGS + ")",
               (_, t) -> new OpenCall.UpdateClusterSettings(settings(t.get(0)))),
+          of("setGovernor(address)", (_, t) -> new OpenCall.SetGovernor(Abi.account(t, 0))),
           of("upgradeCluster(address)", (_, t) -> new OpenCall.UpgradeCluster(Abi.account(t, 0))),
           of("transferCluster(address)", (_, t) -> new OpenCall.TransferCluster(Abi.account(t, 0))),
           of(

@@ -34,7 +34,7 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
 
   private final EvmConnection chain;
 
-  /** Grows once, when the network is found to be open. */
+  /** Changes when the network is found to be open, or to have another governor. */
   private volatile CallAbi calls;
 
   EvmIncentiveContracts(EvmConnection chain, Map<IncentiveContract, OperatorId> addresses) {
@@ -137,12 +137,19 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
 
   @Override
   public Optional<OpenNetworkReader> open() {
-    if (has(IncentiveContract.REWARDS) && !has(IncentiveContract.ADMISSION)) {
+    if (has(IncentiveContract.REWARDS) && !knowsGovernor()) {
       findOpenContracts();
     }
     return has(IncentiveContract.ADMISSION)
         ? Optional.of(new EvmOpenNetworkReader(chain, calls))
         : Optional.empty();
+  }
+
+  private boolean knowsGovernor() {
+    return has(IncentiveContract.ADMISSION)
+        && new ContractReader(chain, calls.address(IncentiveContract.ADMISSION))
+            .account("governor()")
+            .equals(calls.address(IncentiveContract.GOVERNOR));
   }
 
   private boolean has(IncentiveContract contract) {

@@ -1,9 +1,15 @@
 package network.wcn.adapter.evm.incentive;
 
 import com.esaulpaugh.headlong.abi.Tuple;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +28,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.open.Backing;
 import network.wcn.domain.open.Exit;
+import network.wcn.domain.open.Holders;
 import network.wcn.domain.open.Progress;
 import network.wcn.domain.open.Proposal;
 import network.wcn.domain.open.Roster;
@@ -94,6 +101,27 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
         admission.flag("paused()"));
   }
 
+  @Override
+  public Holders holders(Roster roster) {
+    if (!admission.answers("getHolders()")) {
+      return Holders.UNKNOWN;
+    }
+    Tuple state = admission.read("(uint256,bool)", answer -> answer, "getHolders()");
+    BigInteger slots = state.get(0);
+    Set<OperatorId> unproven = new HashSet<>();
+    Map<OperatorId, Long> exitSince = new HashMap<>();
+    for (Standing member : roster.members()) {
+      OperatorId address = member.address();
+      if (roster.cluster().slotOf(address).stream().anyMatch(slots::testBit)) {
+        unproven.add(address);
+      }
+      if (member.exit() != Exit.NONE && !member.exit().isFinal()) {
+        exitSince.put(address, admission.smallNumber("exitSince(address)", address));
+      }
+    }
+    return new Holders(unproven, state.<Boolean>get(1), exitSince);
+  }
+
   private List<Standing> standings(List<OperatorEntry> operators) {
     return operators.stream()
         .gather(Gatherers.windowFixed(STANDINGS_PER_CALL))
@@ -155,6 +183,14 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
   }
 
   @Override
+  public Optional<OperatorId> awaited(OperatorId holder) {
+    return delegation.answers("awaitedBy(address)", holder)
+        ? Optional.of(delegation.account("awaitedBy(address)", holder))
+            .filter(owner -> !owner.isZero())
+        : Optional.empty();
+  }
+
+  @Override
   public Bytes consent(OperatorId owner, NetworkKey key, Bytes data, long validUntil) {
     Bytes application = Digests.application(owner, key, data, validUntil);
     return Digests.typed("WCN Admission", chain.chainId(), admission.address(), application);
@@ -167,12 +203,19 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
 
   @Override
   public List<Proposal> proposals() {
-    return governor.read(_ -> true);
+    List<Proposal> all = new ArrayList<>();
+    if (admission.answers("formerGovernor()") && !admission.account("formerGovernor()").isZero()) {
+      all.addAll(
+          new EvmProposals(admission.follow("formerGovernor()"), new CallDecoder(calls))
+              .allAsEnded());
+    }
+    all.addAll(governor.all());
+    return all;
   }
 
   @Override
   public List<Proposal> openProposals() {
-    return governor.read(Proposal.State::isOpen);
+    return governor.open();
   }
 
   @Override

@@ -6,8 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -15,6 +16,7 @@ import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.ProposalId;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.open.Proposal;
+import network.wcn.domain.open.ProposerMark;
 
 /** Reads the governor. */
 final class EvmProposals {
@@ -35,52 +37,89 @@ final class EvmProposals {
         governor.number("proposalThreshold()"));
   }
 
-  /** Returns the proposals whose state is wanted, oldest first. */
-  List<Proposal> read(Predicate<Proposal.State> isWanted) {
-    List<Proposal> proposals = new ArrayList<>();
-    long count = governor.smallNumber("proposalCount()");
-    for (long index = 0; index < count; index++) {
-      Tuple details =
-          governor.read(
-              "(uint256,address[],uint256[],bytes[],bytes32)",
-              answer -> answer,
-              "proposalDetailsAt(uint256)",
-              Abi.big(index));
-      ProposalId id = new ProposalId(details.get(0));
-      Proposal.State state =
-          governor.read(
-              "(uint8)",
-              answer -> Abi.constant(Proposal.State.class, answer, 0),
-              "state(uint256)",
-              id);
-      if (isWanted.test(state)) {
-        proposals.add(proposal(id, state, calls(details)));
+  /** Returns all proposals, oldest first. */
+  List<Proposal> all() {
+    return allIds().stream().map(id -> proposal(id, state(id))).toList();
+  }
+
+  /** Returns those of a governor that was replaced, which can execute nothing any more. */
+  List<Proposal> allAsEnded() {
+    return allIds().stream()
+        .map(id -> {
+          Proposal.State state = state(id);
+          return proposal(id, state.isOpen() ? Proposal.State.EXPIRED : state);
+        })
+        .toList();
+  }
+
+  List<Proposal> open() {
+    List<Proposal> open = new ArrayList<>();
+    for (ProposalId id : isOutdated(governor) ? allIds() : openIds()) {
+      Proposal.State state = state(id);
+      if (state.isOpen()) {
+        open.add(proposal(id, state));
       }
     }
-    return proposals;
+    return open;
+  }
+
+  /** Returns whether a governor is that of 0.4.0. */
+  static boolean isOutdated(ContractReader governor) {
+    return !governor.answers("lateQuorumVoteExtension()");
+  }
+
+  private List<ProposalId> allIds() {
+    return LongStream.range(0, governor.smallNumber("proposalCount()"))
+        .mapToObj(index ->
+            governor.read(
+                "(uint256,address[],uint256[],bytes[],bytes32)",
+                answer -> new ProposalId(answer.get(0)),
+                "proposalDetailsAt(uint256)",
+                Abi.big(index)))
+        .toList();
+  }
+
+  private List<ProposalId> openIds() {
+    List<ProposalId> ids = new ArrayList<>();
+    BigInteger next = BigInteger.ZERO;
+    do {
+      Tuple page =
+          governor.read("(uint256[],uint256)", answer -> answer, "openProposals(uint256)", next);
+      Stream.of(page.<BigInteger[]>get(0))
+          .filter(id -> id.signum() != 0)
+          .map(ProposalId::new)
+          .forEach(ids::add);
+      next = page.get(1);
+    } while (next.signum() != 0);
+    return ids;
+  }
+
+  private Proposal.State state(ProposalId id) {
+    return governor.read(
+        "(uint8)", answer -> Abi.constant(Proposal.State.class, answer, 0), "state(uint256)", id);
   }
 
   private List<IncentiveCall> calls(Tuple details) {
-    List<OperatorId> targets = Abi.accounts(details, 1);
-    BigInteger[] values = details.get(2);
-    byte[][] data = details.get(3);
+    List<OperatorId> targets = Abi.accounts(details, 0);
+    BigInteger[] values = details.get(1);
+    byte[][] data = details.get(2);
     return IntStream.range(0, targets.size())
         .mapToObj(
             i -> decoder.decode(new OpenCall.Other(targets.get(i), values[i], Bytes.wrap(data[i]))))
         .toList();
   }
 
-  private Proposal proposal(ProposalId id, Proposal.State state, List<IncentiveCall> calls) {
+  private Proposal proposal(ProposalId id, Proposal.State state) {
+    OperatorId proposer = governor.account("proposalProposer(uint256)", id);
+    byte[] description =
+        governor.read("(bytes)", answer -> answer.<byte[]>get(0), "descriptionOf(uint256)", id);
     long start = governor.smallNumber("proposalSnapshot(uint256)", id);
     return new Proposal(
         id,
-        governor.account("proposalProposer(uint256)", id),
+        proposer,
+        ProposerMark.remove(new String(description, StandardCharsets.UTF_8), proposer),
         governor.read(
-            "(bytes)",
-            answer -> new String(answer.<byte[]>get(0), StandardCharsets.UTF_8),
-            "descriptionOf(uint256)",
-            id),
-        calls,
+            "(address[],uint256[],bytes[],bytes32)", this::calls, "proposalDetails(uint256)", id),
         state,
         start,
         governor.smallNumber("proposalDeadline(uint256)", id),

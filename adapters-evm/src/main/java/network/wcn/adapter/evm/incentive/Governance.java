@@ -1,18 +1,25 @@
 package network.wcn.adapter.evm.incentive;
 
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.Role;
 import network.wcn.port.incentive.IncentiveContracts;
 
 /** Reads versions and roles of our contracts ({@code Governed.sol}). */
 public final class Governance {
   /** The version of the contracts that this release deploys. */
-  public static final long VERSION = 3;
+  public static final long VERSION = 4;
+
+  /** Later versions have changed only the contracts of an open network. */
+  private static final long VERSION_OF_REWARDS = 3;
 
   private final EvmConnection chain;
   private final CallAbi contracts;
@@ -35,7 +42,15 @@ public final class Governance {
   /** Returns whether one of our contracts runs the code of an earlier release. */
   public boolean isOutdated(IncentiveContract contract) {
     ContractReader reader = reader(contract);
-    return !reader.answers("VERSION()") || reader.smallNumber("VERSION()") < VERSION;
+    return switch (contract) {
+      case GOVERNOR -> EvmProposals.isOutdated(reader);
+      case ADMISSION, DELEGATION -> version(reader) < VERSION;
+      default -> version(reader) < VERSION_OF_REWARDS;
+    };
+  }
+
+  private static long version(ContractReader reader) {
+    return reader.answers("VERSION()") ? reader.smallNumber("VERSION()") : 1;
   }
 
   public boolean hasRole(IncentiveContract contract, Role role, OperatorId account) {
@@ -44,9 +59,30 @@ public final class Governance {
 
   /** Returns the account that may accept the admin's roles in one of our contracts. */
   public Optional<OperatorId> pendingAdmin(IncentiveContract contract) {
-    return isOutdated(contract)
+    return version(reader(contract)) < VERSION_OF_REWARDS
         ? Optional.empty()
         : Optional.of(reader(contract).account("pendingAdmin()")).filter(id -> !id.isZero());
+  }
+
+  /** Returns the calls by which the timelock hands all its roles to that of another governor. */
+  public List<IncentiveCall> succession(OperatorId governor) {
+    OperatorId from = contracts.address(IncentiveContract.TIMELOCK);
+    OperatorId to = new ContractReader(chain, governor).account("timelock()");
+    List<IncentiveCall> calls = new ArrayList<>(List.of(new OpenCall.SetGovernor(governor)));
+    BigInteger tokens = reader(IncentiveContract.TOKEN).number("balanceOf(address)", from);
+    if (tokens.signum() > 0) {
+      calls.add(new IncentiveCall.Transfer(to, tokens));
+    }
+    for (IncentiveContract contract : ownContracts()) {
+      // The admin's role goes last, since moving the others takes it.
+      for (Role role : List.of(Role.values()).reversed()) {
+        if (role.existsIn(contract) && hasRole(contract, role, from)) {
+          calls.add(new IncentiveCall.SetRole(contract, role, to, true));
+          calls.add(new IncentiveCall.SetRole(contract, role, from, false));
+        }
+      }
+    }
+    return calls;
   }
 
   private ContractReader reader(IncentiveContract contract) {

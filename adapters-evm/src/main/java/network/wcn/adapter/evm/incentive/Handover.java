@@ -52,7 +52,7 @@ public final class Handover {
       if (governance.hasRole(contract, Role.ADMIN, owner)) {
         change(calls, contract, Role.ADMIN, known.address(IncentiveContract.TIMELOCK), true);
         change(calls, contract, Role.PAUSER, guardian, true);
-        change(calls, contract, Role.GUARDIAN, guardian, false);
+        change(calls, contract, Role.GUARDIAN, guardian, true);
         if (!owner.equals(guardian)) {
           change(calls, contract, Role.PAUSER, owner, false);
           change(calls, contract, Role.GUARDIAN, owner, false);

@@ -124,9 +124,7 @@ public final class IncentiveDeployment {
       VotingRules voting) {
     CallAbi known = new CallAbi(rewards.addresses());
     OperatorId stakeWeight = known.address(IncentiveContract.STAKE_WEIGHT);
-    Receipt receipt = create(governorCode(stakeWeight, voting));
-    OperatorId governor = receipt.createdContract().orElseThrow();
-    listener.deployed(IncentiveContract.GOVERNOR, governor, receipt.gasUsed());
+    OperatorId governor = deployGovernor(stakeWeight, voting);
     OperatorId timelock = new ContractReader(chain, governor).account("timelock()");
     OperatorId delegation =
         proxy(
@@ -143,10 +141,23 @@ public final class IncentiveDeployment {
             OpenCallAbi.tuple(admission)));
   }
 
+  /** Deploys a governor, which makes its timelock. */
+  public OperatorId deployGovernor(OperatorId stakeWeight, VotingRules voting) {
+    Receipt receipt = create(governorCode(stakeWeight, voting));
+    OperatorId governor = receipt.createdContract().orElseThrow();
+    listener.deployed(IncentiveContract.GOVERNOR, governor, receipt.gasUsed());
+    return governor;
+  }
+
+  /** Returns the transaction of {@link #deployGovernor}, to estimate its cost. */
+  public PlannedTransaction planGovernor(VotingRules voting) {
+    return PlannedTransaction.creation(governorCode(admin, voting));
+  }
+
   /** Returns the transactions of {@link #deployOpen}, to estimate their cost. */
   public List<PlannedTransaction> planOpen(VotingRules voting) {
     return Stream.of(
-            List.of(PlannedTransaction.creation(governorCode(admin, voting))),
+            List.of(planGovernor(voting)),
             plan(IncentiveContract.DELEGATION),
             plan(IncentiveContract.ADMISSION))
         .flatMap(List::stream)

@@ -73,6 +73,9 @@ final class OpenCallAbi {
           calls.to(GOVERNOR, "castVote(uint256,uint8)", id, ballot.ordinal());
       case OpenCall.Queue(var id) -> calls.to(GOVERNOR, "queue(uint256)", id);
       case OpenCall.Execute(var id) -> calls.to(GOVERNOR, "execute(uint256)", id);
+      case OpenCall.Cancel(var id) -> calls.to(GOVERNOR, "cancel(uint256)", id);
+      case OpenCall.SetGovernor(var governor) ->
+          calls.to(ADMISSION, "setGovernor(address)", governor);
       case OpenCall.SetVotingDelay(var delay) ->
           calls.to(GOVERNOR, "setVotingDelay(uint48)", delay);
       case OpenCall.SetVotingPeriod(var period) ->

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveError;
@@ -99,6 +100,8 @@ final class AdmissionHistory {
         .containsExactlyInAnyOrderElementsOf(
             roster.everyone().stream().map(Standing::address).toList());
     assertThat(roster.everyone()).extracting(Standing::owner).doesNotHaveDuplicates();
+    view.maintenance()
+        .ifPresent(holder -> assertThat(view.slotOf(holder)).as("the permit's holder").isPresent());
     if (roster.progress().deadline() == 0) {
       assertThat(roster.members())
           .extracting(Standing::address)
@@ -187,10 +190,7 @@ final class AdmissionHistory {
 
   private void govern(Roster roster, int party) {
     if (random.nextBoolean()) {
-      expect(
-          open.timelock,
-          new OpenCall.SetExpelled(operator(party), true),
-          unlessEnrolled(roster, operator(party), standing -> !standing.exit().isDropped()));
+      expect(open.timelock, new OpenCall.SetExpelled(operator(party), true), Optional.empty());
       return;
     }
     ContractView view = roster.cluster();
@@ -205,7 +205,7 @@ final class AdmissionHistory {
   }
 
   private void advance(Roster roster) {
-    Step step = roster.nextStep();
+    Step step = open.nextStep(roster);
     expect(
         account(0xff),
         new OpenCall.Advance(),
@@ -216,7 +216,7 @@ final class AdmissionHistory {
       case Step.Abort(var stalled) -> checkAbort(roster, stalled);
       case Step.NoticeMaintenance _ ->
           assertThat(open.network.roster().progress().heldUpSince()).isEqualTo(chain.now());
-      case Step.Settle _ -> assertThat(open.network.roster().progress().deadline()).isZero();
+      case Step.Settle _ -> checkSettle(roster);
       case Step.Wait _ -> {}
     }
   }
@@ -235,7 +235,14 @@ final class AdmissionHistory {
     }
   }
 
+  private void checkSettle(Roster before) {
+    long others =
+        before.everyone().stream().filter(before::isJoining).filter(before::isBeingRemoved).count();
+    assertThat(open.network.roster().progress().deadline() == 0).isEqualTo(others <= 1);
+  }
+
   private void checkAbort(Roster before, List<OperatorId> stalled) {
+    open.settle();
     Roster after = open.network.roster();
     for (Standing was : before.everyone()) {
       Exit exit = stalled.contains(was.address()) ? Exit.STALLED : was.exit();
@@ -248,6 +255,7 @@ final class AdmissionHistory {
   private void anHonestCandidateGetsIn() {
     int[] honest = IntStream.range(PARTIES, PARTIES + HONEST_CANDIDATES).toArray();
     open.qualify(honest);
+    mendByVote();
     Set<OperatorId> newcomersOfGoodWill =
         IntStream.of(honest).mapToObj(OpenChain::operator).collect(Collectors.toSet());
     Set<OperatorId> founders =
@@ -261,12 +269,34 @@ final class AdmissionHistory {
           .anyMatch(newcomersOfGoodWill::contains)) {
         return;
       }
-      advance(roster);
+      roster.dueReviews().forEach(due -> review(roster, due.address()));
+      advance(open.network.roster());
       open.complete(
           operator -> founders.contains(operator) || newcomersOfGoodWill.contains(operator));
       open.skip(OpenChain.RULES.deadline());
+      open.report(_ -> Epoch.UNITS, _ -> 0);
     }
     throw new AssertionError("no honest candidate got in: " + open.network.roster());
+  }
+
+  /**
+   * A history can leave more failed members than the rules deal with, so the stakers expel all
+   * strangers but one.
+   */
+  private void mendByVote() {
+    AdmissionRules rules = OpenChain.RULES;
+    chain.send(
+        open.timelock,
+        new OpenCall.SetAdmissionRules(
+            new AdmissionRules(rules.probation(), rules.deadline(), 3, rules.minScoreBps())));
+    chain.send(
+        open.timelock,
+        new OpenCall.UpdateClusterSettings(new ContractSettings(4_096, FOUNDERS, Bytes.empty())));
+    int strangers = 0;
+    for (Standing member : open.network.roster().members()) {
+      boolean isExpelled = member.joinedAt() != 0 && ++strangers > 1;
+      chain.send(open.timelock, new OpenCall.SetExpelled(member.address(), isExpelled));
+    }
   }
 
   private void sabotage(Set<OperatorId> founders) {

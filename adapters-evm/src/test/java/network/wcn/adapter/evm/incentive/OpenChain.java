@@ -38,9 +38,10 @@ import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
+import network.wcn.domain.open.Step;
 import network.wcn.port.incentive.OpenNetworkReader;
 
-/** An open network of five founders on a local chain. Each party has an owner and an operator. */
+/** An open network on a local chain. Each party has an owner and an operator. */
 final class OpenChain implements AutoCloseable {
   static final int FOUNDERS = 5;
   static final OperatorId GUARDIAN = account(0xa1);
@@ -63,8 +64,12 @@ final class OpenChain implements AutoCloseable {
   private int keys;
 
   OpenChain() {
-    cluster = deployCluster();
-    for (int party = 0; party < FOUNDERS; party++) {
+    this(FOUNDERS);
+  }
+
+  OpenChain(int founders) {
+    cluster = deployCluster(founders);
+    for (int party = 0; party < founders; party++) {
       chain.send(
           ADMIN, chain.registration(operator(party), owner(party), IncentiveChain.key(++keys)));
       stake(party);
@@ -84,9 +89,9 @@ final class OpenChain implements AutoCloseable {
     chain.keep();
   }
 
-  private OperatorId deployCluster() {
+  private OperatorId deployCluster(int count) {
     Tuple[] founders =
-        IntStream.range(0, FOUNDERS)
+        IntStream.range(0, count)
             .mapToObj(party -> Abi.tuple(operator(party), Bytes.utf8("founder")))
             .toArray(Tuple[]::new);
     Bytes initialize =
@@ -166,6 +171,17 @@ final class OpenChain implements AutoCloseable {
 
   Optional<IncentiveRefusal> advance() {
     return chain.attempt(account(0xff), new OpenCall.Advance());
+  }
+
+  Step nextStep(Roster roster) {
+    return roster.nextStep(network.holders(roster));
+  }
+
+  /** Advances until a migration that has ended is settled. */
+  void settle() {
+    while (nextStep(network.roster()) instanceof Step.Settle) {
+      assertThat(advance()).isEmpty();
+    }
   }
 
   /** Lets those of the copying operators finish that {@code finishes} accepts. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
@@ -166,6 +167,7 @@ class OpenNetworkContractsIT {
     long most = 0;
     for (int party = FOUNDERS; party < SlotMask.SLOTS; party++) {
       open.skip(Duration.ofDays(1));
+      open.report(_ -> Epoch.UNITS, _ -> 0);
       most = Math.max(most, gasOfAdvance());
       if (party == SlotMask.SLOTS - 1) {
         open.complete(operator(party)::equals);
@@ -200,6 +202,7 @@ class OpenNetworkContractsIT {
         .contains(IncentiveError.OUTWEIGHED_BY_BACKERS);
     chain.send(owner(6), new OpenCall.Back(owner(0)));
     assertThat(open.network.backed(owner(10), next)).isEmpty();
+    assertDisplacedBackersReturn(next);
 
     chain.moveTo(next.end());
     open.report(_ -> Epoch.UNITS, _ -> 0);
@@ -211,9 +214,25 @@ class OpenNetworkContractsIT {
         .allMatch(backer -> chain.staking.balance(backer.account()).signum() > 0);
   }
 
+  /** Two strangers displace backers 11 and 12, and leave. Backer 11 no longer wants its place. */
+  private static void assertDisplacedBackersReturn(Epoch next) {
+    for (int stranger : List.of(7, 8)) {
+      open.stake(stranger);
+      chain.send(owner(stranger), new OpenCall.Back(owner(0)));
+    }
+    assertThat(open.network.awaited(owner(11))).contains(owner(0));
+    chain.send(owner(11), new OpenCall.Back(OperatorId.ZERO));
+
+    chain.send(owner(7), new OpenCall.Back(OperatorId.ZERO));
+    assertThat(open.network.backed(owner(12), next)).contains(owner(0));
+    chain.send(owner(8), new OpenCall.Back(OperatorId.ZERO));
+    assertThat(open.network.backed(owner(10), next)).contains(owner(0));
+    assertThat(open.network.backed(owner(11), next)).isEmpty();
+  }
+
   @Test
   @Tag("governance")
-  void theFormerOwnerCanDoNothingAndTheGuardianCanOnlyPause() {
+  void theFormerOwnerCanDoNothingAndTheGuardianCanOnlyPauseVoidAndPardon() {
     Governance governance = new Governance(chain.connection, chain.contracts);
     assertThat(open.view().owner()).isEqualTo(chain.address(IncentiveContract.ADMISSION));
     assertThat(governance.ownContracts()).hasSize(7);
@@ -222,7 +241,10 @@ class OpenNetworkContractsIT {
           .filteredOn(role -> role != Role.REWARD_MANAGER)
           .noneMatch(role -> governance.hasRole(contract, role, ADMIN))
           .filteredOn(role -> governance.hasRole(contract, role, GUARDIAN))
-          .containsExactly(Role.PAUSER);
+          .containsExactlyElementsOf(
+              Stream.of(Role.PAUSER, Role.GUARDIAN)
+                  .filter(role -> role.existsIn(contract))
+                  .toList());
       assertThat(governance.hasRole(contract, Role.ADMIN, open.timelock)).isTrue();
     }
     for (IncentiveCall call : callsOfTheTimelock()) {
@@ -233,7 +255,7 @@ class OpenNetworkContractsIT {
     chain.send(GUARDIAN, new IncentiveCall.SetPaused(IncentiveContract.ADMISSION, true));
 
     assertThat(open.advance()).contains(IncentiveError.PAUSED.with());
-    assertThat(open.network.roster().nextStep())
+    assertThat(open.nextStep(open.network.roster()))
         .isEqualTo(new Step.Wait(IncentiveError.PAUSED.with()));
   }
 

@@ -31,7 +31,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * MalformedMessageException} or, for a value out of range, {@link IllegalArgumentException}.
  */
 final class LedgerCodec {
-  private static final int CALL_KINDS = 11;
+  private static final int CALL_KINDS = 12;
   private static final int EVENT_KINDS = 9;
 
   private LedgerCodec() {}
@@ -102,6 +102,7 @@ final class LedgerCodec {
   static void put(PostcardWriter out, ContractCall call) {
     switch (call) {
       case ContractCall.StartMigration(KeyspaceSpec keyspace) -> put(tagged(out, 0), keyspace);
+      case ContractCall.ForceMigration(KeyspaceSpec keyspace) -> put(tagged(out, 11), keyspace);
       case ContractCall.CompleteMigration(long id) -> tagged(out, 1).u64(id);
       case ContractCall.AbortMigration(long id) -> tagged(out, 2).u64(id);
       case ContractCall.AddNodeOperator(OperatorEntry operator) -> put(tagged(out, 3), operator);
@@ -233,7 +234,8 @@ final class LedgerCodec {
       case 7 -> new ContractCall.UpdateSettings(settings(in));
       case 8 -> new ContractCall.TransferOwnership(account(in));
       case 9 -> new ContractCall.AcceptOwnership();
-      default -> new ContractCall.RenounceOwnership();
+      case 10 -> new ContractCall.RenounceOwnership();
+      default -> new ContractCall.ForceMigration(keyspace(in));
     };
   }
 

@@ -38,6 +38,7 @@ import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
@@ -182,6 +183,11 @@ public final class LocalNetwork implements AutoCloseable {
   public void list(int slot, List<NodeEndpoint> nodes) {
     OperatorEntry entry = entry(slot, nodes);
     cluster.apply(entry.id(), new ContractCall.UpdateNodeOperatorData(entry.id(), entry.data()));
+  }
+
+  /** Makes a call of the contract. */
+  public void call(OperatorId sender, ContractCall call) {
+    cluster.apply(sender, call);
   }
 
   /** Starts a second node of an operator, with a second database on {@code data}. */

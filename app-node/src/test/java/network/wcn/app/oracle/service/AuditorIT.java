@@ -14,7 +14,6 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.oracle.settings.AuditSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.domain.audit.AuditTally;
-import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 class AuditorIT {
   private static final int OUT = 0;
   private static final int FORWARDED = 1;
-  private static final Namespace NAMESPACE = new Namespace(TestNetwork.operator(0), 0);
   private static final ProbeSettings SETTINGS =
       new ProbeSettings(
           LocalNetwork.CLIENT,
@@ -84,7 +82,7 @@ class AuditorIT {
 
   @Test
   void anOutageAndTheWritesMissedInItCostUptimeAndNoAudit() throws InterruptedException {
-    assertThat(Auditor.namespaceOf(LocalNetwork.CLIENT.peerId(), view)).contains(NAMESPACE);
+    assertThat(Auditor.canAudit(LocalNetwork.CLIENT.peerId(), view)).isTrue();
     auditUntilAllHaveAnswered();
 
     network.stop("db" + OUT);
@@ -145,7 +143,7 @@ class AuditorIT {
   }
 
   private Sampler.Round round() throws InterruptedException {
-    Sampler.Round round = auditor.round(view, NAMESPACE, 0);
+    Sampler.Round round = auditor.round(view, 0);
     round.audits().forEach((operator, tally) -> audits.merge(operator, tally, AuditTally::plus));
     return round;
   }

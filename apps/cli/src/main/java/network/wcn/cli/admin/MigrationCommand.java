@@ -56,6 +56,11 @@ final class MigrationCommand extends CommandGroup {
       @Option(names = "--force", description = "Start even if operators are not ready.")
           boolean isForced,
       @Option(
+              names = "--despite-maintenance",
+              description =
+                  "Start although an operator has the maintenance permit. The contract, or all voters, must be ours, of 0.5.0 or later.")
+          boolean ignoresMaintenance,
+      @Option(
               names = "--clients-upgraded",
               description =
                   "Confirm that every listed client knows placement; no node can tell that.")
@@ -76,7 +81,13 @@ final class MigrationCommand extends CommandGroup {
     contract.run(session -> {
       ServerStatus known = ServerStatus.of(nodes);
       KeyspaceChange change = keyspace.change(contract, session, known);
-      List<ContractCall> calls = KeyspaceCalls.toPlace(session.view(), change.after());
+      List<ContractCall> calls =
+          KeyspaceCalls.toPlace(session.view(), change.after()).stream()
+              .map(call ->
+                  ignoresMaintenance && call instanceof ContractCall.StartMigration(var next)
+                      ? new ContractCall.ForceMigration(next)
+                      : call)
+              .toList();
       contract.check(session, calls);
       if (change.beginsPlacement()) {
         if (!areClientsUpgraded) {

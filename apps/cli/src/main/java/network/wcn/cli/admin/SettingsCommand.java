@@ -36,6 +36,12 @@ final class SettingsCommand extends CommandGroup {
       if (changed.equals(old)) {
         throw contract.output().wrongUsage("nothing to change: the settings are so already");
       }
+      if (settings.switchesVerifiedNamespacesOn() && !contract.voters().isEmpty()) {
+        contract
+            .output()
+            .warn(
+                "verified namespaces do not hold against an operator that runs a voter, as every machine of wcn network does: see docs/verified.md");
+      }
       return Change.of(
           "",
           ContractText.json(old),

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Printable;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -130,7 +131,10 @@ public final class ContractSession {
 
   /** Returns slot, name and account of an operator, for people. */
   public String label(int slot) {
-    String who = at(slot).map(operator -> name(operator) + " " + operator.id()).orElse("None");
+    String who =
+        at(slot)
+            .map(operator -> Printable.line(name(operator)) + " " + operator.id())
+            .orElse("None");
     return "operator[" + slot + "]: " + who;
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Printable;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.ClusterOperator;
@@ -136,7 +137,7 @@ public final class ContractText {
           "ID: %s\nName: %s\n%s\nClients:\n%sNodes:\n%s"
               .formatted(
                   readable.id(),
-                  readable.name(),
+                  Printable.line(readable.name()),
                   text(readable.labels()),
                   blocks(readable.clients().stream().map(ContractText::json).toList()),
                   blocks(readable.nodes().stream().map(ContractText::json).toList()));

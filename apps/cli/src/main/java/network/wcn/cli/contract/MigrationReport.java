@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Printable;
 import network.wcn.domain.membership.ContractMigration;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeyspaceSchedule;
@@ -173,7 +174,9 @@ record MigrationReport(ContractSession session, JsonNode page, Instant now) {
     for (JsonNode source : details.path("waiting_for")) {
       rows.add(
           "  waits for %s: %s"
-              .formatted(source.path("name").asText("?"), source.path("problem").asText()));
+              .formatted(
+                  Printable.line(source.path("name").asText("?")),
+                  source.path("problem").asText()));
     }
     return rows;
   }

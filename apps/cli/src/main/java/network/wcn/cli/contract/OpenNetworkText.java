@@ -10,8 +10,9 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import network.wcn.app.oracle.rewards.ProposalText;
+import network.wcn.app.base.command.Printable;
 import network.wcn.domain.incentive.ProposalId;
+import network.wcn.domain.incentive.UtcTime;
 
 /**
  * What {@code wcn status} says of an open network.
@@ -75,8 +76,12 @@ record OpenNetworkText(JsonNode network) {
     }
     List<String> advice = new ArrayList<>();
     advice.add("the operator has to go: " + own.get().path("exit_reason").asText());
-    if (own.get().path("exit").asText().equals("stake")) {
-      advice.add("to stay, add weight at once: wcn operator stake extend");
+    if (own.get().path("exit").asText().equals("stake")
+        && !own.get().path("being_removed").asBoolean()) {
+      long graceEnd = own.get().path("grace_end").asLong();
+      String when =
+          graceEnd > network.path("time").asLong() ? "by " + UtcTime.text(graceEnd) : "at once";
+      advice.add("to stay, add weight " + when + ": wcn operator stake extend");
     }
     if (isListed) {
       advice.add("keep all servers running until a migration has moved the shards");
@@ -154,7 +159,7 @@ record OpenNetworkText(JsonNode network) {
   /** Each line has the prefix, so that no part of a stranger's text can pass for ours. */
   private static List<String> paragraph(String prefix, String text) {
     List<String> lines = new ArrayList<>();
-    Matcher line = LINE.matcher(ProposalText.printable(text));
+    Matcher line = LINE.matcher(Printable.line(text));
     while (line.find()) {
       if (lines.size() == MAX_PARAGRAPH_LINES) {
         lines.add(prefix + "...; --json has all of it");

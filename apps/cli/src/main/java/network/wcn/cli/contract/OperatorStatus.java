@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.app.oracle.rewards.ProposalText;
+import network.wcn.app.base.command.Printable;
 import network.wcn.domain.identity.OperatorId;
 
 /**
@@ -92,7 +92,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     List<String> next = next(voters);
     lines.add(next.isEmpty() ? "Nothing to do." : "Next:");
     next.forEach(step -> lines.add("  " + step));
-    return lines.stream().map(ProposalText::printable).toList();
+    return lines.stream().map(Printable::line).toList();
   }
 
   private List<String> servers() {

@@ -53,7 +53,7 @@ public final class RefusalAdvice {
       case MAINTENANCE_IN_PROGRESS ->
           "An operator maintains its servers; wait until it has finished (wcn operator maintenance"
               + " status says who). If it is gone, the owner can finish it: wcn admin maintenance"
-              + " finish.";
+              + " finish. If it takes the permit again, start the migration with --despite-maintenance.";
       case MIGRATION_IN_PROGRESS ->
           "A migration runs; wait until it has completed (wcn operator migration status), or abort"
               + " it.";

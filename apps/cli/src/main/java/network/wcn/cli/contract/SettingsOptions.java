@@ -52,7 +52,7 @@ public final class SettingsOptions {
       arity = "1",
       paramLabel = "true|false",
       description =
-          "Whether clients may use verified namespaces. All operators need 0.4.0 or later.")
+          "Whether clients may use verified namespaces. All operators need 0.4.0 or later. They do not hold against an operator that runs a voter, as every machine of wcn network does.")
   private Optional<Boolean> allowsVerifiedNamespaces = Optional.empty();
 
   /** Returns {@code old} with what is given; defaults replace what cannot be read. */
@@ -87,5 +87,9 @@ public final class SettingsOptions {
       throw new IllegalArgumentException(option + " is 0 to " + MAX_MILLIS + ", got " + value);
     }
     return Duration.ofMillis(value);
+  }
+
+  public boolean switchesVerifiedNamespacesOn() {
+    return allowsVerifiedNamespaces.orElse(false);
   }
 }

@@ -98,7 +98,7 @@ public final class DelegationCommand extends CommandGroup {
 
   private static void send(IncentiveSession session, ChangeOptions change, OperatorId owner) {
     BackingPreview preview = new BackingPreview(session, owner);
-    if (preview.isUnchanged()) {
+    if (preview.isUnchanged() && session.open().awaited(session.account()).isEmpty()) {
       change.finish(
           preview.json(),
           "unchanged",

@@ -112,7 +112,7 @@ public final class IncentiveSession {
   }
 
   /** Returns the account that would send the command's transactions. */
-  OperatorId sender() {
+  public OperatorId sender() {
     return account.orElseThrow(() ->
         options
             .output()

@@ -70,7 +70,9 @@ final class IncentivesStatus {
     List<IncentiveContract> own = governance.ownContracts();
     List<IncentiveContract> outdated = own.stream().filter(governance::isOutdated).toList();
     if (!outdated.isEmpty()) {
-      lines.add("Waiting for wcn admin incentives upgrade: " + RewardText.labels(outdated) + ".");
+      String command =
+          own.contains(IncentiveContract.ADMISSION) ? "governance propose" : "admin incentives";
+      lines.add("Waiting for wcn " + command + " upgrade: " + RewardText.labels(outdated) + ".");
     }
     List<String> offered =
         own.stream()

@@ -21,6 +21,7 @@ import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.ProposalId;
+import network.wcn.domain.open.ProposerMark;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 
@@ -116,9 +117,21 @@ public final class Transactions {
   }
 
   /** Shows the calls as voters will see them, and not as the command describes them. */
-  private void propose(String description, JsonObject json) {
-    var proposal = new OpenCall.Propose(calls, description);
+  /** Fails if the sender could not propose the calls so far. */
+  public void checkProposable() {
+    OpenCall.Propose _ =
+        checkedProposal(
+            Proposing.around(options.output()).orElseThrow().description(options.output()));
+  }
+
+  private OpenCall.Propose checkedProposal(String description) {
+    var proposal = new OpenCall.Propose(calls, ProposerMark.add(description, session.sender()));
     check(session.contracts().refusal(session.sender(), proposal));
+    return proposal;
+  }
+
+  private void propose(String description, JsonObject json) {
+    OpenCall.Propose proposal = checkedProposal(description);
     ProposalId id = session.open().idOf(proposal);
     List<String> effects = calls.stream().map(ProposalText::effect).toList();
     Transactions proposing = new Transactions(session, options);

@@ -42,9 +42,10 @@ public final class AdvanceCommand implements Runnable {
     String note = "Run this again for the step that follows.";
     if (effects.isEmpty()) {
       transactions.add(new OpenCall.Advance());
-      effects.add(RosterText.step(roster.nextStep()));
+      Step step = roster.nextStep(session.open().holders(roster));
+      effects.add(RosterText.step(step));
       note = "";
-      if (roster.nextStep() instanceof Step.Start(var joining, var leaving)) {
+      if (step instanceof Step.Start(var joining, var leaving)) {
         int members = roster.members().size() + joining.size() - leaving.size();
         note = RosterText.sharedShards(members, roster.minWeight());
       }

@@ -145,6 +145,27 @@ public final class GovernanceCommand extends ContractCommandGroup {
         });
   }
 
+  @Command(name = "cancel", description = "Takes an open proposal of yours back. That is final.")
+  void cancel(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Parameters(paramLabel = "PROPOSAL", description = WHICH) String id) {
+    String digits = digits(id, change.output());
+    incentives.run(
+        change,
+        session -> {
+          Proposal proposal = find(session, digits);
+          if (!proposal.state().isOpen()) {
+            throw notNow("cancelled", proposal, session);
+          }
+          send(
+              new Transactions(session, change).add(new OpenCall.Cancel(proposal.id())),
+              session,
+              proposal,
+              "Cancels it.");
+        });
+  }
+
   private static void send(
       Transactions transactions, IncentiveSession session, Proposal proposal, String text) {
     long now = session.contracts().now();
@@ -163,10 +184,10 @@ public final class GovernanceCommand extends ContractCommandGroup {
 
   /** A proposer can search for an ID that begins like another's. */
   private static Proposal find(IncentiveSession session, String digits) {
-    List<Proposal> found =
-        session.open().proposals().stream()
-            .filter(each -> each.id().hex().startsWith(digits))
-            .toList();
+    List<Proposal> found = beginningWith(digits, session.open().openProposals());
+    if (found.isEmpty()) {
+      found = beginningWith(digits, session.open().proposals());
+    }
     if (found.size() != 1) {
       throw new CommandException(
           found.isEmpty()
@@ -176,6 +197,10 @@ public final class GovernanceCommand extends ContractCommandGroup {
                   + ": give all digits, from wcn governance list --json");
     }
     return found.getFirst();
+  }
+
+  private static List<Proposal> beginningWith(String digits, List<Proposal> proposals) {
+    return proposals.stream().filter(each -> each.id().hex().startsWith(digits)).toList();
   }
 
   private static CommandException notNow(String done, Proposal proposal, IncentiveSession session) {

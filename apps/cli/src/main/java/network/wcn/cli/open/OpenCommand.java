@@ -63,7 +63,7 @@ public final class OpenCommand implements Runnable {
       names = "--guardian",
       required = true,
       paramLabel = "ADDRESS",
-      description = "An account that can pause the contracts, and nothing else.")
+      description = "An account that can pause the contracts, void a report in review, and pardon.")
   private OperatorId guardian = OperatorId.ZERO;
 
   @Override
@@ -181,7 +181,10 @@ public final class OpenCommand implements Runnable {
     lines.add("Nobody has audited these contracts.");
     lines.add("  Admission: " + RulesText.of(entry) + ".");
     lines.add("  Voting: " + RulesText.of(votes) + ".");
-    lines.add("  " + guardian + " can pause. Roles that other accounts have stay.");
+    lines.add(
+        "  "
+            + guardian
+            + " can pause, void reports and pardon. Roles that other accounts have stay.");
     lines.add(
         RosterText.sharedShards(
             cluster.newestKeyspace().operators().count(), parameters.minStakeWeight()));

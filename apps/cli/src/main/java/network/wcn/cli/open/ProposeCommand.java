@@ -21,9 +21,13 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.open.Exit;
+import network.wcn.domain.open.Roster;
+import network.wcn.domain.open.Standing;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
@@ -49,7 +53,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
     CommandLine group = new CommandLine(new ProposeCommand(), factory);
     IncentivesCommand.proposable()
         .forEach(command -> group.addSubcommand(new CommandLine(command, factory)));
-    return group;
+    return group.addSubcommand(new CommandLine(new ProposeUpgradeCommand(), factory));
   }
 
   @Override
@@ -117,7 +121,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
         new OpenCall.SetProposalThreshold(rules.threshold()));
   }
 
-  @Command(name = "expel", description = "Has an operator removed, or lets it stay.")
+  @Command(name = "expel", description = "Has operators removed, or lets them stay.")
   void expel(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -127,10 +131,32 @@ final class ProposeCommand extends CommandGroup implements Proposing {
               paramLabel = "ADDRESS",
               converter = NamedAddress.class,
               description = IncentivesCommand.OPERATOR)
-          OperatorId operator,
+          List<OperatorId> operators,
       @Option(names = "--revoke", description = "Let it stay, whatever was recorded.")
           boolean isRevoked) {
-    propose(change, incentives, _ -> List.of(new OpenCall.SetExpelled(operator, !isRevoked)));
+    propose(
+        change,
+        incentives,
+        session -> {
+          Roster roster = session.open().roster();
+          return operators.stream()
+              .distinct()
+              .map(operator -> expulsion(roster, operator, !isRevoked))
+              .toList();
+        });
+  }
+
+  /** The contract passes over what changes nothing, so a mistake is named here. */
+  private static IncentiveCall expulsion(Roster roster, OperatorId operator, boolean isExpelled) {
+    Standing standing =
+        roster
+            .find(operator)
+            .orElseThrow(
+                () -> IncentiveSession.explain(IncentiveError.NOT_ENROLLED.with(operator)));
+    if (standing.exit() == (isExpelled ? Exit.EXPELLED : Exit.NONE)) {
+      throw IncentiveSession.explain(IncentiveError.UNCHANGED_STATE.with());
+    }
+    return new OpenCall.SetExpelled(operator, isExpelled);
   }
 
   @Command(
@@ -143,10 +169,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
     propose(change, incentives, _ -> List.of(new OpenCall.TransferCluster(owner)));
   }
 
-  @Command(
-      name = "call",
-      description =
-          "Makes any calls, all or none: for example those that upgrade --code-only prints.")
+  @Command(name = "call", description = "Makes any calls, all or none.")
   void call(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,

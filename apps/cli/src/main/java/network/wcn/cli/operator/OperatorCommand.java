@@ -4,6 +4,7 @@ import java.util.List;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Printable;
 import network.wcn.cli.contract.Change;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractCommandGroup;
@@ -116,7 +117,7 @@ public final class OperatorCommand extends ContractCommandGroup {
     contract.change(session -> {
       NodeOperator old = session.readableSelf();
       return new Change(
-          "Current name: " + old.name() + "\nNew name: " + name,
+          "Current name: " + Printable.line(old.name()) + "\nNew name: " + name,
           new JsonObject().put("old", old.name()).put("new", name),
           session.update(old.withName(name)));
     });

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.HttpReply;
@@ -189,5 +190,37 @@ class MigrationCommandTest extends WithContract {
                     + " is not reached"),
         network.err());
     assertTrue(network.err().contains("--force"), network.err());
+  }
+
+  @Test
+  void anOperatorCannotPreventItsRemovalByMaintenance() {
+    network.submit(5, new ContractCall.SetMaintenance(true));
+    assertFails(
+        "--despite-maintenance", "admin migration start -a 5 -r 4 --force --yes".split(" ", -1));
+
+    assertDone(
+        "admin migration start -a 5 -r 4 --force --yes --despite-maintenance".split(" ", -1));
+
+    assertFalse(network.view().newestKeyspace().operators().contains(4));
+  }
+
+  @Test
+  void aNameStaysTextInEveryCommandThatShowsIt() {
+    assertEquals(
+        ExitStatus.DONE,
+        network.as(5, "operator", "rename", "--name", "x\u001b[2J\u009b\nowner: me", "--yes"));
+
+    for (String command :
+        List.of(
+            "admin view",
+            "admin view --json",
+            "admin migration plan -a 5 -r 4",
+            "admin operator update --id 4 --name y --dry-run")) {
+      assertDone(command.split(" ", -1));
+      assertTrue(network.out().contains("[2J"), command);
+      assertFalse(
+          Pattern.compile("[\\e\\x9b]|\\n *owner: me").matcher(network.out()).find(),
+          network.out());
+    }
   }
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import network.wcn.adapter.evm.EvmConnection;
@@ -27,7 +28,9 @@ import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
+import network.wcn.domain.open.Roster;
 import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PerformanceReader;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -138,7 +141,7 @@ class GovernanceCommandsIT {
   }
 
   @Test
-  void anOpenNetworkOfVersion3WorksOn() throws IOException {
+  void anOpenNetworkOfVersion3WorksOnAndIsUpgradedByOneProposal() throws IOException {
     try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_4_0), keys);
         EvmConnection admin = chain.connect(ADMIN)) {
       OperatorId cluster = network.deployCluster();
@@ -158,6 +161,60 @@ class GovernanceCommandsIT {
       chain.done(ALICE, "governance propose oracle --description spare " + address(BOB));
 
       assertThat(chain.done(0, "governance list").out()).contains(shown(BOB));
+
+      upgradeByVote(network);
+    }
+  }
+
+  private void upgradeByVote(RewardNetwork network) {
+    chain.done(ALICE, "operator leave");
+    assertThat(chain.done(0, STATUS).out()).contains("wcn governance propose upgrade");
+    List<Object> before = openState(network);
+    String upgrade = "upgrade --guardian " + address(ORACLE);
+
+    pass(network, upgrade);
+
+    assertThat(openState(network)).isEqualTo(before);
+    assertThat(roles(ORACLE)).contains("guardian");
+    assertThat(chain.done(0, "governance list --all --json").json().findValuesAsText("state"))
+        .containsExactly("defeated", "executed");
+    assertThat(chain.done(ALICE, "governance propose " + upgrade + " --description again").err())
+        .contains("up to date");
+    pass(network, "admission --probation 1d");
+    assertThat(network.contracts.open().orElseThrow().roster().rules().probation()).hasDays(1);
+    String id = propose("voting --timelock-delay 1m");
+    chain.moveTo(network.contracts.now() + Duration.ofDays(2).toSeconds());
+    assertThat(chain.refused(BOB, "governance cancel " + id)).contains("not its proposer");
+    assertThat(chain.done(ALICE, "governance cancel " + id).out())
+        .contains("WARNING")
+        .doesNotContain("#proposer");
+    assertThat(chain.done(0, "governance list").out()).contains("No proposal is open");
+  }
+
+  private static List<Object> openState(RewardNetwork network) {
+    OpenNetworkReader open = network.contracts.open().orElseThrow();
+    Roster roster = open.roster();
+    return List.of(
+        roster.members(),
+        roster.rules(),
+        roster.progress(),
+        open.votingRules(),
+        open.backing(address(ALICE), FIRST.end()));
+  }
+
+  private String propose(String change) {
+    return chain
+        .done(ALICE, "governance propose " + change + " --description why --json --yes")
+        .json()
+        .path("proposal")
+        .asText();
+  }
+
+  private void pass(RewardNetwork network, String change) {
+    String id = propose(change);
+    for (String step : List.of("vote %s for", "execute %s", "execute %s")) {
+      chain.moveTo(network.contracts.now() + Duration.ofDays(4).toSeconds());
+      chain.done(ALICE, "governance " + step.formatted(id));
     }
   }
 

@@ -15,6 +15,7 @@ import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.OracleQuorum;
 import network.wcn.domain.open.Exit;
+import network.wcn.domain.open.Holders;
 import network.wcn.domain.open.Progress;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
@@ -63,7 +64,7 @@ class OpenNetworkStatusTest {
             BigInteger.valueOf(MINIMUM),
             OracleQuorum.ONE,
             false);
-    status.update(new OpenNetworkSummary(roster, List.of()));
+    status.update(new OpenNetworkSummary(roster, Holders.UNKNOWN, List.of()));
   }
 
   @Test

@@ -51,7 +51,7 @@ public final class JsonObject {
     members.forEach((name, value) -> {
       List<?> elements = value instanceof List<?> list ? list : List.of(value);
       if (elements.isEmpty() || !(elements.getFirst() instanceof JsonObject)) {
-        lines.add(name + ": " + value);
+        lines.add(Printable.line(name + ": " + value));
         return;
       }
       lines.add(name + ":");

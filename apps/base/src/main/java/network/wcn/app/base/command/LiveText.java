@@ -30,9 +30,10 @@ public final class LiveText {
     if (isPossible()) {
       // A wrapped line would take two rows, and one of them would stay.
       String up = drawn == 0 ? "" : "\u001b[" + drawn + "A\u001b[J";
-      text = up + NO_WRAP + text + WRAP;
+      output.line(up + NO_WRAP, text, WRAP);
       drawn = lines.size();
+    } else {
+      output.line(text);
     }
-    output.line(text);
   }
 }

@@ -97,7 +97,12 @@ public class Output {
    * @throws CommandException if it does not arrive: the disk is full, or the reader has gone
    */
   public final void line(String text) {
-    if (!arrives(json ? text : forPeople(text))) {
+    line("", text, "");
+  }
+
+  /** Writes text between two control sequences of ours. */
+  final void line(String before, String text, String after) {
+    if (!arrives(before + Printable.lines(json ? text : forPeople(text)) + after)) {
       throw new CommandException(LOST);
     }
   }
@@ -129,7 +134,7 @@ public class Output {
 
   /** Writes one line to standard error, for people. */
   public final void note(String text) {
-    command.commandLine().getErr().println(forPeople(text));
+    command.commandLine().getErr().println(Printable.lines(forPeople(text)));
   }
 
   /** Writes a warning to standard error, unless it has been written before. */
@@ -158,7 +163,9 @@ public class Output {
   }
 
   void failure(String message, JsonObject details) {
-    if (!json || !arrives(toJson(new JsonObject().put("error", message).putAll(details)))) {
+    if (!json
+        || !arrives(
+            Printable.lines(toJson(new JsonObject().put("error", message).putAll(details))))) {
       note("Error: " + message);
     }
   }

@@ -26,7 +26,8 @@ public final class ProgressLine {
 
   /** Shows {@code text} instead of the previous one. */
   public void show(String text) {
-    err.print(isTerminal ? "\r" + text + "   " : text + "\n");
+    String shown = Printable.lines(text);
+    err.print(isTerminal ? "\r" + shown + "   " : shown + "\n");
     err.flush();
   }
 

@@ -3,8 +3,8 @@ package network.wcn.app.oracle.service;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
@@ -15,9 +15,9 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.domain.audit.Audit;
+import network.wcn.domain.audit.AuditNamespaces;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.audit.ServiceRound;
-import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
@@ -35,6 +35,7 @@ import network.wcn.port.time.WallClock;
  */
 final class Auditor implements AutoCloseable {
   private final OperatorCalls calls;
+  private final AuditNamespaces namespaces;
   private final ProbeSettings settings;
   private final WallClock clock;
   private final Ticker ticker;
@@ -49,38 +50,30 @@ final class Auditor implements AutoCloseable {
       WallClock clock,
       Ticker ticker) {
     this.calls = new OperatorCalls(transport, nodes, settings.secretKey().peerId(), clock, ticker);
+    this.namespaces = new AuditNamespaces(settings.secretKey().peerId());
     this.settings = settings;
     this.clock = clock;
     this.ticker = ticker;
   }
 
-  /** Returns the first namespace that the cluster gives {@code oracle}, if any. */
-  static Optional<Namespace> namespaceOf(PeerId oracle, ClusterView view) {
-    return view.operators().stream()
-        .flatMap(Optional::stream)
-        .flatMap(operator ->
-            operator.clients().stream()
-                .filter(client ->
-                    client.peerId().equals(oracle) && !client.namespaceIndexes().isEmpty())
-                .map(client ->
-                    new Namespace(
-                        operator.id(), Byte.toUnsignedInt(client.namespaceIndexes().at(0)))))
-        .findFirst();
+  /** Returns whether the cluster gives {@code oracle} a namespace. */
+  static boolean canAudit(PeerId oracle, ClusterView view) {
+    return new AuditNamespaces(oracle).choose(view).isPresent();
   }
 
   /**
    * Takes one round, within the timeout of probes.
    *
+   * @param view in which the oracle {@linkplain #canAudit can audit}
    * @param time under which failures are recorded, Unix seconds
    */
-  Sampler.Round round(ClusterView view, Namespace namespace, long time)
-      throws InterruptedException {
+  Sampler.Round round(ClusterView view, long time) throws InterruptedException {
     calls.follow(view);
-    forgetVoidAudits(view);
+    carryAuditsInto(view);
     var round =
         new OperatorVisit.Round(
             view,
-            namespace,
+            namespaces.choose(view).orElseThrow(),
             forwarders,
             Deadline.after(ticker, settings.timeout().dividedBy(2)),
             Deadline.after(ticker, settings.timeout()),
@@ -105,7 +98,7 @@ final class Auditor implements AutoCloseable {
             .filter(entry -> entry.getValue().canForward())
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
-    return outcome(view, results);
+    return conclude(view, results);
   }
 
   private OperatorVisit.Result visit(OperatorVisit.Round round, int slot) {
@@ -116,23 +109,28 @@ final class Auditor implements AutoCloseable {
     return new OperatorVisit(round, calls, slot, audits).run();
   }
 
-  private void forgetVoidAudits(ClusterView view) {
+  private void carryAuditsInto(ClusterView view) {
     long now = clock.unixSeconds();
     PeerId self = settings.secretKey().peerId();
     pending.keySet().removeIf(operator -> view.slotOf(operator).isEmpty());
-    for (Queue<Audit> audits : pending.values()) {
-      audits.removeIf(audit ->
-          audit.isVoid(view.contract().migration().id(), now)
-              || !view.mayUse(self, audit.write().namespace()));
-    }
+    pending.forEach((operator, audits) -> {
+      int slot = view.slotOf(operator).orElseThrow();
+      List<Audit> carried =
+          audits.stream()
+              .filter(audit -> view.mayUse(self, audit.write().namespace()))
+              .flatMap(audit -> audit.carriedInto(view, slot, now).stream())
+              .toList();
+      audits.clear();
+      audits.addAll(carried);
+    });
   }
 
-  private static Sampler.Round outcome(
-      ClusterView view, Map<Integer, OperatorVisit.Result> results) {
+  private Sampler.Round conclude(ClusterView view, Map<Integer, OperatorVisit.Result> results) {
     var service =
         new ServiceRound(
             results.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().service())));
+    namespaces.onRound(service);
     Map<OperatorId, Long> up = new HashMap<>();
     Map<OperatorId, AuditTally> audits = new HashMap<>();
     results.forEach((slot, result) -> {

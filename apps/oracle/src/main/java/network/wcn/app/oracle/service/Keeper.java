@@ -9,6 +9,7 @@ import network.wcn.domain.open.Step;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.metrics.Metrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,13 +29,14 @@ final class Keeper {
     this.metrics = metrics;
   }
 
-  /** Reviews come first, so that no migration starts for a reason that has ended. */
-  void keep(Roster roster) {
+  /** Reviews come first: a step may have to wait for them. */
+  void keep(OpenNetworkReader network) {
+    Roster roster = network.roster();
     List<Standing> reviews = roster.dueReviews();
     for (Standing operator : reviews) {
       send(new OpenCall.Review(operator.address()), "review", RosterText.review(roster, operator));
     }
-    Step step = roster.nextStep();
+    Step step = roster.nextStep(network.holders(roster));
     if (reviews.isEmpty() && !(step instanceof Step.Wait)) {
       send(new OpenCall.Advance(), "advance", RosterText.step(step));
     }

@@ -184,7 +184,7 @@ final class OperatorVisit {
    */
   private void writeAudits(Contact database, Optional<Contact> coordinator) {
     boolean isShared = database.showsHeaders || database.route.isDirect();
-    if (view.migration().isPresent() || (isShared && coordinator.isEmpty())) {
+    if (isShared && coordinator.isEmpty()) {
       return;
     }
     for (int i = 0; i < round.settings.perRound() && round.hasTime(); i++) {
@@ -199,14 +199,16 @@ final class OperatorVisit {
                   !isShared
                       || calls.write(view, coordinator.orElseThrow().route, set, round.deadline))
               .filter(set -> calls.write(view, database.route, set, round.deadline));
-      write.ifPresent(set ->
-          pending.add(
+      write
+          .map(set ->
               new Audit(
                   set,
                   dueAt,
                   view.contract().migration().id(),
                   database.route.forwarder(),
-                  isShared ? otherReplicas(set.key()) : Set.of())));
+                  isShared ? otherReplicas(set.key()) : Set.of()))
+          .flatMap(audit -> audit.carriedInto(view, slot, round.clock.unixSeconds()))
+          .ifPresent(pending::add);
     }
   }
 

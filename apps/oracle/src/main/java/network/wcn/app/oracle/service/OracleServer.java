@@ -25,7 +25,6 @@ import network.wcn.app.oracle.settings.OracleSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.app.oracle.wiring.OracleAdapters;
 import network.wcn.domain.Backoff;
-import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.membership.ClusterView;
@@ -185,7 +184,7 @@ public final class OracleServer {
     }
     log.atInfo()
         .addKeyValue("peer_id", probeSettings.secretKey().peerId())
-        .addKeyValue("audits", auditNamespace(view()).isPresent())
+        .addKeyValue("audits", canAudit(view()))
         .addKeyValue("sends_reports", settings.canSign())
         .addKeyValue("next_epoch", nextEpoch)
         .log("The oracle runs");
@@ -199,7 +198,7 @@ public final class OracleServer {
         lifecycle,
         "keeper",
         () -> {
-          contracts.open().map(OpenNetworkReader::roster).ifPresent(keeper::keep);
+          contracts.open().ifPresent(keeper::keep);
           return readInterval();
         });
     Examiner examiner =
@@ -228,15 +227,14 @@ public final class OracleServer {
     return () -> key.mayDial(view()) ? step.run() : READ_INTERVAL;
   }
 
-  private Optional<Namespace> auditNamespace(ClusterView view) {
-    return Auditor.namespaceOf(probeSettings.secretKey().peerId(), view);
+  private boolean canAudit(ClusterView view) {
+    return Auditor.canAudit(probeSettings.secretKey().peerId(), view);
   }
 
   private Sampler.Round round(Auditor auditor, OperatorProbe probe, ClusterView view, long now)
       throws InterruptedException {
-    Optional<Namespace> namespace = auditNamespace(view);
-    if (namespace.isPresent()) {
-      return auditor.round(view, namespace.get(), now);
+    if (canAudit(view)) {
+      return auditor.round(view, now);
     }
     return Sampler.Round.withoutAudits(
         view.isNode(probeSettings.secretKey().peerId()) ? probe.round(view) : Map.of());
@@ -264,7 +262,7 @@ public final class OracleServer {
   }
 
   private HttpPort openHttp(SampleStore store, DiskWatchdog disk, Readiness readiness) {
-    metrics.gauge("wcn_oracle_auditing", () -> auditNamespace(view()).isPresent() ? 1 : 0);
+    metrics.gauge("wcn_oracle_auditing", () -> canAudit(view()) ? 1 : 0);
     metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpoch - 1);
     metrics.gauge(
         "wcn_oracle_report_overdue_seconds", () -> Math.max(0, now() - new Epoch(nextEpoch).end()));

@@ -9,6 +9,7 @@ import network.wcn.domain.incentive.UtcTime;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.open.Exit;
+import network.wcn.domain.open.Holders;
 import network.wcn.domain.open.Proposal;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
@@ -20,13 +21,14 @@ import network.wcn.port.incentive.OpenNetworkReader;
  *
  * @param proposals the open ones
  */
-public record OpenNetworkSummary(Roster roster, List<Proposal> proposals) {
+public record OpenNetworkSummary(Roster roster, Holders holders, List<Proposal> proposals) {
   public OpenNetworkSummary {
     proposals = List.copyOf(proposals);
   }
 
   public static OpenNetworkSummary read(OpenNetworkReader network) {
-    return new OpenNetworkSummary(network.roster(), network.openProposals());
+    Roster roster = network.roster();
+    return new OpenNetworkSummary(roster, network.holders(roster), network.openProposals());
   }
 
   /** Returns why an operator has to go: by the record, or by facts that nobody has recorded yet. */
@@ -47,19 +49,23 @@ public record OpenNetworkSummary(Roster roster, List<Proposal> proposals) {
 
   /** Returns the summary for programs. Names and descriptions are as strangers wrote them. */
   public JsonObject json(ContractDataReader data) {
-    Step step = roster.nextStep();
+    Step step = roster.nextStep(holders);
     return new JsonObject()
         .put("time", roster.now())
         .put("members", roster.members().size())
         .put("min_members", roster.minimum())
+        .put(
+            "unproven_members",
+            holders.unproven().stream().map(OperatorId::toString).sorted().toList())
         .put("step", RosterText.step(step))
         .put("step_is_due", !(step instanceof Step.Wait))
         .put("candidates", roster.candidates().stream().map(each -> candidate(each, data)).toList())
         .put(
             "leaving",
             roster.members().stream()
-                .filter(member -> exit(roster, member) != Exit.NONE)
-                .map(member -> operator(member, data))
+                .filter(
+                    member -> exit(roster, member) != Exit.NONE || roster.isBeingRemoved(member))
+                .map(member -> leaver(member, data))
                 .toList())
         .put(
             "proposals",
@@ -78,6 +84,18 @@ public record OpenNetworkSummary(Roster roster, List<Proposal> proposals) {
         : json.put("exit", exit.label())
             .put("exit_reason", exit.reason())
             .put("exit_is_final", exit.isFinal());
+  }
+
+  private JsonObject leaver(Standing member, ContractDataReader data) {
+    JsonObject json = operator(member, data).put("being_removed", roster.isBeingRemoved(member));
+    if (exit(roster, member) == Exit.NONE) {
+      json.put("exit", Exit.NONE.label())
+          .put("exit_reason", "its reason ended only after its migration had started")
+          .put("exit_is_final", true);
+    } else if (holders.exitSince().containsKey(member.address())) {
+      json.put("grace_end", holders.graceEnd(member, roster.rules()));
+    }
+    return json;
   }
 
   private JsonObject candidate(Standing candidate, ContractDataReader data) {

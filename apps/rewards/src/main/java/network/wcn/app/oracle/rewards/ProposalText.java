@@ -3,31 +3,23 @@ package network.wcn.app.oracle.rewards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Printable;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.Periods;
-import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.UtcTime;
+import network.wcn.domain.open.Holders;
 import network.wcn.domain.open.Proposal;
 
 /** Says in plain words what a proposal does. That comes from its calls, not from its proposer. */
 public final class ProposalText {
-  /** Control characters, and those that turn or break a line. */
-  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
-
   private ProposalText() {}
 
-  /** Returns a stranger's text on one line, so that it cannot pass for ours. */
-  public static String printable(String text) {
-    return UNPRINTABLE.matcher(text).replaceAll(" ");
-  }
-
-  /** Returns one sentence. */
+  /** Returns what a call does, with a warning if it changes who decides or how, or takes funds. */
   public static String effect(IncentiveCall call) {
     return switch (call) {
       case IncentiveCall.ScheduleParameters(var parameters) ->
@@ -35,7 +27,7 @@ public final class ProposalText {
       case IncentiveCall.SchedulePenaltyRules(var rules) ->
           "From the next epoch on, " + RulesText.of(rules) + ".";
       case IncentiveCall.SetOracleQuorum(var quorum) ->
-          "Oracles that must agree on a report or a candidate: " + quorum.required() + ".";
+          "WARNING: Oracles that must agree on a report or a candidate: " + quorum.required() + ".";
       case IncentiveCall.Reinstate(long id) -> "Ends the suspension of operator " + id + ".";
       case IncentiveCall.CloseEpochWithoutReport(var epoch) ->
           "Closes epoch " + epoch + " for good. Nobody is paid for it.";
@@ -43,13 +35,8 @@ public final class ProposalText {
           "WARNING: Takes %s WCT of the operators' rewards, and gives them to %s."
               .formatted(Tokens.exact(amount), recipient);
       case IncentiveCall.SetRole(var contract, var role, var account, boolean isGranted) ->
-          "%s%s %s the role %s in %s."
-              .formatted(
-                  role == Role.ADMIN || !role.existsIn(contract) ? "WARNING: " : "",
-                  account,
-                  isGranted ? "gets" : "loses",
-                  role.label(),
-                  contract.label());
+          "WARNING: %s %s the role %s in %s."
+              .formatted(account, isGranted ? "gets" : "loses", role.label(), contract.label());
       case IncentiveCall.SetPaused(var contract, boolean isPaused) ->
           (isPaused ? "Pauses " : "Resumes ") + contract.label() + ".";
       case IncentiveCall.Upgrade(var contract, var code) -> upgrade(contract.label(), code);
@@ -60,7 +47,12 @@ public final class ProposalText {
 
   private static String ofOpenNetwork(OpenCall call) {
     return switch (call) {
-      case OpenCall.SetAdmissionRules(var rules) -> "Sets " + RulesText.of(rules) + ".";
+      case OpenCall.SetAdmissionRules(var rules) ->
+          (Holders.maxUnproven(rules) > Holders.MINORITY
+                  ? "WARNING: Newcomers can hold most replicas of a shard. Sets "
+                  : "Sets ")
+              + RulesText.of(rules)
+              + ".";
       case OpenCall.SetExpelled(var operator, boolean isExpelled) ->
           isExpelled ? "Expels operator " + operator + "." : "Lets operator " + operator + " stay.";
       case OpenCall.UpdateClusterSettings(var settings) ->
@@ -68,15 +60,18 @@ public final class ProposalText {
       case OpenCall.UpgradeCluster(var code) -> upgrade("the cluster", code);
       case OpenCall.TransferCluster(var owner) ->
           "WARNING: Offers the cluster to " + owner + ", which can then replace every operator.";
+      case OpenCall.SetGovernor(var governor) ->
+          "WARNING: Names " + governor + " as the governor, where all later votes take place.";
       case OpenCall.SetVotingDelay(var delay) ->
-          "Votes begin " + Periods.text(delay) + " after their proposal.";
-      case OpenCall.SetVotingPeriod(var period) -> "Votes last " + Periods.text(period) + ".";
+          "WARNING: Votes begin " + Periods.text(delay) + " after their proposal.";
+      case OpenCall.SetVotingPeriod(var period) ->
+          "WARNING: Votes last " + Periods.text(period) + ".";
       case OpenCall.SetTimelockDelay(var delay) ->
-          "Accepted proposals wait " + Periods.text(delay) + ".";
+          "WARNING: Accepted proposals wait " + Periods.text(delay) + ".";
       case OpenCall.SetVotingQuorum(int bps) ->
-          "A vote needs a quorum of " + Scores.percent(bps) + ".";
+          "WARNING: A vote needs a quorum of " + Scores.percent(bps) + ".";
       case OpenCall.SetProposalThreshold(var weight) ->
-          "A proposal takes a stake weight of " + Tokens.exact(weight) + ".";
+          "WARNING: A proposal takes a stake weight of " + Tokens.exact(weight) + ".";
       case OpenCall.Other(var to, var value, var data) ->
           "WARNING: Makes an unknown call, which may do anything: to %s, with %s wei and the data 0x%s."
               .formatted(to, value, data.toHex());
@@ -118,7 +113,7 @@ public final class ProposalText {
                 Tokens.rounded(proposal.votes().against()),
                 Tokens.rounded(proposal.votes().abstaining()),
                 Tokens.rounded(proposal.quorum())));
-    lines.add("  " + proposal.proposer() + " says: " + printable(proposal.description()));
+    lines.add("  " + proposal.proposer() + " says: " + Printable.line(proposal.description()));
     return lines;
   }
 

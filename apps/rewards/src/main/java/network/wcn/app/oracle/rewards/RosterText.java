@@ -30,7 +30,7 @@ public final class RosterText {
       case Step.Abort(var stalled) ->
           "the overdue migration is aborted" + named("; out for not finishing: ", stalled);
       case Step.Settle _ ->
-          "the migration has ended: those with shards are members, and the others are removed";
+          "the migration has ended: those with shards are members, and the others are removed one at a time";
     };
   }
 
