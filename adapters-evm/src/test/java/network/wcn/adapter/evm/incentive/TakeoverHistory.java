@@ -65,7 +65,8 @@ final class TakeoverHistory {
 
   private void round() {
     if (open.network.roster().candidates().size() < 3) {
-      open.qualify(nextStranger++, nextStranger++);
+      open.qualify(nextStranger, nextStranger + 1);
+      nextStranger += 2;
     }
     open.network
         .roster()

@@ -206,7 +206,8 @@ class LiarsIT {
       }
     }
 
-    assertThat(honest).allMatch(operator -> audits.get(operator).counted() == 0);
+    assertThat(honest)
+        .allMatch(operator -> audits.getOrDefault(operator, AuditTally.NONE).counted() == 0);
     IntStream.range(0, HONEST).forEach(slot -> assertThat(network.reasons("db" + slot)).isEmpty());
   }
 }

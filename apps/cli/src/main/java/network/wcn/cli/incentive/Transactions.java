@@ -116,7 +116,6 @@ public final class Transactions {
             group -> propose(group.description(options.output()), json), () -> sendAll(text, json));
   }
 
-  /** Shows the calls as voters will see them, and not as the command describes them. */
   /** Fails if the sender could not propose the calls so far. */
   public void checkProposable() {
     OpenCall.Propose _ =
@@ -130,6 +129,7 @@ public final class Transactions {
     return proposal;
   }
 
+  /** Shows the calls as voters will see them, and not as the command describes them. */
   private void propose(String description, JsonObject json) {
     OpenCall.Propose proposal = checkedProposal(description);
     ProposalId id = session.open().idOf(proposal);
