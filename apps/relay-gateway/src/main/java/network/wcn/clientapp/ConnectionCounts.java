@@ -6,26 +6,29 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Counts a listener's connections against its limits. Safe for use by many threads. */
-final class ConnectionCounts {
+public final class ConnectionCounts {
   private final int max;
   private final int maxPerAddress;
 
   @GuardedBy("this")
-  private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+  private final Map<Subnet, Integer> byAddress = new HashMap<>();
 
   @GuardedBy("this")
   private int total;
 
-  ConnectionCounts(int max, int maxPerAddress) {
+  public ConnectionCounts(int max, int maxPerAddress) {
     this.max = max;
     this.maxPerAddress = maxPerAddress;
   }
 
   /** Counts a connection and returns true, unless it is one too many. */
-  synchronized boolean enter(InetAddress address) {
-    // A proxy on this machine brings the connections of many addresses.
+  public synchronized boolean enter(InetAddress sender, boolean isProxy) {
+    Subnet address = Subnet.ofClient(sender);
+    // A proxy brings the connections of many addresses, and this machine may be one.
     boolean addressIsFull =
-        !address.isLoopbackAddress() && byAddress.getOrDefault(address, 0) >= maxPerAddress;
+        !isProxy
+            && !sender.isLoopbackAddress()
+            && byAddress.getOrDefault(address, 0) >= maxPerAddress;
     if (total >= max || addressIsFull) {
       return false;
     }
@@ -34,9 +37,10 @@ final class ConnectionCounts {
     return true;
   }
 
-  synchronized void leave(InetAddress address) {
+  public synchronized void leave(InetAddress address) {
     total--;
-    byAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
+    byAddress.computeIfPresent(
+        Subnet.ofClient(address), (_, count) -> count == 1 ? null : count - 1);
   }
 
   synchronized int total() {

@@ -28,7 +28,12 @@ public record ListenerSettings(
    *
    * @param prefix of its variables, such as {@code GATEWAY}
    */
-  public record Defaults(String prefix, int port, int maxConnections) {}
+  public record Defaults(
+      String prefix, int port, int maxConnections, Optional<Integer> maxPerAddress) {
+    public Defaults(String prefix, int port, int maxConnections) {
+      this(prefix, port, maxConnections, Optional.empty());
+    }
+  }
 
   /** Reads the settings; problems are noted in {@code in}. */
   public static ListenerSettings read(Environment in, Defaults defaults) {
@@ -51,9 +56,11 @@ public record ListenerSettings(
             "further connections are refused");
     Optional<Integer> maxPerAddress =
         in.optional(
-            prefix + "MAX_CONNECTIONS_PER_ADDRESS",
-            CONNECTIONS,
-            "the same for each address of another machine");
+                prefix + "MAX_CONNECTIONS_PER_ADDRESS",
+                CONNECTIONS,
+                "the same for each address of another machine"
+                    + defaults.maxPerAddress().map(usual -> "; by default " + usual).orElse(""))
+            .or(defaults::maxPerAddress);
     Optional<Integer> loops =
         in.optional(
             "EVENT_LOOPS",

@@ -43,6 +43,13 @@ public final class TcpListener implements AutoCloseable {
      * Returns what a connection beyond a limit gets before it is closed; with TLS, nothing does.
      */
     String refusal();
+
+    /**
+     * Returns whether an address brings the connections of others, and so has no limit of its own.
+     */
+    default boolean isProxy(InetAddress sender) {
+      return false;
+    }
   }
 
   /** User events of a connection's pipeline. */
@@ -77,7 +84,7 @@ public final class TcpListener implements AutoCloseable {
   private void accept(SocketChannel connection) {
     connection.config().setKeepAlive(true);
     InetAddress sender = connection.remoteAddress().getAddress();
-    if (!counts.enter(sender)) {
+    if (!counts.enter(sender, protocol.isProxy(sender))) {
       refused.increment();
       String refusal = tls.isPresent() ? "" : protocol.refusal();
       var _ =

@@ -41,6 +41,20 @@ final class RelayDoctor {
             ? "all are admitted"
             : admission.projectIds().size() + " admitted",
         "set RELAY_PROJECT_IDS, unless anybody may use this relay");
+    boolean isBehindProxy = isPublic && settings.app().listener().isLoopback();
+    checkup.recommend(
+        "proxies",
+        !isBehindProxy || !settings.proxies().trusted().isEmpty(),
+        settings.proxies().trusted().size() + " trusted",
+        "set RELAY_TRUSTED_PROXIES, or no address has a limit");
+    settings
+        .push()
+        .ifPresent(push ->
+            checkup.recommend(
+                "push server",
+                true,
+                "its RELAY_PUBLIC_KEY must be " + push.key().publicKey().toHex(),
+                ""));
     InetSocketAddress wake = settings.wakeAddress();
     checkup.recommend(
         "wake-ups",

@@ -3,7 +3,9 @@ package network.wcn.relay;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +20,10 @@ import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
+import network.wcn.relay.delivery.Notifier;
 import network.wcn.relay.delivery.Relay;
+import network.wcn.relay.push.PushServer;
+import network.wcn.relay.rules.Budgets;
 import network.wcn.relay.socket.RelayProtocol;
 import network.wcn.relay.store.NetworkStore;
 import network.wcn.relay.wake.WakeUpPort;
@@ -29,9 +34,11 @@ public final class RelayServer {
   private static final Duration MAX_RECEIPTS_WAIT = Duration.ofSeconds(2);
 
   private final EventLoop thread;
+  private final Budgets budgets;
   private final Relay relay;
   private final TcpListener listener;
   private volatile int topicCount;
+  private volatile long storedBytes;
 
   /**
    * Starts a relay, which ends with {@code lifecycle}.
@@ -50,14 +57,27 @@ public final class RelayServer {
     Bytes secret = settings.app().network().key().secretBytes();
     WakeUpPort wakeUps = new WakeUpPort(thread, settings.wakeAddress(), secret, metrics);
     Executor tasks = task -> thread.execute(FatalErrors.reporting(task));
+    Optional<PushServer> push =
+        settings.push().map(server -> new PushServer(server, clock, metrics));
+    push.ifPresent(server -> lifecycle.onClose("push", server));
+    this.budgets = new Budgets(settings.budgets(), app.records().async().namespace().isVerified());
     this.relay =
         new Relay(
-            new Relay.Options(wakeUps.address(), settings.limits(), settings.sweepInterval()),
+            new Relay.Options(
+                wakeUps.address(),
+                settings.limits(),
+                budgets,
+                settings.sweepInterval(),
+                settings.maxHold(),
+                push.map(Notifier.class::cast),
+                new SecureRandom()),
             new NetworkStore(app.records(), clock, tasks, metrics),
             wakeUps,
-            clock);
+            clock,
+            Ticker.system());
     wakeUps.start(relay::wake);
     metrics.gauge("wcn_relay_topics", () -> topicCount);
+    metrics.gauge("wcn_relay_stored_bytes", () -> storedBytes);
     long tick = Relay.TICK.toMillis();
     // As a task of its own, a tick that throws does not end the later ones.
     var _ =
@@ -70,7 +90,10 @@ public final class RelayServer {
             new RelayProtocol(
                 relay,
                 tasks,
-                settings.admission(),
+                new RelayProtocol.Entrance(
+                    settings.admission(),
+                    settings.proxies(),
+                    settings.app().listener().maxPerAddress()),
                 settings.limits(),
                 clock,
                 Ticker.system(),
@@ -85,6 +108,7 @@ public final class RelayServer {
 
   private void tick() {
     topicCount = relay.topicCount();
+    storedBytes = budgets.storedBytes(Ticker.system().nanos());
     relay.tick();
   }
 

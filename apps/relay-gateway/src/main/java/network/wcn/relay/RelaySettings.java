@@ -17,9 +17,13 @@ import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.clientapp.ClientAppSettings;
 import network.wcn.clientapp.ListenerSettings;
+import network.wcn.clientapp.Subnet;
 import network.wcn.relay.protocol.Admission;
 import network.wcn.relay.protocol.Endpoint;
+import network.wcn.relay.push.PushSettings;
+import network.wcn.relay.rules.Budgets;
 import network.wcn.relay.rules.Limits;
+import network.wcn.relay.socket.Proxies;
 
 /**
  * The settings of a relay.
@@ -29,11 +33,18 @@ import network.wcn.relay.rules.Limits;
 public record RelaySettings(
     ClientAppSettings app,
     Admission admission,
+    Proxies proxies,
     Limits limits,
+    Map<Budgets.Scope, Budgets.Allowance> budgets,
+    Optional<PushSettings> push,
     InetSocketAddress wakeAddress,
-    Duration sweepInterval) {
+    Duration sweepInterval,
+    Duration maxHold) {
   private static final ListenerSettings.Defaults LISTENER =
-      new ListenerSettings.Defaults("RELAY", 8080, 10_000);
+      new ListenerSettings.Defaults("RELAY", 8080, 10_000, Optional.of(1_000));
+
+  /** That of a session's proposal. */
+  private static final int MIN_LONGEST_TTL_SECONDS = 300;
 
   /** Well below the largest record of the network. */
   private static final int MAX_MESSAGE_BYTES = 4 << 20;
@@ -44,6 +55,9 @@ public record RelaySettings(
           new Endpoint("localhost", 80),
           text -> Endpoint.of(text).orElseThrow(IllegalArgumentException::new));
 
+  private static final SettingType<Subnet> SUBNET =
+      SettingType.open(
+          "addresses or subnets such as 10.0.0.0/8", Subnet.parse("127.0.0.1"), Subnet::parse);
   private static final SettingType<String> PROJECT_ID =
       SettingType.open("project IDs", "", text -> text);
 
@@ -57,13 +71,21 @@ public record RelaySettings(
     return new RelaySettings(
         app,
         admission,
+        proxies(in),
         limits(in),
+        BudgetSettings.read(in),
+        PushSettings.read(in),
         wakeAddress(in, app.listener(), admission),
         in.optional(
             "RELAY_SWEEP_INTERVAL_SECS",
             SettingType.INTERVAL,
             "60",
-            "how often each subscribed topic is read again; the longest delay after a lost wake-up"));
+            "how often each subscribed topic is read again; the longest delay after a lost wake-up"),
+        in.optional(
+            "RELAY_MAX_HOLD_SECS",
+            SettingType.SECONDS,
+            "300",
+            "how long a request is repeated while the network fails"));
   }
 
   /**
@@ -80,12 +102,26 @@ public record RelaySettings(
     return new Admission(
         set(in, "RELAY_URLS", URL, "the URLs that clients are given; by default those of loopback"),
         set(in, "RELAY_PROJECT_IDS", PROJECT_ID, "admits only these project IDs"),
-        set(in, "RELAY_ORIGINS", ORIGIN, "admits only web pages of these origins"),
+        set(in, "RELAY_ORIGINS", ORIGIN, "admits only web pages and apps of these origins"),
         in.optional(
             "RELAY_CLOCK_TOLERANCE_SECS",
             SettingType.SECONDS,
             "3600",
             "how wrong the times in a client's token may be"));
+  }
+
+  private static Proxies proxies(Environment in) {
+    return new Proxies(
+        in.optional(
+                "RELAY_TRUSTED_PROXIES",
+                SettingType.listOf(SUBNET),
+                "proxies that name their clients' addresses")
+            .orElse(List.of()),
+        in.optional(
+            "RELAY_PROXY_HEADER",
+            SettingType.TEXT,
+            Proxies.NONE.header(),
+            "in which they do that"));
   }
 
   private static <T> Set<T> set(Environment in, String name, SettingType<T> type, String meaning) {
@@ -116,7 +152,7 @@ public record RelaySettings(
             "RELAY_MAX_MAILBOX_MESSAGES",
             usual.maxMailboxMessages(),
             10_000,
-            "messages that wait in one topic"),
+            "one client's messages in a topic that nobody has received"),
         limit(in, "RELAY_MAX_SUBSCRIBERS", usual.maxSubscribers(), 10_000, "clients of one topic"),
         limit(
             in,
@@ -124,12 +160,11 @@ public record RelaySettings(
             usual.maxSubscriptions(),
             1_000_000,
             "topics of one connection"),
-        limit(
-            in,
-            "RELAY_MAX_REQUESTS_PER_SEC",
-            usual.requestsPerSecond(),
-            1_000_000,
-            "of one connection; ten times as many at once"));
+        in.optional(
+            "RELAY_MAX_TTL_SECS",
+            SettingType.integer(MIN_LONGEST_TTL_SECONDS, Limits.MAX_TTL_SECONDS),
+            String.valueOf(usual.maxTtlSeconds()),
+            "the longest `ttl`; the SDKs use up to a day"));
   }
 
   private static int limit(Environment in, String name, int usual, int max, String meaning) {

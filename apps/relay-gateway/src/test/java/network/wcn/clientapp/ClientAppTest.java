@@ -128,10 +128,10 @@ class ClientAppTest {
   void oneAddressCannotTakeAllConnections() {
     ConnectionCounts counts = new ConnectionCounts(3, 1);
     InetAddress one = InetAddress.ofLiteral("192.0.2.1");
-    assertEquals(List.of(true, false), List.of(counts.enter(one), counts.enter(one)));
-    assertTrue(counts.enter(InetAddress.ofLiteral("192.0.2.2")));
+    assertEquals(List.of(true, false), List.of(counts.enter(one, false), counts.enter(one, false)));
+    assertTrue(counts.enter(InetAddress.ofLiteral("192.0.2.2"), false));
     counts.leave(one);
-    assertTrue(counts.enter(one));
+    assertTrue(counts.enter(one, false));
   }
 
   @Test

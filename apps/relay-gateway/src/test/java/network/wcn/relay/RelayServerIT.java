@@ -10,22 +10,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.clientapp.AppNetwork;
 import network.wcn.clientapp.TestCertificate;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Base58;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -171,25 +180,25 @@ class RelayServerIT {
 
     app.send("x".repeat(70_000));
     assertEquals("1009 a message has at most 5 bytes", app.closed.join());
-    wallet.socket.sendBinary(ByteBuffer.allocate(1), true).join();
-    assertEquals("1003 this relay takes only text frames", wallet.closed.join());
+    wallet.socket.sendBinary(ByteBuffer.wrap(new byte[] {-1}), true).join();
+    assertEquals("1003 this relay takes only text in UTF-8", wallet.closed.join());
   }
 
   @Test
-  void aClientBeyondItsRateIsRefusedAlone() throws InterruptedException {
+  void aClientBeyondItsRateIsRefusedAloneAlsoAfterReconnecting() throws InterruptedException {
     TestRelay relay = start("RELAY_MAX_REQUESTS_PER_SEC=1");
     TestClient app = new TestClient(relay.url(), APP);
     String message = "{'topic':'" + TOPIC + "','message':'m','ttl':30}";
     app.call(
         "irn_batchPublish",
         "{'messages':[" + String.join(",", Collections.nCopies(200, message)) + "]}");
-    assertEquals("TooManyRequests", error(app.publish(TOPIC, "more")));
+    assertEquals("TooManyRequests", error(new TestClient(relay.url(), APP).publish(TOPIC, "more")));
     assertEquals("", error(new TestClient(relay.url(), WALLET).publish(TOPIC, "other")));
   }
 
   @Test
   void aFailingNetworkIsAnErrorAndEndsAResubscribingConnection() throws InterruptedException {
-    TestClient app = new TestClient(start().url(), APP);
+    TestClient app = new TestClient(start("RELAY_MAX_HOLD_SECS=0").url(), APP);
     network.setAvailable(false);
     assertEquals("StorageError", error(app.publish(TOPIC, "m")));
     assertEquals(
@@ -224,6 +233,9 @@ class RelayServerIT {
     String url = start("RELAY_PROJECT_IDS=ours", "RELAY_ORIGINS=https://App.example.org/").url();
     Map<String, String> bearer = Map.of("Authorization", "Bearer " + TestTokens.of(APP, url));
     assertEquals(401, status(url + "?projectId=ours", Map.of()));
+    for (String name : List.of("packageName", "bundleId", "origin")) {
+      assertEquals(403, status(url + "?projectId=ours&" + name + "=org.other.app", bearer));
+    }
     assertEquals(403, status(url + "?projectId=theirs", bearer));
     assertEquals(403, status(url + "?projectId=ours", Map.of("Origin", "https://example.org")));
     assertEquals(401, status(url + "?projectId=ours", Map.of("Origin", "https://app.example.org")));
@@ -269,5 +281,82 @@ class RelayServerIT {
             + "'}}");
     assertEquals(
         json("{'id':18446744073709551615,'jsonrpc':'2.0','result':true}"), app.nextAnswer());
+  }
+
+  @Test
+  void aBinaryFrameIsTakenLikeText() throws InterruptedException {
+    TestClient app = new TestClient(start().url(), APP);
+    JsonNode call =
+        json(
+            "{'id':1,'jsonrpc':'2.0','method':'wc_createTopic','params':{'topic':'"
+                + TOPIC
+                + "'}}");
+
+    app.socket.sendBinary(StandardCharsets.UTF_8.encode(call.toString()), true).join();
+
+    assertTrue(app.nextAnswer().path("result").asBoolean());
+  }
+
+  @Test
+  void behindAProxyEachAddressHasItsOwnLimits() throws InterruptedException {
+    String url =
+        start(
+                "RELAY_TRUSTED_PROXIES=127.0.0.1",
+                "RELAY_MAX_ADDRESS_BYTES=1000",
+                "RELAY_MAX_CONNECTIONS_PER_ADDRESS=2")
+            .url();
+    Supplier<String> withNewKey = () -> url + "?auth=" + TestTokens.of(SecretKey.random(), url);
+    Map<String, String> one = Map.of("X-Forwarded-For", "192.0.2.1");
+
+    assertEquals("", error(new TestClient(withNewKey.get(), one).publish(TOPIC, "m")));
+    assertEquals(
+        "this address may store 1000 bytes",
+        new TestClient(withNewKey.get(), one).publish(TOPIC, "m").at("/error/message").asText());
+    assertEquals(503, status(withNewKey.get(), one));
+    assertEquals(
+        "",
+        error(
+            new TestClient(withNewKey.get(), Map.of("X-Forwarded-For", "192.0.2.2"))
+                .publish(TOPIC, "m")));
+  }
+
+  @Test
+  void thePushServerGetsASignedCallForAWalletThatIsAway() throws Exception {
+    CompletableFuture<HttpExchange> called = new CompletableFuture<>();
+    HttpServer server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", called::complete);
+    SecretKey key = SecretKey.random();
+    server.start();
+    try {
+      TestRelay relay =
+          start(
+              "RELAY_PUSH_URL=http://127.0.0.1:" + server.getAddress().getPort() + "/tenant/",
+              "RELAY_PUSH_SECRET_KEY=" + key.secretText());
+      TestClient wallet = new TestClient(relay.url(), WALLET);
+      wallet.subscribe(TOPIC);
+      wallet.socket.abort();
+
+      new TestClient(relay.url(), APP).publish(TOPIC, "grüß");
+
+      HttpExchange call = called.get();
+      Bytes body = Bytes.wrap(call.getRequestBody().readAllBytes());
+      String time = call.getRequestHeaders().getFirst("X-Ed25519-Timestamp");
+      assertEquals(
+          "/tenant/clients/z" + Base58.encode(Bytes.fromHex("ed01").concat(WALLET.publicKey())),
+          call.getRequestURI().toString());
+      assertEquals(
+          key.sign(Bytes.utf8(time + "." + body.size() + ".").concat(body)).toHex(),
+          call.getRequestHeaders().getFirst("X-Ed25519-Signature"));
+      assertEquals(
+          json(
+              "{'topic':'%s','tag':1108,'message':'grüß','payload':{'topic':'%1$s','flags':1,'blob':'grüß'}}"
+                  .formatted(TOPIC)),
+          ((ObjectNode) json(body.toUtf8())).without("id"));
+      call.sendResponseHeaders(202, -1);
+      await(() -> relay.metric("wcn_relay_notifications_total{outcome=\"sent\"}") == 1);
+    } finally {
+      server.stop(0);
+    }
   }
 }

@@ -19,21 +19,22 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Base58;
 import network.wcn.wire.identity.SecretKey;
 
-/** A client of a relay for benchmarks, subscribed to one topic. It acknowledges every push. */
-final class RelayPeer implements WebSocket.Listener {
+/** A client of a relay for benchmarks. It acknowledges every push. */
+final class RelayPeer implements WebSocket.Listener, AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final HttpClient HTTP = HttpClient.newBuilder().executor(Runnable::run).build();
 
-  private final String topic;
   private final WebSocket socket;
   private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();
   private final StringBuilder partial = new StringBuilder();
 
-  RelayPeer(String url, String topic) throws IOException, InterruptedException {
-    this.topic = topic;
+  RelayPeer(String url) {
     URI address = URI.create(url + "/?auth=" + token(url));
     this.socket = HTTP.newWebSocketBuilder().buildAsync(address, this).join();
-    call("irn_subscribe", "");
+  }
+
+  void subscribe(String topic) throws IOException, InterruptedException {
+    call("irn_subscribe", topic, "");
     awaitAnswer();
   }
 
@@ -60,7 +61,7 @@ final class RelayPeer implements WebSocket.Listener {
     return completedFuture(true);
   }
 
-  private void call(String method, String moreParams) {
+  private void call(String method, String topic, String moreParams) {
     send(
         "{\"id\":1,\"jsonrpc\":\"2.0\",\"method\":\"%s\",\"params\":{\"topic\":\"%s\"%s}}"
             .formatted(method, topic, moreParams));
@@ -76,8 +77,8 @@ final class RelayPeer implements WebSocket.Listener {
   }
 
   /** Sends a message; {@link #awaitAnswer} has to follow. */
-  void publish(String text) {
-    call("irn_publish", ",\"ttl\":300,\"tag\":1108,\"message\":\"" + text + "\"");
+  void publish(String topic, String text) {
+    call("irn_publish", topic, ",\"ttl\":300,\"tag\":1108,\"message\":\"" + text + "\"");
   }
 
   void awaitAnswer() throws IOException, InterruptedException {
@@ -91,7 +92,8 @@ final class RelayPeer implements WebSocket.Listener {
     return push.at("/params/data/message").asText();
   }
 
-  void close() {
+  @Override
+  public void close() {
     socket.abort();
   }
 }

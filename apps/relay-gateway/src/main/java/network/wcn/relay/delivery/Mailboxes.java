@@ -8,97 +8,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import network.wcn.port.time.WallClock;
+import network.wcn.relay.rules.Backlog;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Content;
-import network.wcn.relay.rules.Limits;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.MessageId;
-import network.wcn.relay.rules.Publication;
-import network.wcn.relay.rules.RefusedException;
-import network.wcn.relay.rules.Route;
+import network.wcn.relay.rules.Outbox;
 import network.wcn.relay.rules.Topic;
-import network.wcn.relay.rules.TopicState;
 
-/** Puts messages into mailboxes, and takes them out when they are received. */
+/** Takes messages and their contents out of mailboxes, for clients that ask for them. */
 final class Mailboxes {
   private static final int MAX_FETCH_MESSAGES = 100;
   private static final int MAX_FETCH_BYTES = 1 << 20;
 
   private final TopicStore store;
-  private final TopicReader reader;
-  private final WakeUpSender wakeUps;
-  private final Limits limits;
-  private final WallClock clock;
-  private long lastPublishedAtMicros;
-  private int receiptsInFlight;
+  private final Cursors cursors;
 
-  Mailboxes(
-      TopicStore store, TopicReader reader, WakeUpSender wakeUps, Limits limits, WallClock clock) {
+  Mailboxes(TopicStore store, Cursors cursors) {
     this.store = store;
-    this.reader = reader;
-    this.wakeUps = wakeUps;
-    this.limits = limits;
-    this.clock = clock;
+    this.cursors = cursors;
   }
 
   /**
-   * Stores a message, and wakes the relays of its subscribers.
-   *
-   * <p>The read that finds the routes also finds the mailbox's size. So a message is written before
-   * it is known to fit, and is taken back if it does not.
+   * Returns the first messages that wait: more than a fetch returns, or a connection has pushed.
    */
-  CompletableFuture<?> publish(ClientId publisher, Publication publication) {
-    Message message = Message.of(publication, publisher, nextPublishedAt());
+  private CompletableFuture<List<Message>> waiting(ClientId client, Topic topic) {
+    Cursors.Entry cursor = cursors.acquire(topic, client);
+    Backlog backlog = cursor.newBacklog(2 * Outbox.CAPACITY);
     return store
-        .add(message, publication.content())
-        .thenCompose(_ -> reader.read(message.topic()))
-        .thenCompose(state -> announce(message, state));
-  }
-
-  /** Returns a time after that of the last message, unless the clock was set back by much. */
-  private long nextPublishedAt() {
-    long now = clock.unixMicros();
-    boolean isClose = lastPublishedAtMicros - now < 1_000_000;
-    lastPublishedAtMicros = isClose ? Math.max(now, lastPublishedAtMicros + 1) : now;
-    return lastPublishedAtMicros;
-  }
-
-  private CompletableFuture<?> announce(Message message, TopicState state) {
-    Optional<RefusedException> overflow = state.overflow(limits);
-    if (overflow.isPresent()) {
-      return store.remove(message).thenCompose(_ -> CompletableFuture.failedFuture(overflow.get()));
-    }
-    for (Route route : state.routesFor(message)) {
-      wakeUps.send(route.relay(), state.wakeUp(message, route.client()));
-    }
-    // A repeated publication may have been received already.
-    return Futures.inParallel(state.removable(message), store::remove);
-  }
-
-  /** Stores a receipt, and removes the message if it waits for nobody else. */
-  CompletableFuture<?> receive(ClientId client, Message message) {
-    receiptsInFlight++;
-    return store
-        .add(message.topic(), message.receiptOf(client))
-        .thenCompose(_ -> reader.read(message.topic()))
-        .thenCompose(state -> Futures.inParallel(state.removable(message), store::remove))
-        .whenComplete((_, _) -> receiptsInFlight--);
-  }
-
-  /** Stores the receipts of the waiting messages that have these push IDs. */
-  CompletableFuture<?> receive(ClientId client, Topic topic, Set<Long> pushIds) {
-    return reader
         .read(topic)
-        .thenApply(state ->
-            state.waitingFor(client).stream()
-                .filter(message -> pushIds.contains(message.id().pushId()))
-                .toList())
-        .thenCompose(named -> Futures.inParallel(named, message -> receive(client, message)));
+        .thenCompose(page -> store.scan(topic, page, List.of(backlog)))
+        .thenApply(_ -> cursor.take(backlog))
+        .whenComplete((_, _) -> cursor.release());
   }
 
-  boolean isStoringReceipts() {
-    return receiptsInFlight > 0;
+  /** Notes that a client has received the waiting messages that have these push IDs. */
+  CompletableFuture<?> receive(ClientId client, Topic topic, Set<Long> pushIds) {
+    return waiting(client, topic)
+        .thenAccept(all ->
+            all.stream()
+                .filter(message -> pushIds.contains(message.id().pushId()))
+                .forEach(message -> cursors.receive(client, message)));
   }
 
   /** Returns as many of a client's waiting messages as fit into one answer. */
@@ -107,13 +57,9 @@ final class Mailboxes {
     return Futures.inParallel(
             new LinkedHashSet<>(topics),
             topic ->
-                reader
-                    .read(topic)
-                    .thenAccept(state -> {
-                      if (found.size() <= MAX_FETCH_MESSAGES) {
-                        found.addAll(state.waitingFor(client));
-                      }
-                    }))
+                found.size() > MAX_FETCH_MESSAGES
+                    ? Futures.done()
+                    : waiting(client, topic).thenAccept(found::addAll))
         .thenCompose(_ -> {
           List<Message> page = firstPage(found);
           return withContents(page)

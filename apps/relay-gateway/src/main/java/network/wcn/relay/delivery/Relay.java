@@ -1,8 +1,12 @@
 package network.wcn.relay.delivery;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
-import network.wcn.relay.rules.ClientId;
+import network.wcn.relay.rules.Budgets;
+import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.Limits;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.WakeUp;
@@ -14,41 +18,46 @@ import network.wcn.relay.rules.WakeUp;
  */
 public final class Relay {
   /** How often {@link #tick} is called. */
-  public static final Duration TICK = Duration.ofMillis(500);
+  public static final Duration TICK = Duration.ofMillis(100);
 
-  private final Limits limits;
-  private final WallClock clock;
+  private final Context context;
+  private final Cursors cursors;
   private final Subscriptions subscriptions;
-  private final Mailboxes mailboxes;
 
   /**
-   * The settings of a relay.
+   * What a relay is made of, beside its store and its wake-ups.
    *
    * @param self where other relays wake it
    * @param sweepInterval the longest that a lost wake-up delays a message
+   * @param maxHold how long a request is repeated while the network fails
    */
-  public record Options(RelayAddress self, Limits limits, Duration sweepInterval) {}
+  public record Options(
+      RelayAddress self,
+      Limits limits,
+      Budgets budgets,
+      Duration sweepInterval,
+      Duration maxHold,
+      Optional<Notifier> notifier,
+      RandomGenerator random) {}
 
-  public Relay(Options options, TopicStore store, WakeUpSender others, WallClock clock) {
-    TopicReader reader = new TopicReader(store);
-    Subscriptions local = new Subscriptions(options, store, reader, clock);
+  public Relay(
+      Options options, TopicStore store, WakeUpSender others, WallClock clock, Ticker ticker) {
     WakeUpSender wakeUps =
         (relay, wakeUp) -> {
           if (relay.equals(options.self())) {
-            local.wake(wakeUp);
+            wake(wakeUp);
           } else {
             others.send(relay, wakeUp);
           }
         };
-    this.limits = options.limits();
-    this.clock = clock;
-    this.subscriptions = local;
-    this.mailboxes = new Mailboxes(store, reader, wakeUps, limits, clock);
+    this.context = new Context(options, store, wakeUps, clock, new Timers(ticker));
+    this.cursors = new Cursors(context);
+    this.subscriptions = new Subscriptions(context, cursors);
   }
 
   /** Returns the session of a new connection, whose client has proved its ID. */
-  public Session open(ClientId client, Connection connection) {
-    return new Session(client, connection, subscriptions, mailboxes, limits, clock);
+  public Session open(Caller caller, Connection connection) {
+    return new Session(context, caller, connection, subscriptions, cursors);
   }
 
   /** Takes the wake-up of another relay. */
@@ -56,9 +65,10 @@ public final class Relay {
     subscriptions.wake(wakeUp);
   }
 
-  /** Begins the sweeps that are due. */
+  /** Begins what is due. */
   public void tick() {
-    subscriptions.tick();
+    context.timers().tick();
+    subscriptions.sweeps().beginDue();
   }
 
   /** Returns the number of topics that are pushed to a connection. */
@@ -68,6 +78,6 @@ public final class Relay {
 
   /** Returns whether an acknowledgement would be lost if the relay ended now. */
   public boolean isStoringReceipts() {
-    return mailboxes.isStoringReceipts();
+    return cursors.isStoring();
   }
 }

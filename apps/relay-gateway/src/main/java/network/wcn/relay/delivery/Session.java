@@ -9,22 +9,25 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import network.wcn.port.time.WallClock;
+import network.wcn.relay.rules.Backlog;
+import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.ClientId;
-import network.wcn.relay.rules.Limits;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Outbox;
 import network.wcn.relay.rules.RefusedException;
 import network.wcn.relay.rules.Topic;
-import network.wcn.relay.rules.TopicState;
 import network.wcn.relay.rules.WakeUp;
 
 /** One connection of a client: runs its requests, and pushes its messages. */
 public final class Session {
+  private final Context context;
+  private final Caller caller;
   private final ClientId client;
   private final Connection connection;
   private final Subscriptions subscriptions;
   private final Mailboxes mailboxes;
-  private final Limits limits;
+  private final Publishers publishers;
+  private final Cursors cursors;
   private final WallClock clock;
   private final Set<Topic> topics = new LinkedHashSet<>();
   private final Outbox outbox = new Outbox();
@@ -35,45 +38,53 @@ public final class Session {
   private boolean isSubscribing;
 
   Session(
-      ClientId client,
+      Context context,
+      Caller caller,
       Connection connection,
       Subscriptions subscriptions,
-      Mailboxes mailboxes,
-      Limits limits,
-      WallClock clock) {
-    this.client = client;
+      Cursors cursors) {
+    this.context = context;
+    this.caller = caller;
+    this.client = caller.client();
     this.connection = connection;
     this.subscriptions = subscriptions;
-    this.mailboxes = mailboxes;
-    this.limits = limits;
-    this.clock = clock;
+    this.mailboxes = new Mailboxes(context.store(), cursors);
+    this.publishers = new Publishers(context, caller);
+    this.cursors = cursors;
+    this.clock = context.clock();
   }
 
   /**
    * Runs a request, and gives its answer to {@code reply}. The next request may begin when the
    * returned future ends, which never fails.
+   *
+   * @param sinceNanos when it arrived
    */
-  public CompletableFuture<?> handle(Request request, Consumer<Answer> reply) {
+  public CompletableFuture<?> handle(Request request, long sinceNanos, Consumer<Answer> reply) {
     return Futures.done()
-        .thenCompose(_ -> run(request))
+        .thenCompose(_ -> run(request, sinceNanos))
         .exceptionally(failure -> new Answer.Refused(Futures.refusalOf(failure)))
-        .thenCompose(answer -> {
+        .thenAccept(answer -> {
           reply.accept(answer);
           isSubscribing = false;
           resume();
-          return Futures.outcome(receiveFetched(answer));
+          receiveFetched(answer);
         });
   }
 
-  private CompletableFuture<Answer> run(Request request) {
+  private CompletableFuture<Answer> run(Request request, long sinceNanos) {
+    context.options().budgets().request(caller, request.cost(), context.timers().nanos());
+    Hold hold = new Hold(context, sinceNanos);
     return switch (request) {
-      case Request.Publish publish -> done(publish(publish));
-      case Request.Subscribe(var named) -> subscribe(named);
+      case Request.Publish publish -> done(publish(publish, hold, sinceNanos));
+      case Request.Subscribe(var named) -> subscribe(named, hold);
       case Request.Unsubscribe(var named) ->
-          done(Futures.inParallel(named, topic -> subscriptions.unsubscribe(this, topic)));
-      case Request.Fetch(var named) -> mailboxes.fetch(client, named).thenApply(Answer.class::cast);
+          hold.repeat(() ->
+              done(Futures.inParallel(named, topic -> subscriptions.unsubscribe(this, topic))));
+      case Request.Fetch(var named) ->
+          hold.repeat(() -> mailboxes.fetch(client, named)).thenApply(Answer.class::cast);
       case Request.Receive(var pushIds) ->
-          done(Futures.inParallel(pushIds.entrySet(), this::receive));
+          hold.repeat(() -> done(Futures.inParallel(pushIds.entrySet(), this::receive)));
     };
   }
 
@@ -81,23 +92,23 @@ public final class Session {
     return work.thenApply(_ -> new Answer.Done());
   }
 
-  private CompletableFuture<?> publish(Request.Publish request) {
-    request.publications().forEach(limits::check);
+  private CompletableFuture<?> publish(Request.Publish request, Hold hold, long sinceNanos) {
+    request.publications().forEach(context.limits()::check);
     isSubscribing = request.subscription().isPresent();
     return Futures.inOrder(
-            request.subscription().stream().toList(), topic -> subscriptions.subscribe(this, topic))
-        .thenCompose(
-            _ -> Futures.inOrder(request.publications(), each -> mailboxes.publish(client, each)));
+            request.subscription().stream().toList(),
+            topic -> hold.repeat(() -> subscriptions.subscribe(this, topic)))
+        .thenCompose(_ -> publishers.publish(request.publications(), sinceNanos));
   }
 
   /** A limit refuses single topics. A failure of the network ends the whole request. */
-  private CompletableFuture<Answer> subscribe(List<Topic> named) {
+  private CompletableFuture<Answer> subscribe(List<Topic> named, Hold hold) {
     isSubscribing = true;
     Map<Topic, RefusedException> refusals = new HashMap<>();
     return Futures.inParallel(
             new LinkedHashSet<>(named),
             topic ->
-                Futures.outcome(subscriptions.subscribe(this, topic))
+                Futures.outcome(hold.repeat(() -> subscriptions.subscribe(this, topic)))
                     .thenAccept(outcome -> {
                       if (outcome.isPresent() && outcome.get().kind().isTransient()) {
                         throw outcome.get();
@@ -108,40 +119,43 @@ public final class Session {
   }
 
   private CompletableFuture<?> receive(Map.Entry<Topic, Set<Long>> pushIds) {
-    pushIds.getValue().forEach(pushId -> outbox.acknowledge(pushId, clock.unixMicros()));
+    pushIds.getValue().forEach(this::acknowledge);
     return mailboxes.receive(client, pushIds.getKey(), pushIds.getValue());
   }
 
   /** A fetch has no acknowledgement: its messages count as received once they are sent. */
-  private CompletableFuture<?> receiveFetched(Answer answer) {
-    return connection.isOpen() && answer instanceof Answer.Fetched fetched
-        ? Futures.inParallel(
-            fetched.deliveries(), each -> mailboxes.receive(client, each.message()))
-        : Futures.done();
+  private void receiveFetched(Answer answer) {
+    if (connection.isOpen() && answer instanceof Answer.Fetched fetched) {
+      fetched.deliveries().forEach(each -> cursors.receive(client, each.message()));
+    }
   }
 
   /** Takes the acknowledgement of a push. If its receipt is lost, the message comes again. */
   public void acknowledge(long pushId) {
     Optional<Message> message = outbox.acknowledge(pushId, clock.unixMicros());
     if (message.isPresent()) {
-      var _ = Futures.outcome(mailboxes.receive(client, message.get()));
-      outbox.topicsToRead().forEach(subscriptions::sweepNow);
+      cursors.receive(client, message.get());
+      outbox.topicsToRead().forEach(subscriptions.sweeps()::now);
     }
   }
 
-  void offer(Topic topic, TopicState state) {
-    if (topics.contains(topic)) {
-      outbox.forgetPushed(pushedIn -> !topics.contains(pushedIn), clock.unixMicros());
-      outbox.offerAll(topic, state.waitingFor(client), clock.unixMicros());
-      resume();
+  void offer(Topic topic, List<Message> waiting, Backlog.End end) {
+    outbox.forgetPushed(pushedIn -> !topics.contains(pushedIn), clock.unixMicros());
+    outbox.offerAll(topic, waiting, clock.unixMicros());
+    if (end == Backlog.End.FULL) {
+      outbox.overflow(topic);
     }
+    if (end == Backlog.End.OVERTAKEN || outbox.topicsToRead().contains(topic)) {
+      subscriptions.sweeps().later(topic);
+    }
+    resume();
   }
 
   void offer(WakeUp wakeUp) {
     if (outbox.offer(wakeUp)) {
       resume();
     } else {
-      subscriptions.sweepNow(wakeUp.message().topic());
+      subscriptions.sweeps().now(wakeUp.message().topic());
     }
   }
 
@@ -177,7 +191,7 @@ public final class Session {
 
   private void readAgain(Topic topic) {
     outbox.drop(topic);
-    subscriptions.sweepLater(topic);
+    subscriptions.sweeps().later(topic);
   }
 
   /** Ends the pushes. The client stays subscribed, and its messages wait in the mailbox. */
@@ -189,6 +203,10 @@ public final class Session {
   void forget(Topic topic) {
     topics.remove(topic);
     outbox.drop(topic);
+  }
+
+  Caller caller() {
+    return caller;
   }
 
   ClientId client() {

@@ -2,20 +2,20 @@ package network.wcn.relay.delivery;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.SequencedSet;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import network.wcn.port.time.WallClock;
+import network.wcn.relay.rules.Backlog;
 import network.wcn.relay.rules.ClientId;
-import network.wcn.relay.rules.Limits;
+import network.wcn.relay.rules.Cursor;
+import network.wcn.relay.rules.Message;
+import network.wcn.relay.rules.MessageId;
+import network.wcn.relay.rules.Outbox;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
 import network.wcn.relay.rules.RelayAddress;
@@ -24,66 +24,68 @@ import network.wcn.relay.rules.Topic;
 import network.wcn.relay.rules.TopicState;
 import network.wcn.relay.rules.WakeUp;
 
-/**
- * The subscriptions of this relay's connections, and their routes in the network.
- *
- * <p>Each subscribed topic is read again at an interval (a sweep). That finds the messages whose
- * wake-up was lost, repeats unacknowledged ones, and renews routes.
- */
+/** The subscriptions of this relay's connections, and their routes in the network. */
 final class Subscriptions {
-  private static final int MAX_SWEEPS_IN_FLIGHT = 16;
+  /**
+   * One in so many sweeps looks for messages of relays of 0.4.0 although there is no sign of one.
+   */
+  private static final int SWEEPS_PER_WHOLE_READ = 10;
 
+  private final Context context;
   private final RelayAddress self;
   private final TopicStore store;
-  private final TopicReader reader;
-  private final Limits limits;
-  private final long sweepIntervalMicros;
-  private final WallClock clock;
+  private final Cursors cursors;
+  private final Sweeps sweeps;
+  private final Map<Topic, Subscribers> topics = new HashMap<>();
 
-  /** The topic that was swept longest ago comes first. */
-  private final SequencedMap<Topic, Subscribers> topics = new LinkedHashMap<>();
+  private static final class Subscribers {
+    final Map<Session, Cursors.Entry> sessions = new LinkedHashMap<>(2);
+    boolean hasOldRelay;
+    int sweepCount;
+  }
 
-  /** Topics that are swept before their turn. */
-  private final SequencedSet<Topic> urgent = new LinkedHashSet<>();
+  Subscriptions(Context context, Cursors cursors) {
+    this.context = context;
+    this.self = context.options().self();
+    this.store = context.store();
+    this.cursors = cursors;
+    this.sweeps = new Sweeps(context, this::sweep);
+  }
 
-  /** Topics whose sweep has failed. They become urgent at the next tick. */
-  private final Set<Topic> failed = new LinkedHashSet<>();
+  Sweeps sweeps() {
+    return sweeps;
+  }
 
-  private final Set<Topic> sweeping = new HashSet<>();
-
-  private record Subscribers(Set<Session> sessions, long sweptAtMicros) {}
-
-  Subscriptions(Relay.Options options, TopicStore store, TopicReader reader, WallClock clock) {
-    this.self = options.self();
-    this.limits = options.limits();
-    this.sweepIntervalMicros = options.sweepInterval().toNanos() / 1000;
-    this.store = store;
-    this.reader = reader;
-    this.clock = clock;
+  int topicCount() {
+    return topics.size();
   }
 
   /** Subscribes a connection, and offers it the waiting messages. */
-  CompletableFuture<?> subscribe(Session session, Topic topic) {
+  CompletableFuture<Boolean> subscribe(Session session, Topic topic) {
     boolean isNew = !session.topics().contains(topic);
-    if (isNew && session.topics().size() >= limits.maxSubscriptions()) {
+    int max = context.limits().maxSubscriptions();
+    if (isNew && session.topics().size() >= max) {
       return CompletableFuture.failedFuture(
           new RefusedException(
-              Refusal.SUBSCRIBER_LIMIT,
-              "a connection has at most " + limits.maxSubscriptions() + " subscriptions"));
+              Refusal.SUBSCRIBER_LIMIT, "a connection has at most " + max + " subscriptions"));
     }
     if (!session.isOpen()) {
-      return Futures.done();
+      return completedFuture(false);
     }
     // From here on wake-ups find the session, so none falls between the read and the answer.
     session.topics().add(topic);
-    topics
-        .computeIfAbsent(topic, _ -> new Subscribers(new LinkedHashSet<>(2), clock.unixMicros()))
-        .sessions()
-        .add(session);
-    return reader
+    sweeps.add(topic);
+    Subscribers subscribers = topics.computeIfAbsent(topic, _ -> new Subscribers());
+    Backlog backlog =
+        subscribers
+            .sessions
+            .computeIfAbsent(session, _ -> cursors.acquire(topic, session.client()))
+            .newBacklog(Outbox.CAPACITY);
+    return store
         .read(topic)
-        .thenCompose(state -> withRoute(session.client(), topic, state))
-        .thenAccept(state -> session.offer(topic, state))
+        .thenCompose(page -> withRoute(session, topic, page))
+        .thenCompose(page -> offer(topic, subscribers, page, Map.of(session, backlog)))
+        .thenApply(_ -> true)
         .whenComplete((_, failure) -> {
           if (failure != null && isNew) {
             detach(session, topic);
@@ -91,16 +93,20 @@ final class Subscriptions {
         });
   }
 
-  /** Returns a state that was read after the client's route was stored. */
-  private CompletableFuture<TopicState> withRoute(ClientId client, Topic topic, TopicState state) {
-    if (hasRoute(client, state)) {
-      return completedFuture(state);
+  /** Returns a first page that was read after the client's route was stored. */
+  private CompletableFuture<TopicState> withRoute(Session session, Topic topic, TopicState page) {
+    ClientId client = session.client();
+    if (hasRoute(client, page)) {
+      return completedFuture(page);
     }
-    state.checkSubscriber(client, limits);
+    page.checkSubscriber(client, context.limits());
+    if (page.subscribedSince(client).isEmpty()) {
+      context.options().budgets().subscribe(session.caller(), context.timers().nanos());
+    }
     return CompletableFuture.allOf(
-            store.add(topic, newRoute(client)),
-            Futures.inParallel(state.displacedBy(client, self), old -> store.remove(topic, old)))
-        .thenCompose(_ -> reader.read(topic))
+            store.add(topic, newRoute(client, page)),
+            Futures.inParallel(page.displacedBy(client, self), old -> store.remove(topic, old)))
+        .thenCompose(_ -> store.read(topic))
         .thenApply(later -> {
           // The last write wins, and that may be a removal by a relay whose clock is ahead.
           if (!hasRoute(client, later)) {
@@ -110,128 +116,123 @@ final class Subscriptions {
         });
   }
 
-  private boolean hasRoute(ClientId client, TopicState state) {
-    return state.hasFreshRoute(client, self, clock.unixMicros());
+  private boolean hasRoute(ClientId client, TopicState page) {
+    return page.hasFreshRoute(client, self, context.nowMicros());
   }
 
-  private Route newRoute(ClientId client) {
-    return new Route(client, self, clock.unixMicros());
+  private Route newRoute(ClientId client, TopicState page) {
+    long now = context.nowMicros();
+    return new Route(client, self, now, OptionalLong.of(page.subscribedSince(client).orElse(now)));
   }
 
-  /** Ends a client's subscription: its routes through all relays are removed. */
+  /**
+   * Ends a client's subscription, unless another of its connections has it. Other relays are told,
+   * and store their routes again if they have such a connection.
+   */
   CompletableFuture<?> unsubscribe(Session session, Topic topic) {
     detach(session, topic);
-    return reader
-        .read(topic)
-        .thenCompose(state ->
+    ClientId client = session.client();
+    if (!sessions(topic, client).isEmpty()) {
+      return Futures.done();
+    }
+    return store
+        .readHead(topic)
+        .thenCompose(head ->
             Futures.inParallel(
-                state.routesOf(session.client()), route -> store.remove(topic, route)));
+                head.routesOf(client),
+                route ->
+                    store
+                        .remove(topic, route)
+                        .whenComplete((_, _) ->
+                            context.wakeUps().send(route.relay(), WakeUp.toRead(client, topic)))));
   }
 
   /** Stops pushing a topic to a connection. The client's routes stay. */
   void detach(Session session, Topic topic) {
     session.forget(topic);
     Subscribers subscribers = topics.get(topic);
-    if (subscribers != null
-        && subscribers.sessions().remove(session)
-        && subscribers.sessions().isEmpty()) {
-      topics.remove(topic);
-      urgent.remove(topic);
-      failed.remove(topic);
+    if (subscribers != null) {
+      Optional.ofNullable(subscribers.sessions.remove(session)).ifPresent(Cursors.Entry::release);
+      if (subscribers.sessions.isEmpty()) {
+        topics.remove(topic);
+        sweeps.remove(topic);
+      }
     }
   }
 
-  private List<Session> sessions(Topic topic) {
+  private List<Session> sessions(Topic topic, ClientId client) {
     Subscribers subscribers = topics.get(topic);
-    return subscribers == null ? List.of() : List.copyOf(subscribers.sessions());
-  }
-
-  int topicCount() {
-    return topics.size();
+    return subscribers == null
+        ? List.of()
+        : subscribers.sessions.keySet().stream()
+            .filter(session -> session.client().equals(client))
+            .toList();
   }
 
   /** Offers the message of a wake-up to every connection of its client. */
   void wake(WakeUp wakeUp) {
-    for (Session session : sessions(wakeUp.message().topic())) {
-      if (session.client().equals(wakeUp.client())) {
-        session.offer(wakeUp);
+    Message message = wakeUp.message();
+    for (Session session : sessions(message.topic(), wakeUp.client())) {
+      Subscribers subscribers = Objects.requireNonNull(topics.get(message.topic()));
+      subscribers.hasOldRelay |=
+          message.position().isEmpty() && !message.id().equals(MessageId.UNKNOWN);
+      Cursors.Entry entry = Objects.requireNonNull(subscribers.sessions.get(session));
+      Cursor cursor = entry.cursor();
+      if (!entry.isRead()) {
+        sweeps.now(message.topic());
+      } else if (!cursor.lists(message)) {
+        session.offer(
+            new WakeUp(
+                wakeUp.client(), message, wakeUp.previous().filter(id -> !cursor.lists(id))));
       }
     }
   }
 
-  /** Sweeps a topic as soon as there is room. */
-  void sweepNow(Topic topic) {
-    if (topics.containsKey(topic) && !failed.contains(topic)) {
-      urgent.add(topic);
-      beginSweeps();
-    }
-  }
-
-  /** Sweeps a topic after the next tick. */
-  void sweepLater(Topic topic) {
-    if (topics.containsKey(topic)) {
-      failed.add(topic);
-    }
-  }
-
-  void tick() {
-    urgent.addAll(failed);
-    failed.clear();
-    beginSweeps();
-  }
-
-  private void beginSweeps() {
-    while (sweeping.size() < MAX_SWEEPS_IN_FLIGHT) {
-      Optional<Topic> next =
-          urgent.stream().filter(topic -> !sweeping.contains(topic)).findFirst().or(this::nextDue);
-      if (next.isEmpty()) {
-        return;
-      }
-      sweep(next.get());
-    }
-  }
-
-  private Optional<Topic> nextDue() {
-    // The distance counts, so that a clock that was set back does not stop the sweeps.
-    long now = clock.unixMicros();
-    return topics.entrySet().stream()
-        .filter(each -> !sweeping.contains(each.getKey()))
-        .findFirst()
-        .filter(each -> Math.abs(now - each.getValue().sweptAtMicros()) >= sweepIntervalMicros)
-        .map(Map.Entry::getKey);
-  }
-
-  private void sweep(Topic topic) {
-    urgent.remove(topic);
-    sweeping.add(topic);
+  private CompletableFuture<?> sweep(Topic topic) {
     Subscribers subscribers = Objects.requireNonNull(topics.get(topic));
-    topics.putLast(topic, new Subscribers(subscribers.sessions(), clock.unixMicros()));
-    var _ =
-        Futures.outcome(reader.read(topic).thenCompose(state -> offerAndRenew(topic, state)))
-            .thenAccept(refusal -> {
-              sweeping.remove(topic);
-              if (refusal.isPresent()) {
-                urgent.remove(topic);
-                sweepLater(topic);
-              } else {
-                beginSweeps();
-              }
-            });
+    Map<Session, Backlog> backlogs = new LinkedHashMap<>();
+    subscribers.sessions.forEach(
+        (session, cursor) -> backlogs.put(session, cursor.newBacklog(Outbox.CAPACITY)));
+    long from =
+        subscribers.sessions.values().stream()
+            .mapToLong(entry -> entry.cursor().untilMicros())
+            .min()
+            .orElseThrow();
+    boolean isWhole =
+        subscribers.hasOldRelay || ++subscribers.sweepCount % SWEEPS_PER_WHOLE_READ == 0;
+    return (isWhole ? store.read(topic) : store.read(topic, from))
+        .thenCompose(page -> offer(topic, subscribers, page, backlogs))
+        .thenCompose(page -> renewRoutes(topic, subscribers, page));
   }
 
-  private CompletableFuture<?> offerAndRenew(Topic topic, TopicState state) {
-    Set<ClientId> withoutRoute = new LinkedHashSet<>();
-    for (Session session : sessions(topic)) {
-      session.offer(topic, state);
-      if (!session.isSubscribing() && !hasRoute(session.client(), state)) {
-        withoutRoute.add(session.client());
-      }
-    }
+  /** Reads on from a page, offers each connection what waits for it, and returns the last page. */
+  private CompletableFuture<TopicState> offer(
+      Topic topic, Subscribers subscribers, TopicState first, Map<Session, Backlog> backlogs) {
+    subscribers.hasOldRelay |=
+        first.routes().stream().anyMatch(Route::isOfOldRelay)
+            || first.messages().stream().anyMatch(message -> message.position().isEmpty());
+    return store
+        .scan(topic, first, backlogs.values())
+        .thenApply(last -> {
+          backlogs.forEach((session, backlog) ->
+              Optional.ofNullable(subscribers.sessions.get(session))
+                  .ifPresent(cursor -> session.offer(topic, cursor.take(backlog), backlog.end())));
+          return last;
+        });
+  }
+
+  private CompletableFuture<?> renewRoutes(Topic topic, Subscribers subscribers, TopicState page) {
+    List<ClientId> withoutRoute =
+        subscribers.sessions.keySet().stream()
+            .filter(session -> !session.isSubscribing() && !hasRoute(session.client(), page))
+            .map(Session::client)
+            .distinct()
+            .toList();
     if (withoutRoute.isEmpty()) {
       return Futures.done();
     }
     // Until the routes are stored, publishers do not wake this relay.
-    return Futures.inParallel(withoutRoute, client -> store.add(topic, newRoute(client)))
-        .thenRun(() -> sweepLater(topic));
+    return Futures.inParallel(withoutRoute, client -> store.add(topic, newRoute(client, page)))
+        .thenRun(() -> sweeps.later(topic));
   }
 }

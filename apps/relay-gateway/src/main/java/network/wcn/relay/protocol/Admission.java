@@ -1,6 +1,7 @@
 package network.wcn.relay.protocol;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import network.wcn.relay.protocol.NotAdmittedException.Reason;
@@ -19,13 +20,14 @@ public record Admission(
   /**
    * Returns the client that has signed a token. A value that a request lacks is empty.
    *
+   * @param apps the names that a request gives its app: its origin, and those in the query
    * @throws NotAdmittedException if it may not connect
    */
-  public ClientId admit(String jwt, String projectId, String origin, long nowSeconds) {
+  public ClientId admit(String jwt, String projectId, List<String> apps, long nowSeconds) {
     if (!projectIds.isEmpty() && !projectIds.contains(projectId)) {
       throw new NotAdmittedException(Reason.PROJECT, "this relay does not admit the projectId");
     }
-    if (!admitsOrigin(origin)) {
+    if (!admitsApp(apps)) {
       throw new NotAdmittedException(Reason.ORIGIN, "this relay does not admit the origin");
     }
     if (jwt.isEmpty()) {
@@ -43,12 +45,16 @@ public record Admission(
     return token.client();
   }
 
-  /** Programs other than browsers send no origin, or the relay's own. */
-  private boolean admitsOrigin(String origin) {
+  /**
+   * Programs other than browsers send no origin, or the relay's own. The first name counts, since a
+   * page cannot choose its origin.
+   */
+  private boolean admitsApp(List<String> names) {
     return origins.isEmpty()
-        || origin.isEmpty()
-        || origins.contains(origin.toLowerCase(Locale.ROOT))
-        || Endpoint.of(origin).filter(urls::contains).isPresent();
+        || names.stream()
+            .filter(name -> !name.isEmpty() && Endpoint.of(name).filter(urls::contains).isEmpty())
+            .limit(1)
+            .allMatch(name -> origins.contains(name.toLowerCase(Locale.ROOT)));
   }
 
   private boolean isThisRelay(String url) {

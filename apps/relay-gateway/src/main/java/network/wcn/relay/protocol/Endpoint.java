@@ -5,7 +5,10 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The host and port of a URL. Clients add slashes, paths and queries to the URL that they were
@@ -14,6 +17,8 @@ import java.util.Optional;
  * @param host in lower case
  */
 public record Endpoint(String host, int port) {
+  private static final Pattern AUTHORITY =
+      Pattern.compile("(?:[^@]*@)?([\\w.-]+|\\[.+])(?::(\\d{1,9})?)?");
   private static final Map<String, Integer> DEFAULT_PORTS =
       Map.of("ws", 80, "http", 80, "wss", 443, "https", 443);
 
@@ -22,11 +27,14 @@ public record Endpoint(String host, int port) {
     try {
       URI parsed = new URI(url.toLowerCase(Locale.ROOT));
       Integer defaultPort = DEFAULT_PORTS.get(String.valueOf(parsed.getScheme()));
-      if (defaultPort == null || parsed.getHost() == null) {
+      // URI finds no host in a name with an underscore, which is usual in Compose.
+      Matcher authority = AUTHORITY.matcher(Objects.toString(parsed.getRawAuthority(), ""));
+      if (defaultPort == null || !authority.matches()) {
         return Optional.empty();
       }
-      int port = parsed.getPort() < 0 ? defaultPort : parsed.getPort();
-      return Optional.of(new Endpoint(parsed.getHost(), port));
+      String port = authority.group(2);
+      return Optional.of(
+          new Endpoint(authority.group(1), port == null ? defaultPort : Integer.parseInt(port)));
     } catch (URISyntaxException _) {
       return Optional.empty();
     }

@@ -54,7 +54,8 @@ public final class InboundParser {
       JsonNode root = object(frame);
       if (!root.has("method") && (root.has("result") || root.has("error"))) {
         long pushId = root.path("id").asLong();
-        return root.path("result").asBoolean()
+        // The Flutter SDK answers false if it has the message already.
+        return root.path("result").isBoolean() || root.path("result").asBoolean()
             ? new Inbound.Acknowledgement(pushId)
             : new Inbound.Ignored();
       }

@@ -1,26 +1,24 @@
 package network.wcn.relay.rules;
 
-import java.time.Duration;
-
 /**
  * What one client, connection or topic may use.
  *
  * @param maxMessageBytes of text and attestation together
- * @param maxMailboxMessages that wait in one topic
+ * @param maxMailboxMessages of one publisher in one topic that nobody has received
  * @param maxSubscribers of one topic
  * @param maxSubscriptions of one connection
- * @param requestsPerSecond of one connection, on average
  */
 public record Limits(
     int maxMessageBytes,
     int maxMailboxMessages,
     int maxSubscribers,
     int maxSubscriptions,
-    int requestsPerSecond) {
-  public static final Limits DEFAULT = new Limits(1 << 20, 1000, 100, 2000, 100);
+    int maxTtlSeconds) {
 
   private static final long MIN_TTL_SECONDS = 30;
-  private static final long MAX_TTL_SECONDS = Duration.ofDays(30).toSeconds();
+  public static final int MAX_TTL_SECONDS = 30 * 86_400;
+
+  public static final Limits DEFAULT = new Limits(1 << 20, 1000, 100, 2000, MAX_TTL_SECONDS);
 
   /**
    * Checks the size and the lifetime of a publication.
@@ -35,10 +33,10 @@ public record Limits(
           "a message has at most %d bytes, got %d".formatted(maxMessageBytes, size));
     }
     long ttl = publication.ttlSeconds();
-    if (ttl < MIN_TTL_SECONDS || ttl > MAX_TTL_SECONDS) {
+    if (ttl < MIN_TTL_SECONDS || ttl > maxTtlSeconds) {
       throw new RefusedException(
           ttl < MIN_TTL_SECONDS ? Refusal.TTL_TOO_SHORT : Refusal.TTL_TOO_LONG,
-          "ttl is %d to %d seconds, got %d".formatted(MIN_TTL_SECONDS, MAX_TTL_SECONDS, ttl));
+          "ttl is %d to %d seconds, got %d".formatted(MIN_TTL_SECONDS, maxTtlSeconds, ttl));
     }
   }
 }

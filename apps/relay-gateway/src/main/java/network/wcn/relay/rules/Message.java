@@ -6,8 +6,9 @@ import java.util.Optional;
  * A publication in the mailbox of its topic.
  *
  * @param sizeBytes of the content
- * @param inline the content if it is small; a large one is a record of its own, so that reading a
+ * @param inline the content if it is at hand; a large one is a record of its own, so that reading a
  *     topic stays cheap
+ * @param position empty if a relay of 0.4.0 has stored it
  */
 public record Message(
     Topic topic,
@@ -16,15 +17,25 @@ public record Message(
     long publishedAtMicros,
     long expiresAtMicros,
     int sizeBytes,
-    Optional<Content> inline) {
+    Optional<Content> inline,
+    Optional<Position> position) {
+  public static final int MAX_INLINE_BYTES = 16 << 10;
+
   /** With so much content, a wake-up still fits into one packet. */
-  public static final int MAX_INLINE_BYTES = 1000;
+  public static final int MAX_SMALL_BYTES = 1_000;
+
+  /** A message that took longer to store is stored again, with a later time. */
+  public static final long MAX_WRITE_MICROS = 10_000_000;
+
+  /** So long after its time, every read finds a message: also if clocks differ by 10 s. */
+  static final long SETTLING_MICROS = 2 * MAX_WRITE_MICROS;
 
   /** The SDKs repeat an unanswered publication for a minute. */
   private static final long REPEAT_WINDOW_MICROS = 120_000_000L;
 
   /** Returns the message that a publication becomes at {@code nowMicros}. */
-  public static Message of(Publication publication, ClientId publisher, long nowMicros) {
+  public static Message of(
+      Publication publication, ClientId publisher, long nowMicros, Position position) {
     Content content = publication.content();
     return new Message(
         publication.topic(),
@@ -33,11 +44,29 @@ public record Message(
         nowMicros,
         nowMicros + publication.ttlSeconds() * 1_000_000,
         content.sizeBytes(),
-        Optional.of(content).filter(small -> small.sizeBytes() <= MAX_INLINE_BYTES));
+        Optional.of(content).filter(small -> small.sizeBytes() <= MAX_INLINE_BYTES),
+        Optional.of(position));
   }
 
   public boolean isExpired(long nowMicros) {
     return expiresAtMicros <= nowMicros;
+  }
+
+  public boolean isSmall() {
+    return sizeBytes <= MAX_SMALL_BYTES;
+  }
+
+  /** Returns it for keeping in memory, or for one packet: the network has its content. */
+  public Message withoutContent() {
+    return new Message(
+        topic,
+        id,
+        publisher,
+        publishedAtMicros,
+        expiresAtMicros,
+        sizeBytes,
+        Optional.empty(),
+        position);
   }
 
   /** Returns the receipt of a client. It outlives this message and its repetitions. */

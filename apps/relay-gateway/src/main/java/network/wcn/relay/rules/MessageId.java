@@ -7,9 +7,14 @@ import network.wcn.domain.Bytes;
  * Names a message by its topic, publisher and text, so that a repeated publication is the same
  * message.
  *
- * @param hash 32 bytes
+ * @param hash 32 bytes; only relays of 0.4.0 use the second half, so compare {@link #pushId}s
  */
 public record MessageId(Bytes hash) {
+  /** No message has it. As the one before a wake-up's message, it makes a relay read the topic. */
+  public static final MessageId UNKNOWN = new MessageId(Bytes.fromHex("ff".repeat(32)));
+
+  public static final int USED_BYTES = 16;
+
   /** Clients refuse smaller request IDs. */
   private static final long MIN_PUSH_ID = 1_000_000_000L;
 
@@ -17,7 +22,12 @@ public record MessageId(Bytes hash) {
   private static final long PUSH_ID_END = 1L << 53;
 
   static MessageId of(Topic topic, ClientId publisher, Bytes text) {
-    return new MessageId(Sha256.of(Bytes.utf8(topic.hex()), publisher.publicKey(), text));
+    return beginningWith(Sha256.of(Bytes.utf8(topic.hex()), publisher.publicKey(), text));
+  }
+
+  /** Returns the ID whose first half is that of {@code bytes}. */
+  public static MessageId beginningWith(Bytes bytes) {
+    return new MessageId(bytes.slice(0, USED_BYTES).concat(Bytes.wrap(new byte[USED_BYTES])));
   }
 
   /** Returns the ID of the request that pushes this message, the same on every connection. */

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The messages on their way through one connection: queued, then pushed, then acknowledged.
@@ -16,8 +18,14 @@ import java.util.function.Predicate;
  * bounded: what does not fit stays in the mailbox, and its topic is read again when there is room.
  */
 public final class Outbox {
-  /** Messages that are queued or unacknowledged. */
+  /**
+   * Messages that are queued or unacknowledged. Beyond them, each other topic still has room for
+   * one.
+   */
   public static final int CAPACITY = 256;
+
+  /** Behind so many queued messages, only small contents are kept in memory. */
+  private static final int MAX_LARGER_CONTENTS = 32;
 
   private static final int MAX_BATCH_MESSAGES = 16;
   private static final int MAX_BATCH_BYTES = 256 << 10;
@@ -51,9 +59,15 @@ public final class Outbox {
     waiting.forEach(this::offer);
   }
 
+  /** Notes that more messages wait in a topic than were offered. */
+  public void overflow(Topic topic) {
+    overflowed.add(topic);
+  }
+
   /** Takes the message of a wake-up; returns false if its topic has to be read instead. */
   public boolean offer(WakeUp wakeUp) {
-    if (!wakeUp.previous().map(this::knows).orElse(true)) {
+    if (!overflowed.contains(wakeUp.message().topic())
+        && !wakeUp.previous().map(this::knows).orElse(true)) {
       return false;
     }
     offer(wakeUp.message());
@@ -61,11 +75,12 @@ public final class Outbox {
   }
 
   private void offer(Message message) {
-    if (knows(message.id())) {
+    if (knows(message.id()) || overflowed.contains(message.topic())) {
       return;
     }
-    if (size() < CAPACITY) {
-      queued.put(message.id().pushId(), message);
+    if (size() < CAPACITY || !busyTopics().contains(message.topic())) {
+      boolean keepsContent = message.isSmall() || queued.size() < MAX_LARGER_CONTENTS;
+      queued.put(message.id().pushId(), keepsContent ? message : message.withoutContent());
     } else {
       overflowed.add(message.topic());
     }
@@ -76,6 +91,12 @@ public final class Outbox {
     return queued.containsKey(pushId)
         || pushed.containsKey(pushId)
         || acknowledgedAtMicros.containsKey(pushId);
+  }
+
+  private Set<Topic> busyTopics() {
+    return Stream.concat(queued.values().stream(), pushed.values().stream().map(Pushed::message))
+        .map(Message::topic)
+        .collect(Collectors.toSet());
   }
 
   private int size() {
@@ -102,7 +123,7 @@ public final class Outbox {
     if (queued.remove(pushId) == null || message.isExpired(nowMicros)) {
       return false;
     }
-    pushed.put(pushId, new Pushed(message, nowMicros));
+    pushed.put(pushId, new Pushed(message.withoutContent(), nowMicros));
     return true;
   }
 
@@ -111,7 +132,7 @@ public final class Outbox {
     Optional<Message> message =
         Optional.ofNullable(pushed.remove(pushId))
             .map(Pushed::message)
-            .or(() -> Optional.ofNullable(queued.remove(pushId)));
+            .or(() -> Optional.ofNullable(queued.remove(pushId)).map(Message::withoutContent));
     if (message.isPresent()) {
       acknowledgedAtMicros.put(pushId, nowMicros);
       forgetAcknowledged(nowMicros);
@@ -149,6 +170,10 @@ public final class Outbox {
 
   /** Returns the topics with messages that did not fit, if there is room for them now. */
   public List<Topic> topicsToRead() {
-    return size() <= CAPACITY / 2 ? List.copyOf(overflowed) : List.of();
+    if (overflowed.isEmpty() || size() <= CAPACITY / 2) {
+      return List.copyOf(overflowed);
+    }
+    Set<Topic> busy = busyTopics();
+    return overflowed.stream().filter(topic -> !busy.contains(topic)).toList();
   }
 }

@@ -2,7 +2,7 @@ package network.wcn.relay.rules;
 
 import network.wcn.domain.overload.TokenBucket;
 
-/** The token bucket of one connection. It holds the requests of ten seconds. */
+/** A token bucket that holds the requests of ten seconds. */
 public final class RateLimit {
   private static final int BURST_SECONDS = 10;
 

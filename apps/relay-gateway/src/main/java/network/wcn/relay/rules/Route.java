@@ -1,19 +1,27 @@
 package network.wcn.relay.rules;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * An entry of the routing table: a client has subscribed to the topic through this relay.
  *
  * <p>It stays when the connection ends, because a subscription belongs to the client. So the late
  * end of a connection cannot remove the route of its successor.
+ *
+ * @param sinceMicros when the client's subscription began; empty if the relay is of 0.4.0
  */
-public record Route(ClientId client, RelayAddress relay, long writtenAtMicros) {
+public record Route(
+    ClientId client, RelayAddress relay, long writtenAtMicros, OptionalLong sinceMicros) {
   public static final Duration LIFETIME = Duration.ofDays(30);
 
   private static final long RENEWAL_MICROS = Duration.ofDays(1).toSeconds() * 1_000_000;
 
+  public boolean isOfOldRelay() {
+    return sinceMicros.isEmpty();
+  }
+
   boolean needsRenewal(long nowMicros) {
-    return nowMicros - writtenAtMicros >= RENEWAL_MICROS;
+    return isOfOldRelay() || nowMicros - writtenAtMicros >= RENEWAL_MICROS;
   }
 }

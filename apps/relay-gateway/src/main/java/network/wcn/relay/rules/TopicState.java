@@ -1,109 +1,118 @@
 package network.wcn.relay.rules;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * One topic as it was read from the network: its mailbox, its receipts and its routes.
+ * One page of a topic as it was read from the network: some messages, and all routes and cursors.
  *
- * <p>A message waits for every client but its publisher, until that client has a receipt. It leaves
- * the mailbox when it expires, or when somebody has received it and no subscriber still waits.
+ * <p>A message waits for every client but its publisher, until that client has received it. Once
+ * somebody has, it no longer waits for those who subscribe later.
  *
  * <p>The network has no transactions. Instead, every party writes first and reads then: a publisher
- * its message, a subscriber its route, a receiver its receipt. Of two that act at the same time, at
- * least one sees what the other wrote.
+ * its message, a subscriber its route. Of two that act at the same time, at least one sees what the
+ * other wrote.
  */
 public final class TopicState {
   /** A client's routes through further relays are dropped, the oldest first. */
   private static final int MAX_ROUTES_PER_CLIENT = 4;
 
-  /** Receipts are read with the mailbox, so they have a limit too, in multiples of its size. */
-  private static final int RECEIPTS_PER_MESSAGE = 10;
-
   private final List<Message> messages;
-  private final Set<Received> received = new HashSet<>();
-  private final Set<MessageId> receivedByAnyone = new HashSet<>();
+  private final Map<Long, Set<ClientId>> receivers = new HashMap<>();
+  private final Map<ClientId, Cursor> cursors = new HashMap<>();
   private final List<Route> routes;
-  private final Set<ClientId> subscribers = new HashSet<>();
+  private final OptionalLong nextMicros;
 
-  private record Received(MessageId message, ClientId client) {}
+  /** When each subscription began. */
+  private final Map<ClientId, Long> subscribers = new HashMap<>();
 
-  /** Takes what has not expired, in any order. */
-  public TopicState(List<Message> messages, List<Receipt> receipts, List<Route> routes) {
+  /**
+   * Takes what has not expired, in any order.
+   *
+   * @param nextMicros from which time on there are further messages, if there are
+   */
+  public TopicState(
+      List<Message> messages,
+      List<Receipt> receipts,
+      List<Cursor> cursors,
+      List<Route> routes,
+      OptionalLong nextMicros) {
     this.messages =
         messages.stream().sorted(Comparator.comparingLong(Message::publishedAtMicros)).toList();
     this.routes = List.copyOf(routes);
-    routes.forEach(route -> subscribers.add(route.client()));
+    this.nextMicros = nextMicros;
+    routes.forEach(
+        route -> subscribers.merge(route.client(), route.sinceMicros().orElse(0), Math::min));
+    cursors.stream()
+        .sorted(Comparator.comparingLong(Cursor::expiresAtMicros).reversed())
+        .forEach(cursor -> this.cursors.merge(cursor.client(), cursor, Cursor::merge));
     for (Receipt receipt : receipts) {
-      received.add(new Received(receipt.message(), receipt.client()));
-      receivedByAnyone.add(receipt.message());
+      receivers
+          .computeIfAbsent(receipt.message().pushId(), _ -> new HashSet<>())
+          .add(receipt.client());
     }
   }
 
-  /** Returns the messages that wait for a client, each once, the oldest first. */
-  public List<Message> waitingFor(ClientId client) {
-    Set<MessageId> seen = new HashSet<>();
-    return messages.stream()
-        .filter(message -> waits(message, client) && seen.add(message.id()))
-        .toList();
+  /** Returns them the oldest first. */
+  public List<Message> messages() {
+    return messages;
   }
 
-  private boolean waits(Message message, ClientId client) {
+  public List<Route> routes() {
+    return routes;
+  }
+
+  public OptionalLong nextMicros() {
+    return nextMicros;
+  }
+
+  public Cursor cursorOf(ClientId client) {
+    return cursors.getOrDefault(client, Cursor.empty(client));
+  }
+
+  /** Returns since when a client is subscribed, if it is. */
+  public Optional<Long> subscribedSince(ClientId client) {
+    return Optional.ofNullable(subscribers.get(client));
+  }
+
+  /** Returns the time before which somebody has received every message of {@code publisher}. */
+  long receivedUntil(ClientId publisher) {
+    return cursors.values().stream()
+        .filter(cursor -> !cursor.client().equals(publisher))
+        .mapToLong(Cursor::untilMicros)
+        .max()
+        .orElse(0);
+  }
+
+  public boolean waits(Message message, ClientId client) {
     return !message.publisher().equals(client)
-        && !received.contains(new Received(message.id(), client));
+        && !cursorOf(client).covers(message)
+        && !receivers.getOrDefault(message.id().pushId(), Set.of()).contains(client)
+        && (subscribers.getOrDefault(client, Long.MAX_VALUE) <= message.publishedAtMicros()
+            || !isReceived(message));
   }
 
-  /** Returns the routes of the subscribers for which a message waits. */
-  public List<Route> routesFor(Message message) {
-    return routes.stream().filter(route -> waits(message, route.client())).toList();
+  /** Returns whether anybody has received a message. */
+  boolean isReceived(Message message) {
+    return receivers.containsKey(message.id().pushId())
+        || cursors.values().stream().anyMatch(cursor -> cursor.covers(message));
   }
 
-  /** Returns the wake-up that announces a message to a client. */
-  public WakeUp wakeUp(Message message, ClientId client) {
-    Optional<MessageId> previous =
-        waitingFor(client).stream()
-            .filter(earlier -> earlier.publisher().equals(message.publisher()))
-            .takeWhile(earlier -> earlier.publishedAtMicros() < message.publishedAtMicros())
-            .map(Message::id)
-            .takeWhile(id -> !id.equals(message.id()))
-            .reduce((_, later) -> later);
-    return new WakeUp(client, message, previous);
+  /** Returns the subscribers for which a message waits. */
+  public List<ClientId> awaiting(Message message) {
+    return subscribers.keySet().stream().filter(client -> waits(message, client)).toList();
   }
 
-  /**
-   * Returns the publications of a message if it may leave the mailbox, else none. The message must
-   * have been stored before this state was read, or an earlier subscriber could be overlooked.
-   */
-  public List<Message> removable(Message message) {
-    boolean isDone = receivedByAnyone.contains(message.id()) && routesFor(message).isEmpty();
-    return isDone
-        ? messages.stream().filter(each -> each.id().equals(message.id())).toList()
-        : List.of();
-  }
-
-  /**
-   * Checks the size of a mailbox to which a message has just been added.
-   *
-   * @return why that message has to be taken back, if so
-   */
-  public Optional<RefusedException> overflow(Limits limits) {
-    int max = limits.maxMailboxMessages();
-    if (messages.size() > max) {
-      return mailboxFull("the mailbox of this topic is full: " + max + " messages wait");
-    }
-    if (received.size() > max * RECEIPTS_PER_MESSAGE) {
-      return mailboxFull(
-          "this topic has delivered %d messages that have not expired; use a shorter ttl"
-              .formatted(max * RECEIPTS_PER_MESSAGE));
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<RefusedException> mailboxFull(String reason) {
-    return Optional.of(new RefusedException(Refusal.MAILBOX_LIMIT, reason));
+  /** Returns only routes and cursors, for keeping in memory. */
+  TopicState head() {
+    return new TopicState(
+        List.of(), List.of(), List.copyOf(cursors.values()), routes, OptionalLong.empty());
   }
 
   /**
@@ -112,7 +121,7 @@ public final class TopicState {
    * @throws RefusedException if the topic has all the subscribers that it may have
    */
   public void checkSubscriber(ClientId client, Limits limits) {
-    if (!subscribers.contains(client) && subscribers.size() >= limits.maxSubscribers()) {
+    if (!subscribers.containsKey(client) && subscribers.size() >= limits.maxSubscribers()) {
       throw new RefusedException(
           Refusal.SUBSCRIBER_LIMIT,
           "a topic has at most " + limits.maxSubscribers() + " subscribers");

@@ -1,5 +1,6 @@
 package network.wcn.relay.socket;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -11,6 +12,7 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,8 +29,7 @@ import network.wcn.relay.protocol.Inbound;
 import network.wcn.relay.protocol.InboundParser;
 import network.wcn.relay.protocol.Method;
 import network.wcn.relay.protocol.Outbound;
-import network.wcn.relay.rules.ClientId;
-import network.wcn.relay.rules.RateLimit;
+import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
 import org.slf4j.Logger;
@@ -51,15 +52,18 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
   private static final int MAX_UNANSWERED_PINGS = 2;
   private static final int MAX_WAITING_BYTES = 64 << 10;
 
+  /** So much of a connection's requests may wait, whatever the others have sent. */
+  private static final int ASSURED_BYTES = 8 << 10;
+
   /** What a request counts beyond the size of its frame. */
   private static final int REQUEST_OVERHEAD_BYTES = 1024;
 
   private final RelayProtocol shared;
-  private final ClientId client;
+  private final Caller caller;
   private final Channel channel;
   private final Closing closing;
   private final Session session;
-  private final RateLimit rate;
+  private final SignsOfLife signsOfLife = new SignsOfLife();
   private final ScheduledFuture<?> pings;
 
   /** The first one is running if {@link #isRunning}. */
@@ -75,19 +79,23 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   private record Waiting(Inbound.Call call, int sizeBytes, long sinceNanos) {}
 
-  ClientConnection(RelayProtocol shared, ClientId client, Channel channel, Closing closing) {
+  ClientConnection(RelayProtocol shared, Caller caller, Channel channel, Closing closing) {
     this.shared = shared;
-    this.client = client;
+    this.caller = caller;
     this.channel = channel;
     this.closing = closing;
-    this.session = shared.relay.open(client, this);
-    this.rate = new RateLimit(shared.limits.requestsPerSecond(), shared.ticker.nanos());
+    this.session = shared.relay.open(caller, this);
+    channel.pipeline().addFirst(signsOfLife);
     long seconds = PING_INTERVAL.toSeconds();
     this.pings =
         channel.eventLoop().scheduleWithFixedDelay(this::ping, seconds, seconds, TimeUnit.SECONDS);
   }
 
   private void ping() {
+    // While the relay holds requests up, the pongs wait behind them.
+    if (signsOfLife.take(channel) || (isRunning && !channel.config().isAutoRead())) {
+      unansweredPings = 0;
+    }
     if (unansweredPings++ < MAX_UNANSWERED_PINGS) {
       send(new PingWebSocketFrame());
     } else {
@@ -98,12 +106,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
-    unansweredPings = 0;
     switch (frame) {
-      case TextWebSocketFrame text -> take(text.text(), text.content().readableBytes());
       case PingWebSocketFrame ping -> send(new PongWebSocketFrame(ping.content().retain()));
       case PongWebSocketFrame _ -> {}
-      default -> closing.begin(Closing.UNSUPPORTED_DATA, "this relay takes only text frames");
+      // pyWalletConnect sends its text in binary frames.
+      case WebSocketFrame data when ByteBufUtil.isText(data.content(), StandardCharsets.UTF_8) ->
+          take(data.content().toString(StandardCharsets.UTF_8), data.content().readableBytes());
+      default -> closing.begin(Closing.UNSUPPORTED_DATA, "this relay takes only text in UTF-8");
     }
   }
 
@@ -129,9 +138,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
       return; // The client repeats it on its next connection.
     }
     long now = shared.ticker.nanos();
-    if (!rate.tryTake(call.request().cost(), now)) {
-      refuse(call, "at most " + shared.limits.requestsPerSecond() + " requests a second");
-    } else if (shared.requestBytes.get() > shared.maxRequestBytes) {
+    if (waitingBytes + sizeBytes > ASSURED_BYTES
+        && shared.requestBytes.get() > shared.maxRequestBytes) {
       refuse(call, "the relay is overloaded");
     } else {
       shared.requestBytes.addAndGet(sizeBytes);
@@ -168,7 +176,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         };
     var _ =
         session
-            .handle(call.request(), reply)
+            .handle(call.request(), request.sinceNanos(), reply)
             .whenCompleteAsync((_, _) -> finish(), channel.eventLoop());
   }
 
@@ -177,16 +185,17 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     shared.requestBytes.addAndGet(-sizeBytes);
     waitingBytes -= sizeBytes;
     isRunning = false;
-    if (!channel.config().isAutoRead()) {
-      unansweredPings = 0; // The pongs may be waiting behind further requests.
-    }
     proceed();
   }
 
   private void reply(Inbound.Call call, Answer answer) {
-    send(new TextWebSocketFrame(Outbound.answer(client, call.id(), call.method(), answer)));
+    send(
+        new TextWebSocketFrame(Outbound.answer(caller.client(), call.id(), call.method(), answer)));
     Optional<RefusedException> refusal = Outbound.refusal(call.method(), answer);
-    refusal.ifPresent(refused -> shared.metrics.refused(refused.kind()));
+    refusal.ifPresent(refused -> {
+      shared.metrics.refused(refused.kind());
+      shared.refusals.add(caller.address(), caller.project(), refused.getMessage());
+    });
     // The JavaScript SDK ignores this error, and would wait for messages forever.
     if (call.method() == Method.BATCH_SUBSCRIBE
         && refusal.filter(refused -> refused.kind().isTransient()).isPresent()) {
@@ -209,7 +218,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
   public void push(Delivery delivery) {
     unacknowledged.incrementAndGet();
     shared.metrics.pushed();
-    send(new TextWebSocketFrame(Outbound.push(client, delivery)));
+    send(new TextWebSocketFrame(Outbound.push(caller.client(), delivery)));
   }
 
   /** Any thread may send. Nothing follows a close frame. */

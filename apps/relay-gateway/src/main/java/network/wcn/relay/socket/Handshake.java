@@ -20,19 +20,25 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import network.wcn.clientapp.Subnet;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.relay.protocol.NotAdmittedException;
 import network.wcn.relay.protocol.NotAdmittedException.Reason;
+import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.ClientId;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the HTTP request of a new connection, checks its token, and switches to WebSocket. */
 final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final String TOO_MANY = "This address has too many connections.";
   private static final String BEARER = "Bearer ";
 
   private final RelayProtocol shared;
@@ -81,12 +87,29 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
       ChannelHandlerContext context, FullHttpRequest request, Map<String, List<String>> query) {
     String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
     boolean isBearer = authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
+    String project = parameter(query, "projectId");
+    InetAddress sender =
+        context.channel().remoteAddress() instanceof InetSocketAddress remote
+            ? remote.getAddress()
+            : InetAddress.getLoopbackAddress();
+    Optional<InetAddress> address =
+        shared.proxies.client(sender, request.headers().getAll(shared.proxies.header()));
+    Optional<String> subnet = address.map(Subnet::ofClient).map(Subnet::toString);
+    if (address.filter(behind -> !behind.equals(sender) && !enter(context, behind)).isPresent()) {
+      shared.refusals.add(subnet, project, TOO_MANY);
+      reply(context, HttpResponseStatus.SERVICE_UNAVAILABLE, TOO_MANY);
+      return;
+    }
     try {
       ClientId client =
           shared.admission.admit(
               isBearer ? authorization.substring(BEARER.length()) : parameter(query, "auth"),
-              parameter(query, "projectId"),
-              request.headers().get(HttpHeaderNames.ORIGIN, ""),
+              project,
+              List.of(
+                  request.headers().get(HttpHeaderNames.ORIGIN, ""),
+                  parameter(query, "packageName"),
+                  parameter(query, "bundleId"),
+                  parameter(query, "origin")),
               shared.clock.unixSeconds());
       Closing closing = upgrade(context, request);
       context
@@ -94,12 +117,26 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
           .addLast(
               new Utf8FrameValidator(/* closeOnProtocolViolation= */ false),
               new WebSocketFrameAggregator(shared.maxFrameBytes()),
-              new ClientConnection(shared, client, context.channel(), closing))
+              new ClientConnection(
+                  shared,
+                  new Caller(client, subnet, RefusalLog.shown(project)),
+                  context.channel(),
+                  closing))
           .remove(this);
     } catch (NotAdmittedException refusal) {
+      shared.refusals.add(subnet, project, refusal.getMessage());
       shared.metrics.notAdmitted(refusal.reason());
       refuse(context, request, refusal, parameter(query, "useOnCloseEvent").equals("true"));
     }
+  }
+
+  /** Counts a connection that came through a proxy, unless its address has too many. */
+  private boolean enter(ChannelHandlerContext context, InetAddress address) {
+    boolean hasEntered = shared.proxied.enter(address, /* isProxy= */ false);
+    if (hasEntered) {
+      var _ = context.channel().closeFuture().addListener(_ -> shared.proxied.leave(address));
+    }
+    return hasEntered;
   }
 
   /** A browser cannot see an HTTP status, and the JavaScript SDK would try again at once. */

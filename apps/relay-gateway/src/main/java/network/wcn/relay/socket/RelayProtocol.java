@@ -4,8 +4,10 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
+import java.net.InetAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.clientapp.ConnectionCounts;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
@@ -19,34 +21,52 @@ public final class RelayProtocol implements TcpListener.Protocol {
   private static final int MAX_REQUEST_LINE_BYTES = 8192;
   private static final int MAX_HEADER_BYTES = 16_384;
 
+  /** A ping waits behind what the kernel holds, and a slow client has to get it in time. */
+  private static final int SEND_BUFFER_BYTES = 64 << 10;
+
   /** Room in a frame for what surrounds its messages. */
   private static final int FRAME_OVERHEAD_BYTES = 64 << 10;
 
   final Relay relay;
   final Executor relayThread;
   final Admission admission;
+  final Proxies proxies;
+
+  /** Those that come through trusted proxies; the listener counts the others. */
+  final ConnectionCounts proxied;
+
+  final RefusalLog refusals;
   final Limits limits;
   final WallClock clock;
   final Ticker ticker;
   final RelayMetrics metrics;
 
-  /** The size of all requests that wait or run. Those beyond an eighth of the heap are refused. */
+  /**
+   * The size of all requests that wait or run. Beyond an eighth of the heap, large ones are
+   * refused.
+   */
   final AtomicLong requestBytes = new AtomicLong();
 
   final long maxRequestBytes = Runtime.getRuntime().maxMemory() / 8;
+
+  /** Who may connect, from where, and how often at once. */
+  public record Entrance(Admission admission, Proxies proxies, int maxPerAddress) {}
 
   /** Serves {@code relay}, which is called only on {@code relayThread}. */
   public RelayProtocol(
       Relay relay,
       Executor relayThread,
-      Admission admission,
+      Entrance entrance,
       Limits limits,
       WallClock clock,
       Ticker ticker,
       Metrics metrics) {
     this.relay = relay;
     this.relayThread = relayThread;
-    this.admission = admission;
+    this.admission = entrance.admission();
+    this.proxies = entrance.proxies();
+    this.proxied = new ConnectionCounts(Integer.MAX_VALUE, entrance.maxPerAddress());
+    this.refusals = new RefusalLog(ticker);
     this.limits = limits;
     this.clock = clock;
     this.ticker = ticker;
@@ -55,6 +75,7 @@ public final class RelayProtocol implements TcpListener.Protocol {
 
   @Override
   public void serve(SocketChannel connection) {
+    connection.config().setSendBufferSize(SEND_BUFFER_BYTES);
     serve(connection.pipeline());
   }
 
@@ -68,6 +89,11 @@ public final class RelayProtocol implements TcpListener.Protocol {
   /** An approval has two messages. Below this size, a message that is too large gets an error. */
   int maxFrameBytes() {
     return 2 * limits.maxMessageBytes() + FRAME_OVERHEAD_BYTES;
+  }
+
+  @Override
+  public boolean isProxy(InetAddress sender) {
+    return proxies.isTrusted(sender);
   }
 
   @Override

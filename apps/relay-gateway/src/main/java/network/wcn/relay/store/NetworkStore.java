@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -21,21 +22,28 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.WallClock;
 import network.wcn.relay.delivery.TopicStore;
 import network.wcn.relay.rules.Content;
+import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
+import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Route;
 import network.wcn.relay.rules.Topic;
 import network.wcn.relay.rules.TopicState;
 
 /** Keeps the topics in one namespace, as {@link TopicRecords} says. */
 public final class NetworkStore implements TopicStore {
-  private static final int PAGE_COUNT = 2000;
+  /** Holds the whole of a quiet topic, and little of a busy one's history. */
+  private static final int FIRST_PAGE_COUNT = 16;
+
+  private static final int PAGE_COUNT = 256;
 
   private final AsyncRecords records;
   private final WallClock clock;
   private final Executor relayThread;
+  private final Metrics.Counter reads;
+  private final Metrics.Counter writes;
   private final Metrics.Counter failures;
 
   /** Makes a store whose futures end on {@code relayThread}. */
@@ -43,30 +51,84 @@ public final class NetworkStore implements TopicStore {
     this.records = records.async();
     this.clock = clock;
     this.relayThread = relayThread;
+    this.reads = metrics.counter("wcn_relay_store_operations_total", "kind", "read");
+    this.writes = metrics.counter("wcn_relay_store_operations_total", "kind", "write");
     this.failures = metrics.counter("wcn_relay_store_failures_total");
   }
 
   @Override
   public CompletableFuture<TopicState> read(Topic topic) {
-    Bytes cursor = TopicRecords.cursor(clock.unixMicros());
-    return onRelayThread(readFrom(topic, cursor, new ArrayList<>()));
+    return readOn(
+        topic,
+        TopicRecords.before(clock.unixMicros()),
+        FIRST_PAGE_COUNT,
+        new ArrayList<>(),
+        OptionalLong.empty());
   }
 
-  private CompletableFuture<TopicState> readFrom(Topic topic, Bytes cursor, List<MapEntry> read) {
-    return records
-        .hscan(TopicRecords.key(topic), PAGE_COUNT, Optional.of(cursor))
+  @Override
+  public CompletableFuture<TopicState> read(Topic topic, long fromMicros) {
+    return readOn(
+        topic,
+        TopicRecords.before(TopicRecords.LOG + fromMicros),
+        PAGE_COUNT,
+        new ArrayList<>(),
+        OptionalLong.empty());
+  }
+
+  @Override
+  public CompletableFuture<TopicState> readHead(Topic topic) {
+    return readOn(
+        topic,
+        TopicRecords.before(TopicRecords.HEAD),
+        PAGE_COUNT,
+        new ArrayList<>(),
+        OptionalLong.empty());
+  }
+
+  /**
+   * Reads to the map's end, but skips to the head once a page has ended among the messages of
+   * format 2.
+   */
+  private CompletableFuture<TopicState> readOn(
+      Topic topic, Bytes after, int count, List<MapEntry> read, OptionalLong nextMicros) {
+    reads.increment();
+    return onRelayThread(records.hscan(TopicRecords.key(topic), count, Optional.of(after)))
         .thenCompose(page -> {
           read.addAll(page.entries());
-          return page.hasNext() && !page.entries().isEmpty()
-              ? readFrom(topic, read.getLast().field(), read)
-              : completedFuture(TopicRecords.state(topic, read));
+          if (!page.hasNext() || page.entries().isEmpty()) {
+            return completedFuture(TopicRecords.state(topic, read, nextMicros));
+          }
+          long place = TopicRecords.placeOf(read.getLast());
+          // The next page begins at that place again, so it must be beyond where this one began.
+          boolean skips =
+              place >= TopicRecords.LOG
+                  && place < TopicRecords.HEAD
+                  && place > TopicRecords.placeOf(read.getFirst());
+          return skips
+              ? readOn(
+                  topic,
+                  TopicRecords.before(TopicRecords.HEAD),
+                  PAGE_COUNT,
+                  read,
+                  OptionalLong.of(place - TopicRecords.LOG))
+              : readOn(topic, read.getLast().field(), PAGE_COUNT, read, nextMicros);
         });
   }
 
   @Override
   public CompletableFuture<Optional<Content>> content(Message message) {
-    return onRelayThread(records.get(TopicRecords.contentKey(message)))
-        .thenApply(found -> found.map(LiveRecord::value).flatMap(TopicRecords::content));
+    reads.increment();
+    if (TopicRecords.hasContentRecord(message)) {
+      return onRelayThread(records.get(TopicRecords.contentKey(message)))
+          .thenApply(found -> found.map(LiveRecord::value).flatMap(TopicRecords::content));
+    }
+    Bytes field = TopicRecords.field(message);
+    return onRelayThread(records.hget(TopicRecords.key(message.topic()), field))
+        .thenApply(found ->
+            found
+                .flatMap(record -> TopicRecords.message(message.topic(), field, record.value()))
+                .flatMap(Message::inline));
   }
 
   @Override
@@ -77,6 +139,7 @@ public final class NetworkStore implements TopicStore {
     if (message.inline().isPresent()) {
       return entry.get();
     }
+    writes.increment();
     Bytes key = TopicRecords.contentKey(message);
     return onRelayThread(records.set(key, TopicRecords.value(content), ttl))
         .thenCompose(_ -> entry.get());
@@ -93,24 +156,23 @@ public final class NetworkStore implements TopicStore {
   }
 
   @Override
-  public CompletableFuture<?> remove(Message message) {
-    CompletableFuture<?> entry = delete(message.topic(), TopicRecords.field(message));
-    return message.inline().isPresent()
-        ? entry
-        : entry.thenCompose(_ -> onRelayThread(records.del(TopicRecords.contentKey(message))));
+  public CompletableFuture<?> add(Topic topic, Cursor cursor, RelayAddress writer) {
+    return set(
+        topic,
+        TopicRecords.field(cursor, writer),
+        CursorCodec.encode(cursor),
+        until(cursor.expiresAtMicros()));
   }
 
   @Override
   public CompletableFuture<?> remove(Topic topic, Route route) {
-    return delete(topic, TopicRecords.field(route));
+    writes.increment();
+    return onRelayThread(records.hdel(TopicRecords.key(topic), TopicRecords.field(route)));
   }
 
   private CompletableFuture<?> set(Topic topic, Bytes field, Bytes value, Duration ttl) {
+    writes.increment();
     return onRelayThread(records.hset(TopicRecords.key(topic), field, value, ttl));
-  }
-
-  private CompletableFuture<?> delete(Topic topic, Bytes field) {
-    return onRelayThread(records.hdel(TopicRecords.key(topic), field));
   }
 
   private Duration until(long expiresAtMicros) {

@@ -5,12 +5,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Content;
+import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.MessageId;
+import network.wcn.relay.rules.Position;
 import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Route;
@@ -18,31 +21,42 @@ import network.wcn.relay.rules.Topic;
 import network.wcn.relay.rules.TopicState;
 
 /**
- * Format 1 of the relay's records.
+ * Formats 1 and 2 of the relay's records. Relays of 0.4.0 write format 1, and can read the messages
+ * and routes of format 2.
  *
- * <p>A topic is one map under the key {@code relay/1/<topic>}. Each field has 73 bytes, and numbers
- * are big-endian:
+ * <p>A topic is one map under the key {@code relay/1/<topic>}. Each field has 73 bytes; numbers are
+ * big-endian, and times are microseconds:
  *
  * <pre>
- *           expiry (8)  kind (1)  32 bytes          32 bytes    value
- * message   in micros   'm'       message ID        publisher   published at (8), size (4), content
- * receipt   in micros   'a'       message ID        receiver    nothing
- * route     2^63 - 1    'r'       location, zeros   subscriber  written at (8), the relay's key (32)
+ *            place (8)         kind  32 bytes         32 bytes    value
+ * message 1  expiry            'm'   message ID       publisher   time (8), size (4), content
+ * receipt 1  expiry            'a'   message ID       receiver    nothing
+ * message 2  2^62 + its time   'm'   see below        publisher   as in format 1
+ * cursor 2   2^63 - 1          'c'   location, zeros  receiver    see {@link CursorCodec}
+ * route      2^63 - 1          'r'   location, zeros  subscriber  time (8), the relay's key (32);
+ *                                                                 in format 2: subscribed since (8)
  * </pre>
  *
- * <p>A content is its tag (4), the size of its attestation (4), the attestation and the text. A
- * large one is a single record, whose key is that of the map followed by the field.
+ * <p>A message of format 2 has the first half of its ID (16), its stream (8), its number (4) and
+ * its {@code ttl} in seconds (4). A content is its tag (4), the size of its attestation (4), the
+ * attestation and the text. A large one is a single record, whose key is that of the map followed
+ * by the field.
  *
- * <p>Fields of one size are sorted by their bytes. So a scan that begins at the present time passes
- * none of the expired fields, which the network keeps for a day. And no two publications share a
- * field, so relays never write the same message.
+ * <p>Fields of one size are sorted by their bytes. So a scan from a cursor's time on passes no
+ * earlier message, and ends with the cursors and routes (the head).
  */
 public final class TopicRecords {
   /** The size of every field. */
   public static final int FIELD_SIZE_BYTES = 73;
 
+  /** The place at which the messages of format 2 begin. */
+  static final long LOG = 1L << 62;
+
+  static final long HEAD = Long.MAX_VALUE;
+
   private static final byte MESSAGE = 'm';
   private static final byte RECEIPT = 'a';
+  private static final byte CURSOR = 'c';
   private static final byte ROUTE = 'r';
   private static final int ID_SIZE_BYTES = 32;
 
@@ -56,13 +70,24 @@ public final class TopicRecords {
     return key(message.topic()).concat(field(message));
   }
 
-  /** Returns the cursor behind which the fields lie that have not expired. */
-  static Bytes cursor(long nowMicros) {
-    return Bytes.wrap(ByteBuffer.allocate(FIELD_SIZE_BYTES).putLong(nowMicros).array());
+  /** Returns a field that lies just before those of a place. */
+  static Bytes before(long place) {
+    return Bytes.wrap(ByteBuffer.allocate(FIELD_SIZE_BYTES).putLong(place).array());
   }
 
   public static Bytes field(Message message) {
-    return field(message.expiresAtMicros(), MESSAGE, message.id().hash(), message.publisher());
+    if (message.position().isEmpty()) {
+      return field(message.expiresAtMicros(), MESSAGE, message.id().hash(), message.publisher());
+    }
+    Position position = message.position().get();
+    ByteBuffer id =
+        ByteBuffer.allocate(ID_SIZE_BYTES)
+            .put(message.id().hash().unsafeArray(), 0, MessageId.USED_BYTES)
+            .putLong(position.stream())
+            .putInt(position.number())
+            .putInt((int) ((message.expiresAtMicros() - message.publishedAtMicros()) / 1_000_000));
+    return field(
+        LOG + message.publishedAtMicros(), MESSAGE, Bytes.wrap(id.array()), message.publisher());
   }
 
   static Bytes field(Receipt receipt) {
@@ -70,19 +95,38 @@ public final class TopicRecords {
   }
 
   static Bytes field(Route route) {
-    Bytes location = route.relay().location();
-    Bytes padded = Bytes.wrap(Arrays.copyOf(location.unsafeArray(), ID_SIZE_BYTES));
-    return field(Long.MAX_VALUE, ROUTE, padded, route.client());
+    return field(HEAD, ROUTE, padded(route.relay()), route.client());
   }
 
-  private static Bytes field(long expiresAtMicros, byte kind, Bytes id, ClientId client) {
+  static Bytes field(Cursor cursor, RelayAddress writer) {
+    return field(HEAD, CURSOR, padded(writer), cursor.client());
+  }
+
+  private static Bytes field(long place, byte kind, Bytes id, ClientId client) {
     return Bytes.wrap(
         ByteBuffer.allocate(FIELD_SIZE_BYTES)
-            .putLong(expiresAtMicros)
+            .putLong(place)
             .put(kind)
             .put(id.unsafeArray())
             .put(client.publicKey().unsafeArray())
             .array());
+  }
+
+  private static Bytes padded(RelayAddress relay) {
+    return Bytes.wrap(Arrays.copyOf(relay.location().unsafeArray(), ID_SIZE_BYTES));
+  }
+
+  /** Returns the place of an entry; those of another size come last. */
+  static long placeOf(MapEntry entry) {
+    long place = entry.field().size() == FIELD_SIZE_BYTES ? Field.of(entry.field()).place() : HEAD;
+    return place < 0 ? HEAD : place;
+  }
+
+  /** Returns whether a message's content is a record of its own. */
+  static boolean hasContentRecord(Message message) {
+    return message.position().isEmpty()
+        ? !message.isSmall()
+        : message.sizeBytes() > Message.MAX_INLINE_BYTES;
   }
 
   public static Bytes value(Message message) {
@@ -92,8 +136,12 @@ public final class TopicRecords {
   }
 
   static Bytes value(Route route) {
-    return Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(route.writtenAtMicros()).array())
-        .concat(route.relay().key());
+    return Bytes.wrap(
+        ByteBuffer.allocate(2 * Long.BYTES + ID_SIZE_BYTES)
+            .putLong(route.writtenAtMicros())
+            .put(route.relay().key().unsafeArray())
+            .putLong(route.sinceMicros().orElse(0))
+            .array());
   }
 
   static Bytes value(Content content) {
@@ -107,9 +155,10 @@ public final class TopicRecords {
   }
 
   /** Returns the state of a topic. Fields of other kinds, and malformed ones, are left out. */
-  static TopicState state(Topic topic, List<MapEntry> entries) {
+  static TopicState state(Topic topic, List<MapEntry> entries, OptionalLong nextMicros) {
     List<Message> messages = new ArrayList<>();
     List<Receipt> receipts = new ArrayList<>();
+    List<Cursor> cursors = new ArrayList<>();
     List<Route> routes = new ArrayList<>();
     for (MapEntry entry : entries) {
       if (entry.field().size() != FIELD_SIZE_BYTES) {
@@ -120,16 +169,16 @@ public final class TopicRecords {
       switch (field.kind()) {
         case MESSAGE -> message(topic, entry.field(), value).ifPresent(messages::add);
         case RECEIPT ->
-            receipts.add(
-                new Receipt(new MessageId(field.id()), field.client(), field.expiresAtMicros()));
+            receipts.add(new Receipt(new MessageId(field.id()), field.client(), field.place()));
+        case CURSOR -> CursorCodec.decode(field.client(), value).ifPresent(cursors::add);
         case ROUTE -> route(field, value).ifPresent(routes::add);
         default -> {}
       }
     }
-    return new TopicState(messages, receipts, routes);
+    return new TopicState(messages, receipts, cursors, routes, nextMicros);
   }
 
-  private record Field(long expiresAtMicros, byte kind, Bytes id, ClientId client) {
+  private record Field(long place, byte kind, Bytes id, ClientId client) {
     static Field of(Bytes field) {
       ByteBuffer in = ByteBuffer.wrap(field.unsafeArray());
       return new Field(
@@ -144,15 +193,33 @@ public final class TopicRecords {
     }
     Field field = Field.of(fieldBytes);
     ByteBuffer in = ByteBuffer.wrap(value.unsafeArray());
+    long time = in.getLong();
+    int size = in.getInt();
+    Optional<Content> content = content(Bytes.of(in));
+    if (field.place() < LOG) {
+      return Optional.of(
+          new Message(
+              topic,
+              new MessageId(field.id()),
+              field.client(),
+              time,
+              field.place(),
+              size,
+              content,
+              Optional.empty()));
+    }
+    ByteBuffer rest = ByteBuffer.wrap(field.id().unsafeArray()).position(MessageId.USED_BYTES);
+    Position position = new Position(rest.getLong(), rest.getInt());
     return Optional.of(
         new Message(
             topic,
-            new MessageId(field.id()),
+            MessageId.beginningWith(field.id()),
             field.client(),
-            in.getLong(),
-            field.expiresAtMicros(),
-            in.getInt(),
-            content(Bytes.of(in))));
+            time,
+            time + rest.getInt() * 1_000_000L,
+            size,
+            content,
+            Optional.of(position)));
   }
 
   private static Optional<Route> route(Field field, Bytes value) {
@@ -164,7 +231,10 @@ public final class TopicRecords {
     Bytes location = field.id().slice(0, RelayAddress.LOCATION_SIZE_BYTES);
     return Optional.of(
         new Route(
-            field.client(), new RelayAddress(location, take(in, ID_SIZE_BYTES)), writtenAtMicros));
+            field.client(),
+            new RelayAddress(location, take(in, ID_SIZE_BYTES)),
+            writtenAtMicros,
+            in.remaining() < Long.BYTES ? OptionalLong.empty() : OptionalLong.of(in.getLong())));
   }
 
   static Optional<Content> content(Bytes value) {

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
 import io.netty.channel.socket.nio.NioDatagramChannel;
@@ -28,6 +29,7 @@ import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.domain.Bytes;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.relay.delivery.WakeUpSender;
+import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Sha256;
 import network.wcn.relay.rules.WakeUp;
@@ -51,6 +53,7 @@ public final class WakeUpPort implements WakeUpSender {
   /** Further wake-ups are sent only once. */
   private static final int MAX_UNCONFIRMED = 20_000;
 
+  private static final int MAX_DATAGRAM_BYTES = Message.MAX_INLINE_BYTES + 1_024;
   private static final int RECEIVE_BUFFER_BYTES = 4 << 20;
   private static final int ADDRESS_SIZE_BYTES = 16;
   private static final Bytes IPV4_MAPPED = Bytes.fromHex("00000000000000000000ffff");
@@ -84,6 +87,9 @@ public final class WakeUpPort implements WakeUpSender {
             .group(relayThread)
             .channel(NioDatagramChannel.class)
             .option(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
+            .option(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new FixedRecvByteBufAllocator(MAX_DATAGRAM_BYTES).maxMessagesPerRead(64))
             .option(ChannelOption.AUTO_READ, false)
             .handler(new ChannelInboundHandlerAdapter())
             .bind(isLoopback ? announced : new InetSocketAddress(announced.getPort()))
@@ -147,22 +153,32 @@ public final class WakeUpPort implements WakeUpSender {
 
   @Override
   public void send(RelayAddress relay, WakeUp wakeUp) {
-    byte[] nonce = new byte[WakeUpPacket.NONCE_SIZE_BYTES];
-    random.nextBytes(nonce);
-    attempt(WakeUpPacket.seal(wakeUp, relay.key(), Bytes.wrap(nonce)), socketAddress(relay), 0);
+    attempt(relay, wakeUp, 0);
   }
 
-  private void attempt(Bytes packet, InetSocketAddress receiver, int attemptsBefore) {
-    Bytes nonce = WakeUpPacket.nonce(packet);
-    unconfirmed.remove(nonce);
-    if (attemptsBefore < MAX_ATTEMPTS) {
-      write(packet, receiver);
-    }
-    if (attemptsBefore == MAX_ATTEMPTS || unconfirmed.size() >= MAX_UNCONFIRMED) {
+  /**
+   * A large wake-up travels in fragments, which some networks drop. So it is repeated without its
+   * content.
+   */
+  private void attempt(RelayAddress relay, WakeUp wakeUp, int attemptsBefore) {
+    byte[] drawn = new byte[WakeUpPacket.NONCE_SIZE_BYTES];
+    random.nextBytes(drawn);
+    Bytes nonce = Bytes.wrap(drawn);
+    write(WakeUpPacket.seal(wakeUp, relay.key(), nonce), socketAddress(relay));
+    if (unconfirmed.size() >= MAX_UNCONFIRMED) {
       unanswered.increment();
       return;
     }
-    Runnable next = () -> attempt(packet, receiver, attemptsBefore + 1);
+    WakeUp repeated = wakeUp.shortened();
+    Runnable next =
+        () -> {
+          unconfirmed.remove(nonce);
+          if (attemptsBefore + 1 < MAX_ATTEMPTS) {
+            attempt(relay, repeated, attemptsBefore + 1);
+          } else {
+            unanswered.increment();
+          }
+        };
     long wait = FIRST_WAIT_MILLIS << attemptsBefore;
     unconfirmed.put(nonce, socket.eventLoop().schedule(next, wait, TimeUnit.MILLISECONDS));
   }

@@ -1,16 +1,28 @@
 package network.wcn.relay.delivery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.relay.rules.Content;
+import network.wcn.relay.rules.Limits;
+import network.wcn.relay.rules.Message;
+import network.wcn.relay.rules.MessageId;
 import network.wcn.relay.rules.Outbox;
+import network.wcn.relay.rules.Publication;
+import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.Route;
+import network.wcn.relay.rules.Sha256;
 import network.wcn.relay.rules.Topic;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single histories, each of one rule. */
 class DeliveryTest {
@@ -37,13 +49,41 @@ class DeliveryTest {
     settle();
   }
 
+  private long waitingCount() {
+    return world.store.messages.keySet().stream()
+        .filter(message -> !world.store.head(TOPIC).awaiting(message).isEmpty())
+        .count();
+  }
+
+  private void request(String... texts) {
+    app.request(
+        new Request.Publish(
+            Optional.empty(),
+            Stream.of(texts)
+                .map(text ->
+                    new Publication(TOPIC, new Content(Bytes.utf8(text), 0, Bytes.empty()), 300))
+                .toList()));
+    world.run(Duration.ofSeconds(6));
+  }
+
+  private void limitMailboxes(int max) {
+    world.limits = new Limits(1 << 20, max, 100, 100, 300);
+    world.crash(0);
+    app.connect(0);
+    settle();
+  }
+
+  private Refusal lastRefusal() {
+    return assertInstanceOf(Answer.Refused.class, app.answers.getLast()).refusal().kind();
+  }
+
   @Test
-  void aSmallMessageReachesAnotherRelayWithTwoOperations() {
+  void aSmallMessageReachesAnotherRelayWithAWriteAndARead() {
     wallet.acknowledges = false;
     world.store.operationCount = 0;
     publish("first");
     publish("second");
-    assertEquals(2 + 2, world.store.operationCount);
+    assertEquals(1 + 2 + 2, world.store.operationCount);
     assertEquals(List.of("first", "second"), wallet.pushed);
   }
 
@@ -86,7 +126,6 @@ class DeliveryTest {
     publish("sign");
     world.run(Duration.ofMinutes(10));
     assertEquals(List.of("sign"), wallet.pushed);
-    assertEquals(Map.of(), world.store.messages);
   }
 
   @Test
@@ -106,7 +145,7 @@ class DeliveryTest {
     wallet.request(new Request.Fetch(List.of(TOPIC)));
     wallet.disconnect();
     settle();
-    assertEquals(1, world.store.messages.size());
+    assertEquals(1, waitingCount());
   }
 
   @Test
@@ -121,7 +160,7 @@ class DeliveryTest {
     SimulatedClient offline = connected("offline", 2);
     offline.disconnect();
     publish("first");
-    assertEquals(1, world.store.messages.size());
+    assertEquals(1, waitingCount());
 
     offline.connect(3);
     settle();
@@ -129,7 +168,7 @@ class DeliveryTest {
     settle();
     publish("second");
     assertEquals(List.of("first"), offline.pushed);
-    assertEquals(Map.of(), world.store.messages);
+    assertEquals(0, waitingCount());
   }
 
   @Test
@@ -166,5 +205,112 @@ class DeliveryTest {
             .filter(route -> route.client().equals(wallet.id))
             .map(route -> route.relay().location().toHex())
             .toList());
+  }
+
+  @Test
+  void aMessageCostsAboutOneOperationWhateverCameBefore() {
+    world.isFast = true;
+    world.store.operationCount = 0;
+    IntStream.range(0, 3_000).forEach(n -> app.publish("m" + n));
+    world.run(Duration.ofSeconds(15));
+    assertEquals(3_000, wallet.pushed.size());
+    assertTrue(world.store.operationCount < 3_100, "operations: " + world.store.operationCount);
+    world.run(SWEEP);
+    world.store.messagesRead = 0;
+
+    app.connect(2);
+    wallet.connect(3);
+    publish("one more");
+    world.run(SWEEP);
+
+    assertEquals(List.of("one more"), wallet.pushed.subList(3_000, wallet.pushed.size()));
+    assertTrue(world.store.messagesRead < 50, "read: " + world.store.messagesRead);
+  }
+
+  @Test
+  void aRequestIsAnsweredAfterAMinuteWithoutTheNetworkAndRefusedAfterItsHold() {
+    world.isDown = true;
+    request("late");
+    world.run(Duration.ofMinutes(1));
+    assertEquals(List.of(), app.answers);
+    world.isDown = false;
+    world.run(Duration.ofSeconds(5));
+    assertEquals(List.of(new Answer.Done()), app.answers);
+    assertEquals(List.of("late"), wallet.pushed);
+
+    world.isDown = true;
+    request("too late");
+    world.run(Duration.ofMinutes(2));
+    assertEquals(Refusal.STORAGE, lastRefusal());
+  }
+
+  @Test
+  void aSubscriberThatNeverReturnsFillsNoMailbox() {
+    connected("gone", 2).disconnect();
+    limitMailboxes(2);
+
+    List.of("1", "2", "3", "4", "5").forEach(this::request);
+
+    assertEquals(5, wallet.pushed.size());
+  }
+
+  @Test
+  void nothingOfARefusedBatchIsStored() {
+    limitMailboxes(2);
+    wallet.acknowledges = false;
+    request("1");
+
+    request("2", "3");
+
+    assertEquals(Refusal.MAILBOX_LIMIT, lastRefusal());
+    assertEquals(1, world.store.messages.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aTabThatUnsubscribesDelaysNoOtherTab(int relay) {
+    connected("wallet", relay).request(new Request.Unsubscribe(List.of(TOPIC)));
+    settle();
+
+    publish("sign");
+
+    assertEquals(List.of("sign"), wallet.pushed);
+  }
+
+  @Test
+  void onlyASubscriberThatIsAwayIsNotified() {
+    world.isFast = true;
+    SimulatedClient phone = connected("phone", 2);
+    phone.disconnect();
+
+    request("ping", "sign");
+
+    assertEquals(List.of(phone.id), world.notified);
+  }
+
+  @Test
+  void aMessageOfAnOldRelayIsDeliveredOnceAlthoughTheCursorHasPassedItsTime() {
+    long now = world.unixMicros();
+    publish("new");
+    world.run(SWEEP.multipliedBy(2));
+    Content content = new Content(Bytes.utf8("old"), 0, Bytes.empty());
+    world.store.messages.put(
+        new Message(
+            TOPIC,
+            new MessageId(Sha256.of()),
+            app.id,
+            now,
+            now + 900_000_000,
+            3,
+            Optional.of(content),
+            Optional.empty()),
+        content);
+
+    for (int relay : List.of(2, 3)) {
+      wallet.connect(relay);
+      world.run(SWEEP);
+    }
+
+    assertEquals(List.of("new", "old"), wallet.pushed);
   }
 }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
+import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Topic;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,8 @@ class RelayHistoryTest {
         .forEach(seed -> {
           Simulation world = new Simulation(seed, RELAYS, Duration.ofSeconds(15));
           world.hasFaults = true;
-          check(seed, play(world));
+          world.maxSkewMicros = seed % 2 == 0 ? 0 : 4_000_000;
+          check(seed, world, play(world));
         });
   }
 
@@ -42,8 +43,11 @@ class RelayHistoryTest {
         .forEach(seed -> {
           Simulation world = new Simulation(seed, RELAYS, Duration.ofDays(1));
           List<SimulatedClient> clients = play(world);
-          check(seed, clients);
-          assertEquals(Set.of(), world.store.messages.keySet(), "left over with seed " + seed);
+          check(seed, world, clients);
+          for (Message message : world.store.messages.keySet()) {
+            assertEquals(
+                List.of(), world.store.head(message.topic()).awaiting(message), "seed " + seed);
+          }
         });
   }
 
@@ -87,7 +91,7 @@ class RelayHistoryTest {
         }
         default -> client.publish(name(client) + "-" + step);
       }
-      world.run(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 30 : 600)));
+      world.run(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 30 : 2_400)));
     }
     world.hasFaults = false;
     for (SimulatedClient client : clients) {
@@ -104,7 +108,7 @@ class RelayHistoryTest {
     return client.id.publicKey().toUtf8();
   }
 
-  private static void check(int seed, List<SimulatedClient> clients) {
+  private static void check(int seed, Simulation world, List<SimulatedClient> clients) {
     for (SimulatedClient receiver : clients) {
       String where = "seed " + seed + ", " + name(receiver);
       assertEquals(List.of(), receiver.violations, where);
@@ -119,7 +123,9 @@ class RelayHistoryTest {
         // What a third client has received need not wait for one that subscribes later.
         List<String> owed =
             peer.published.entrySet().stream()
-                .filter(sent -> peers.size() == 1 || sent.getValue() > receiver.subscribedAtMicros)
+                .filter(sent ->
+                    peers.size() == 1
+                        || sent.getValue() - 2L * world.maxSkewMicros > receiver.subscribedAtMicros)
                 .map(Map.Entry::getKey)
                 .toList();
         assertEquals(owed, got.stream().filter(owed::contains).toList(), where);

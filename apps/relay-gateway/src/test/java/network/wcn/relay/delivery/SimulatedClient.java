@@ -9,8 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import network.wcn.domain.Bytes;
+import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Content;
+import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Publication;
 import network.wcn.relay.rules.Refusal;
@@ -19,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Behaves like an SDK in one topic: subscribes on each connection, and repeats what has failed. */
 final class SimulatedClient {
-  private static final long SETTLE_MICROS = 2_000_000;
 
   final ClientId id;
   final Topic topic;
@@ -33,6 +34,7 @@ final class SimulatedClient {
   final Map<String, Long> published = new LinkedHashMap<>();
 
   final List<String> violations = new ArrayList<>();
+  final List<Answer> answers = new ArrayList<>();
   long subscribedAtMicros = Long.MAX_VALUE;
   boolean acknowledges = true;
 
@@ -49,14 +51,14 @@ final class SimulatedClient {
   private final class Link implements Connection {
     final Simulation.Server server;
     final Session session;
-    final long openedAtMicros = world.unixMicros();
+    final Cursor storedAtFirst = world.store.head(topic).cursorOf(id);
     boolean isSubscribed;
     boolean isBusy;
     boolean isReading = true;
 
     Link(Simulation.Server server) {
       this.server = server;
-      this.session = server.relay.open(id, this);
+      this.session = server.relay.open(new Caller(id, Optional.empty(), ""), this);
     }
 
     boolean isUp() {
@@ -79,10 +81,10 @@ final class SimulatedClient {
         return;
       }
       String text = delivery.content().text().toUtf8().strip();
-      Long receiptAt = world.store.receipts.get(delivery.message().receiptOf(id));
+
       if (!isSubscribed) {
         violations.add(text + " came before the subscription's answer");
-      } else if (receiptAt != null && receiptAt + SETTLE_MICROS < openedAtMicros) {
+      } else if (storedAtFirst.lists(delivery.message())) {
         violations.add(text + " came after its receipt");
       }
       pushed.add(text);
@@ -102,7 +104,7 @@ final class SimulatedClient {
               : new Request.Subscribe(List.of(topic));
       var _ =
           session
-              .handle(request, this::take)
+              .handle(request, world.nanos(), this::take)
               .thenRun(() -> {
                 isBusy = false;
                 world.soon(this::proceed);
@@ -124,7 +126,8 @@ final class SimulatedClient {
 
   /** Every third text is too large to be inline. */
   private Request publication(String text) {
-    String padding = " ".repeat(published.size() % 3 == 2 ? Message.MAX_INLINE_BYTES : 0);
+    String padding =
+        " ".repeat(!world.isFast && published.size() % 3 == 2 ? Message.MAX_INLINE_BYTES : 0);
     Content content = new Content(Bytes.utf8(text + padding), 0, Bytes.empty());
     return new Request.Publish(Optional.empty(), List.of(new Publication(topic, content, 300)));
   }
@@ -164,6 +167,6 @@ final class SimulatedClient {
   }
 
   void request(Request request) {
-    var _ = Objects.requireNonNull(link).session.handle(request, _ -> {});
+    var _ = Objects.requireNonNull(link).session.handle(request, world.nanos(), answers::add);
   }
 }

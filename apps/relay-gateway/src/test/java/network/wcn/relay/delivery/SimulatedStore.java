@@ -6,28 +6,33 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.wcn.relay.rules.Content;
+import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
+import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Route;
 import network.wcn.relay.rules.Topic;
 import network.wcn.relay.rules.TopicState;
 
 /** The network of a simulation: operations take a random time, and may fail. */
 final class SimulatedStore {
+  private static final int PAGE = 32;
+
   final Map<Message, Content> messages = new LinkedHashMap<>();
 
-  /** Each with the time at which it was first stored. */
-  final Map<Receipt, Long> receipts = new LinkedHashMap<>();
-
   int operationCount;
+  int messagesRead;
 
-  private final Map<Receipt, Topic> receiptTopics = new HashMap<>();
+  private final Map<Receipt, Topic> receipts = new LinkedHashMap<>();
+  private final Map<List<Object>, Cursor> cursors = new LinkedHashMap<>();
   private final Map<Topic, List<Route>> routes = new HashMap<>();
   private final Simulation world;
 
@@ -35,16 +40,43 @@ final class SimulatedStore {
     this.world = world;
   }
 
-  private TopicState state(Topic topic) {
+  TopicState head(Topic topic) {
+    return page(topic, _ -> false, 0);
+  }
+
+  private TopicState page(Topic topic, Predicate<Message> isWanted, int size) {
     long now = world.unixMicros();
-    return new TopicState(
+    List<Message> all =
         messages.keySet().stream()
-            .filter(message -> message.topic().equals(topic) && !message.isExpired(now))
-            .toList(),
+            .filter(message ->
+                isWanted.test(message) && message.topic().equals(topic) && !message.isExpired(now))
+            .toList();
+    OptionalLong next =
+        all.stream()
+            .filter(message -> message.position().isPresent())
+            .mapToLong(Message::publishedAtMicros)
+            .sorted()
+            .skip(size)
+            .findFirst();
+    List<Message> page =
+        all.stream()
+            .filter(message ->
+                message.position().isEmpty()
+                    || message.publishedAtMicros() < next.orElse(Long.MAX_VALUE))
+            .toList();
+    messagesRead += page.size();
+    return new TopicState(
+        page,
         receipts.keySet().stream()
-            .filter(each -> topic.equals(receiptTopics.get(each)) && each.expiresAtMicros() > now)
+            .filter(each -> topic.equals(receipts.get(each)) && each.expiresAtMicros() > now)
             .toList(),
-        routes(topic));
+        cursors.entrySet().stream()
+            .filter(each -> each.getKey().contains(topic))
+            .map(Map.Entry::getValue)
+            .filter(cursor -> cursor.expiresAtMicros() > now)
+            .toList(),
+        routes(topic),
+        next);
   }
 
   List<Route> routes(Topic topic) {
@@ -61,7 +93,7 @@ final class SimulatedStore {
             () -> result.completeExceptionally(new RefusedException(Refusal.STORAGE, "simulated"));
         world.soon(() -> {
           Runnable end = fail;
-          if (!world.isFaulty(0.02)) {
+          if (!world.isDown && !world.isFaulty(0.02)) {
             T value = operation.get();
             end = world.isFaulty(0.02) ? fail : () -> result.complete(value);
           }
@@ -72,12 +104,31 @@ final class SimulatedStore {
 
       @Override
       public CompletableFuture<TopicState> read(Topic topic) {
-        return run(() -> state(topic));
+        return run(() -> page(topic, message -> true, 4));
+      }
+
+      @Override
+      public CompletableFuture<TopicState> read(Topic topic, long fromMicros) {
+        return run(() ->
+            page(
+                topic,
+                message ->
+                    message.position().isPresent() && message.publishedAtMicros() >= fromMicros,
+                PAGE));
+      }
+
+      @Override
+      public CompletableFuture<TopicState> readHead(Topic topic) {
+        return run(() -> head(topic));
       }
 
       @Override
       public CompletableFuture<Optional<Content>> content(Message message) {
-        return run(() -> Optional.ofNullable(messages.get(message)));
+        return run(() ->
+            messages.entrySet().stream()
+                .filter(each -> each.getKey().withoutContent().equals(message))
+                .map(Map.Entry::getValue)
+                .findFirst());
       }
 
       @Override
@@ -87,8 +138,8 @@ final class SimulatedStore {
 
       @Override
       public CompletableFuture<?> add(Topic topic, Receipt receipt) {
-        receiptTopics.put(receipt, topic);
-        return run(() -> receipts.putIfAbsent(receipt, world.unixMicros()) == null);
+
+        return run(() -> receipts.put(receipt, topic) == null);
       }
 
       @Override
@@ -100,8 +151,8 @@ final class SimulatedStore {
       }
 
       @Override
-      public CompletableFuture<?> remove(Message message) {
-        return run(() -> messages.remove(message) != null);
+      public CompletableFuture<?> add(Topic topic, Cursor cursor, RelayAddress writer) {
+        return run(() -> cursors.put(List.of(topic, cursor.client(), writer), cursor) == null);
       }
 
       @Override

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
@@ -11,12 +13,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.port.time.WallClock;
+import network.wcn.relay.rules.Budgets;
+import network.wcn.relay.rules.ClientId;
+import network.wcn.relay.rules.Content;
 import network.wcn.relay.rules.Limits;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.WakeUp;
 
 /** Relays and their network on one thread, with one seed and a clock that events move. */
-final class Simulation implements WallClock {
+final class Simulation implements WallClock, Notifier {
   final Random random;
   final SimulatedStore store = new SimulatedStore(this);
   final List<Server> relays = new ArrayList<>();
@@ -27,6 +32,20 @@ final class Simulation implements WallClock {
   /** Whether every wake-up between relays is lost. */
   boolean isCut;
 
+  /** Whether every operation fails. */
+  boolean isDown;
+
+  /** Whether everything takes a millisecond. */
+  boolean isFast;
+
+  /** For relays that start from now on. */
+  Limits limits = Limits.DEFAULT;
+
+  /** How wrong their clocks may be. */
+  int maxSkewMicros;
+
+  final List<ClientId> notified = new ArrayList<>();
+
   private final Queue<Event> events =
       new PriorityQueue<>(
           Comparator.comparingLong(Event::atMicros).thenComparingLong(Event::number));
@@ -36,15 +55,30 @@ final class Simulation implements WallClock {
 
   private record Event(long atMicros, long number, Runnable action) {}
 
-  /** One run of a relay, from its start to its crash. */
+  /** One run of a relay, from its start to its crash. Only relay 0 holds requests. */
   final class Server {
     final Relay relay;
     boolean isAlive = true;
 
     Server(int number) {
       RelayAddress self = new RelayAddress(Bytes.of((byte) number), Bytes.empty());
-      Relay.Options options = new Relay.Options(self, Limits.DEFAULT, sweepInterval);
-      relay = new Relay(options, store.of(() -> isAlive), Simulation.this::send, Simulation.this);
+      Relay.Options options =
+          new Relay.Options(
+              self,
+              limits,
+              new Budgets(Map.of(), false),
+              sweepInterval,
+              Duration.ofSeconds(number == 0 ? 120 : 0),
+              Optional.of(Simulation.this),
+              random);
+      int skew = random.nextInt(-maxSkewMicros, maxSkewMicros + 1);
+      relay =
+          new Relay(
+              options,
+              store.of(() -> isAlive),
+              Simulation.this::wake,
+              () -> nowMicros + skew,
+              Simulation.this::nanos);
     }
   }
 
@@ -60,7 +94,7 @@ final class Simulation implements WallClock {
     after(Relay.TICK, this::tick);
   }
 
-  private void send(RelayAddress to, WakeUp wakeUp) {
+  private void wake(RelayAddress to, WakeUp wakeUp) {
     int copies = isCut || isFaulty(0.2) ? 0 : 1 + random.nextInt(2);
     for (int copy = 0; copy < copies; copy++) {
       soon(() -> relays.get(to.location().at(0)).relay.wake(wakeUp));
@@ -79,7 +113,9 @@ final class Simulation implements WallClock {
 
   /** Runs an action after up to 20 ms, and now and then up to 400 ms. */
   void soon(Runnable action) {
-    after(Duration.ofMillis(1 + random.nextInt(random.nextInt(8) == 0 ? 400 : 20)), action);
+    after(
+        Duration.ofMillis(isFast ? 1 : 1 + random.nextInt(random.nextInt(8) == 0 ? 400 : 20)),
+        action);
   }
 
   void soon(BooleanSupplier isStillWanted, Runnable action) {
@@ -107,5 +143,19 @@ final class Simulation implements WallClock {
   @Override
   public long unixMicros() {
     return nowMicros;
+  }
+
+  long nanos() {
+    return nowMicros * 1_000;
+  }
+
+  @Override
+  public boolean wants(Content content) {
+    return content.text().startsWith(Bytes.utf8("sign"));
+  }
+
+  @Override
+  public void send(ClientId client, Delivery delivery) {
+    notified.add(client);
   }
 }

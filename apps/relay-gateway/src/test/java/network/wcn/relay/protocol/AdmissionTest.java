@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import network.wcn.relay.TestTokens;
@@ -31,11 +32,12 @@ class AdmissionTest {
   }
 
   private static void assertAdmitted(Admission admission, String token, String origin) {
-    assertEquals(KEY.publicKey(), admission.admit(token, "", origin, NOW).publicKey());
+    assertEquals(KEY.publicKey(), admission.admit(token, "", List.of(origin), NOW).publicKey());
   }
 
   private static Reason refusal(Admission admission, String token) {
-    return assertThrows(NotAdmittedException.class, () -> admission.admit(token, "", "", NOW))
+    return assertThrows(
+            NotAdmittedException.class, () -> admission.admit(token, "", List.of(), NOW))
         .reason();
   }
 
@@ -93,5 +95,11 @@ class AdmissionTest {
     for (int length = 0; length < good.length(); length++) {
       assertEquals(Reason.TOKEN, refusal(PUBLIC, good.substring(0, length)));
     }
+  }
+
+  @Test
+  void aHostNameMayHaveAnUnderscore() {
+    assertEquals(Optional.of(new Endpoint("my_relay", 8080)), Endpoint.of("ws://my_relay:8080/"));
+    assertEquals(Optional.of(new Endpoint("[::1]", 443)), Endpoint.of("wss://[::1]"));
   }
 }

@@ -83,4 +83,9 @@ class InboundParserTest {
         new Request.Receive(Map.of(new Topic("a".repeat(64)), Set.of(1L, 2L))),
         assertInstanceOf(Inbound.Call.class, parse(call("irn_batchReceive", receipts))).request());
   }
+
+  @Test
+  void theAnswerFalseAcknowledgesToo() {
+    assertEquals(new Inbound.Acknowledgement(7), parse("{'id':7,'result':false}"));
+  }
 }

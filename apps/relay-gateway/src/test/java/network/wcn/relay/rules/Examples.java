@@ -1,5 +1,7 @@
 package network.wcn.relay.rules;
 
+import java.util.List;
+import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 
 /** Clients, topics and messages for the tests of the rules. */
@@ -17,11 +19,39 @@ final class Examples {
   /** Returns a message that lives for 300 seconds. */
   static Message message(Topic topic, ClientId publisher, String text, long atMicros) {
     Content content = new Content(Bytes.utf8(text), 0, Bytes.empty());
-    return Message.of(new Publication(topic, content, 300), publisher, atMicros);
+    return Message.of(
+        new Publication(topic, content, 300),
+        publisher,
+        atMicros,
+        new Position(text.hashCode(), 0));
   }
 
   /** Returns a message of the app. */
   static Message message(String text, long atMicros) {
     return message(TOPIC, APP, text, atMicros);
+  }
+
+  static Publication publication(String text, long ttlSeconds) {
+    return new Publication(TOPIC, new Content(Bytes.utf8(text), 0, Bytes.empty()), ttlSeconds);
+  }
+
+  /** Returns a message of the app's one stream, which has one each second. */
+  static Message numbered(int number) {
+    return Message.of(
+        publication("m" + number, 300), APP, number * SECOND, new Position(7, number));
+  }
+
+  static Route route(ClientId client) {
+    return new Route(client, new RelayAddress(Bytes.empty(), Bytes.empty()), 0, OptionalLong.of(0));
+  }
+
+  /** Returns a whole topic to which the app and the wallet are subscribed. */
+  static TopicState page(List<Message> messages, Cursor... cursors) {
+    return new TopicState(
+        messages,
+        List.of(),
+        List.of(cursors),
+        List.of(route(APP), route(WALLET)),
+        OptionalLong.empty());
   }
 }

@@ -13,8 +13,6 @@ import network.wcn.domain.Bytes;
 import org.junit.jupiter.api.Test;
 
 class LimitsTest {
-  private static final ClientId CLIENT = new ClientId(Bytes.utf8("client"));
-
   private static Publication publication(String text, long ttlSeconds) {
     return new Publication(
         new Topic("a".repeat(64)), new Content(Bytes.utf8(text), 0, Bytes.empty()), ttlSeconds);
@@ -35,18 +33,6 @@ class LimitsTest {
   }
 
   @Test
-  void receiptsCannotGrowWithoutBound() {
-    List<Receipt> receipts =
-        IntStream.range(0, 11)
-            .mapToObj(n -> Message.of(publication("m" + n, 30), CLIENT, 0).receiptOf(CLIENT))
-            .toList();
-    Limits one = new Limits(10, 1, 1, 1, 1);
-    assertTrue(
-        new TopicState(List.of(), receipts.subList(0, 10), List.of()).overflow(one).isEmpty());
-    assertTrue(new TopicState(List.of(), receipts, List.of()).overflow(one).isPresent());
-  }
-
-  @Test
   void aBatchOverdrawsTheRateAndTimePaysItBack() {
     RateLimit rate = new RateLimit(2, 0);
     assertTrue(rate.tryTake(25, 0));
@@ -57,14 +43,14 @@ class LimitsTest {
   @Test
   void pushIdsAreExactInJavaScriptAndLargeEnoughForRust() {
     for (int n = 0; n < 1000; n++) {
-      long id = Message.of(publication("m" + n, 30), CLIENT, 0).id().pushId();
+      long id = Examples.numbered(n).id().pushId();
       assertTrue(id >= 1_000_000_000L && id < 1L << 53, String.valueOf(id));
     }
   }
 
   @Test
   void textAndAttestationShareTheSizeOfAMessage() {
-    Limits tenBytes = new Limits(10, 1, 1, 1, 1);
+    Limits tenBytes = new Limits(10, 1, 1, 1, 30);
     Bytes text = Bytes.utf8("123456");
     Publication fits =
         new Publication(Examples.TOPIC, new Content(text, 0, Bytes.utf8("1234")), 30);

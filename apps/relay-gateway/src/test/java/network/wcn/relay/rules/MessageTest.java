@@ -38,9 +38,9 @@ class MessageTest {
   }
 
   @Test
-  void contentOfUpTo1000BytesTravelsWithItsMessage() {
-    assertTrue(message("x".repeat(1_000), 0).inline().isPresent());
-    assertFalse(message("x".repeat(1_001), 0).inline().isPresent());
+  void contentOfUpTo16KiBTravelsWithItsMessage() {
+    assertTrue(message("x".repeat(16_384), 0).inline().isPresent());
+    assertFalse(message("x".repeat(16_385), 0).inline().isPresent());
   }
 
   @Test

@@ -80,7 +80,7 @@ class OutboxTest {
 
     read(FIRST);
     assertEquals(List.of(), pushAll());
-    assertEquals(Optional.of(FIRST), acknowledge(FIRST));
+    assertEquals(Optional.of(FIRST.withoutContent()), acknowledge(FIRST));
     read(FIRST);
     assertEquals(List.of(), pushAll());
     assertEquals(Optional.empty(), acknowledge(FIRST));
@@ -98,7 +98,7 @@ class OutboxTest {
     now++;
     read(FIRST);
     assertEquals(List.of(FIRST), pushAll());
-    assertEquals(Optional.of(ELSEWHERE), acknowledge(ELSEWHERE));
+    assertEquals(Optional.of(ELSEWHERE.withoutContent()), acknowledge(ELSEWHERE));
   }
 
   @Test
@@ -108,7 +108,7 @@ class OutboxTest {
     now += 10 * SECOND;
     read(FIRST);
 
-    assertEquals(Optional.of(FIRST), acknowledge(FIRST));
+    assertEquals(Optional.of(FIRST.withoutContent()), acknowledge(FIRST));
     assertEquals(List.of(), pushAll());
   }
 
@@ -193,7 +193,7 @@ class OutboxTest {
 
     assertEquals(List.of(ELSEWHERE), pushAll());
     assertEquals(List.of(), outbox.topicsToRead());
-    assertEquals(Optional.of(FIRST), acknowledge(FIRST));
+    assertEquals(Optional.of(FIRST.withoutContent()), acknowledge(FIRST));
   }
 
   @Test
@@ -203,9 +203,35 @@ class OutboxTest {
     pushAll();
 
     outbox.forgetPushed(TOPIC::equals, START + 10 * SECOND - 1);
-    assertEquals(Optional.of(FIRST), acknowledge(FIRST));
+    assertEquals(Optional.of(FIRST.withoutContent()), acknowledge(FIRST));
     outbox.forgetPushed(TOPIC::equals, START + 10 * SECOND);
     assertEquals(Optional.empty(), acknowledge(SECOND_MESSAGE));
-    assertEquals(Optional.of(ELSEWHERE), acknowledge(ELSEWHERE));
+    assertEquals(Optional.of(ELSEWHERE.withoutContent()), acknowledge(ELSEWHERE));
+  }
+
+  @Test
+  void aTopicThatIsNeverAcknowledgedLeavesRoomForEachOther() {
+    Message next = message(OTHER_TOPIC, APP, "next", START + 1);
+    outbox.offerAll(TOPIC, messages(300), now);
+    pushAll();
+
+    read(ELSEWHERE, next);
+
+    assertEquals(List.of(ELSEWHERE), pushAll());
+    assertEquals(List.of(), outbox.topicsToRead());
+    acknowledge(ELSEWHERE);
+    assertEquals(List.of(OTHER_TOPIC), outbox.topicsToRead());
+  }
+
+  @Test
+  void aLongQueueHoldsFewLargerContents() {
+    outbox.offerAll(
+        TOPIC,
+        IntStream.range(0, 40).mapToObj(n -> message(n + "x".repeat(1_000), START)).toList(),
+        now);
+    read(message("x".repeat(1_000), START));
+
+    assertEquals(
+        32 + 1, pushAll().stream().filter(message -> message.inline().isPresent()).count());
   }
 }

@@ -3,7 +3,6 @@ package network.wcn.relay.rules;
 import static network.wcn.relay.rules.Examples.APP;
 import static network.wcn.relay.rules.Examples.DAY;
 import static network.wcn.relay.rules.Examples.THIRD;
-import static network.wcn.relay.rules.Examples.TOPIC;
 import static network.wcn.relay.rules.Examples.WALLET;
 import static network.wcn.relay.rules.Examples.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,7 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import network.wcn.domain.Bytes;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,6 @@ class TopicStateTest {
   /** Two messages in a mailbox, and two subscribers. */
   private static final Limits TWO = new Limits(100, 2, 2, 100, 100);
 
-  private final List<Message> messages = new ArrayList<>();
   private final List<Receipt> receipts = new ArrayList<>();
   private final List<Route> routes = new ArrayList<>();
 
@@ -33,91 +32,12 @@ class TopicStateTest {
   }
 
   private Route route(ClientId client, int relay, long atMicros) {
-    routes.add(new Route(client, relay(relay), atMicros));
+    routes.add(new Route(client, relay(relay), atMicros, OptionalLong.of(atMicros)));
     return routes.getLast();
   }
 
   private TopicState state() {
-    return new TopicState(messages, receipts, routes);
-  }
-
-  @Test
-  void aMessageWaitsForAllButItsPublisherUntilTheyHaveAReceipt() {
-    messages.addAll(List.of(LATER, FIRST));
-    receipts.add(FIRST.receiptOf(WALLET));
-
-    assertEquals(List.of(), state().waitingFor(APP));
-    assertEquals(List.of(LATER), state().waitingFor(WALLET));
-    assertEquals(List.of(FIRST, LATER), state().waitingFor(THIRD));
-  }
-
-  @Test
-  void aRepeatedPublicationWaitsOnceInItsFirstPlace() {
-    messages.addAll(List.of(FIRST, LATER, message("first", 5)));
-
-    assertEquals(List.of(FIRST, LATER), state().waitingFor(WALLET));
-  }
-
-  @Test
-  void onlySubscribersThatStillWaitAreWoken() {
-    route(APP, 1, 0);
-    route(WALLET, 1, 0);
-    Route waiting = route(THIRD, 2, 0);
-    receipts.add(FIRST.receiptOf(WALLET));
-
-    assertEquals(List.of(waiting), state().routesFor(FIRST));
-  }
-
-  /** The message between them may have been delivered before the first one was stored. */
-  @Test
-  void aWakeUpNamesThePreviousMessageOfItsOwnPublisher() {
-    messages.addAll(
-        List.of(LATER, message(TOPIC, THIRD, "between", 2), FIRST, message("oldest", 0)));
-
-    assertEquals(Optional.of(FIRST.id()), state().wakeUp(LATER, WALLET).previous());
-  }
-
-  @Test
-  void aWakeUpNamesNoMessageOfTheSameTimeOrALaterOne() {
-    messages.addAll(List.of(message("same time", 1), LATER));
-
-    assertEquals(Optional.empty(), state().wakeUp(FIRST, WALLET).previous());
-  }
-
-  @Test
-  void theWakeUpOfARepetitionNamesWhatPrecedesTheFirstPublication() {
-    Message repeated = message("first", 5);
-    messages.addAll(List.of(FIRST, LATER, repeated));
-
-    assertEquals(Optional.empty(), state().wakeUp(repeated, WALLET).previous());
-  }
-
-  @Test
-  void aMessageStaysUntilSomebodyHasReceivedIt() {
-    messages.add(FIRST);
-
-    assertEquals(List.of(), state().removable(FIRST));
-  }
-
-  @Test
-  void aMessageLeavesWithItsRepetitionsWhenNoSubscriberWaits() {
-    Message repeated = message("first", 5);
-    messages.addAll(List.of(FIRST, LATER, repeated));
-    route(THIRD, 1, 0);
-    receipts.add(FIRST.receiptOf(WALLET));
-    assertEquals(List.of(), state().removable(FIRST));
-
-    receipts.add(FIRST.receiptOf(THIRD));
-    assertEquals(List.of(FIRST, repeated), state().removable(FIRST));
-  }
-
-  @Test
-  void aMailboxOverflowsWithOneMessageMoreThanItsLimit() {
-    messages.addAll(List.of(FIRST, LATER));
-    assertEquals(Optional.empty(), state().overflow(TWO));
-
-    messages.add(message("one more", 9));
-    assertEquals(Refusal.MAILBOX_LIMIT, state().overflow(TWO).orElseThrow().kind());
+    return new TopicState(List.of(), receipts, List.of(), routes, OptionalLong.empty());
   }
 
   @Test
@@ -153,5 +73,18 @@ class TopicStateTest {
 
     assertEquals(List.of(oldest), state().displacedBy(WALLET, relay(5)));
     assertEquals(List.of(), state().displacedBy(WALLET, relay(4)));
+  }
+
+  @Test
+  void whatSomebodyHasReceivedWaitsOnlyForEarlierSubscribers() {
+    route(APP, 1, 0);
+    route(WALLET, 1, 0);
+    route(THIRD, 1, LATER.publishedAtMicros());
+    assertEquals(Set.of(WALLET, THIRD), Set.copyOf(state().awaiting(FIRST)));
+
+    receipts.addAll(List.of(FIRST.receiptOf(WALLET), LATER.receiptOf(WALLET)));
+
+    assertEquals(List.of(), state().awaiting(FIRST));
+    assertEquals(List.of(THIRD), state().awaiting(LATER));
   }
 }

@@ -11,6 +11,9 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import network.wcn.client.InMemoryNetwork;
@@ -24,6 +27,7 @@ import network.wcn.port.time.WallClock;
 import network.wcn.relay.TestTokens;
 import network.wcn.relay.delivery.Relay;
 import network.wcn.relay.protocol.Admission;
+import network.wcn.relay.rules.Budgets;
 import network.wcn.relay.rules.Limits;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.store.NetworkStore;
@@ -44,14 +48,27 @@ class SilentClientTest {
     Relay relay =
         new Relay(
             new Relay.Options(
-                new RelayAddress(Bytes.empty(), Bytes.empty()), Limits.DEFAULT, Duration.ofDays(1)),
+                new RelayAddress(Bytes.empty(), Bytes.empty()),
+                Limits.DEFAULT,
+                new Budgets(Map.of(), false),
+                Duration.ofDays(1),
+                Duration.ZERO,
+                Optional.empty(),
+                new Random(1)),
             new NetworkStore(records, clock, Runnable::run, Metrics.none()),
             (_, _) -> {},
-            clock);
+            clock,
+            Ticker.system());
     Admission admission = new Admission(Set.of(), Set.of(), Set.of(), Duration.ofHours(1));
     channel.freezeTime();
     new RelayProtocol(
-            relay, Runnable::run, admission, Limits.DEFAULT, clock, Ticker.system(), Metrics.none())
+            relay,
+            Runnable::run,
+            new RelayProtocol.Entrance(admission, Proxies.NONE, 1),
+            Limits.DEFAULT,
+            clock,
+            Ticker.system(),
+            Metrics.none())
         .serve(channel.pipeline());
   }
 
@@ -82,7 +99,7 @@ class SilentClientTest {
   }
 
   @Test
-  void aClientIsPingedAndDroppedAfterTwoMissingPongs() {
+  void aClientIsPingedAndDroppedAfterTwoPingsWithoutAByte() {
     String upgrade =
         """
         GET /?auth=TOKEN HTTP/1.1\r
@@ -99,6 +116,10 @@ class SilentClientTest {
     assertEquals(ping, after(25));
     channel.writeInbound(Unpooled.wrappedBuffer(Bytes.fromHex("8a8000000000").toArray()));
 
+    for (String partOfAFrame : List.of("81", "85", "00", "00")) {
+      assertEquals(ping, after(25));
+      channel.writeInbound(Unpooled.wrappedBuffer(Bytes.fromHex(partOfAFrame).toArray()));
+    }
     assertEquals(List.of(ping, ping), List.of(after(25), after(25)));
     assertTrue(channel.isOpen());
     after(25);

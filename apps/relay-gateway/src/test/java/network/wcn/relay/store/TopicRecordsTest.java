@@ -1,12 +1,16 @@
 package network.wcn.relay.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
@@ -15,8 +19,10 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Content;
+import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.MessageId;
+import network.wcn.relay.rules.Position;
 import network.wcn.relay.rules.Publication;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Route;
@@ -24,8 +30,10 @@ import network.wcn.relay.rules.Topic;
 import network.wcn.relay.rules.TopicState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Format 1 as it is stored. Later releases must read these bytes. */
+/** Formats 1 and 2 as they are stored. Later releases must read these bytes. */
 class TopicRecordsTest {
   private static final Topic TOPIC = new Topic("a".repeat(64));
   private static final ClientId APP = new ClientId(Bytes.fromHex("11".repeat(32)));
@@ -40,14 +48,16 @@ class TopicRecordsTest {
           0x100,
           0x200,
           3,
-          Optional.of(CONTENT));
+          Optional.of(CONTENT),
+          Optional.empty());
   private static final Route ROUTE =
       new Route(
           WALLET,
           new RelayAddress(
               Bytes.fromHex("00000000000000000000ffff7f0000011f90"),
               Bytes.fromHex("55".repeat(32))),
-          0x80);
+          0x80,
+          OptionalLong.empty());
   private static final Map<String, String> STORED =
       Map.of(
           "00000000000002006d" + "44".repeat(32) + "11".repeat(32),
@@ -77,18 +87,6 @@ class TopicRecordsTest {
   }
 
   @Test
-  void writesFormat1() {
-    store.add(MESSAGE, CONTENT).join();
-    store.add(TOPIC, MESSAGE.receiptOf(OTHER)).join();
-    store.add(TOPIC, ROUTE).join();
-    Map<String, String> found = new HashMap<>();
-    records
-        .scan(key)
-        .forEach(entry -> found.put(entry.field().toHex(), entry.record().value().toHex()));
-    assertEquals(STORED, found);
-  }
-
-  @Test
   void readsFormat1AndPassesWhatItDoesNotKnow() {
     STORED.forEach(this::put);
     put("ff".repeat(74), "00");
@@ -97,26 +95,106 @@ class TopicRecordsTest {
     put("7fffffffffffffff7a" + "66".repeat(64), "00");
 
     TopicState state = store.read(TOPIC).join();
-    assertEquals(List.of(MESSAGE), state.waitingFor(WALLET));
-    assertEquals(List.of(), state.waitingFor(OTHER));
-    assertEquals(List.of(ROUTE), state.routesFor(MESSAGE));
+    assertEquals(List.of(MESSAGE), state.messages());
+    assertTrue(state.waits(MESSAGE, WALLET));
+    assertFalse(state.waits(MESSAGE, OTHER));
+    assertEquals(List.of(ROUTE), state.routes());
 
     nowMicros = 0x201;
-    assertEquals(List.of(), store.read(TOPIC).join().waitingFor(WALLET));
+    assertEquals(List.of(), store.read(TOPIC).join().messages());
   }
 
   @Test
-  void aLargeContentIsARecordOfItsOwnAndLeavesWithItsMessage() {
-    Content large = new Content(Bytes.utf8("x".repeat(1001)), 1, Bytes.empty());
-    Message message = Message.of(new Publication(TOPIC, large, 2_592_000), APP, nowMicros);
-    store.add(message, large).join();
-    store.add(TOPIC, message.receiptOf(OTHER)).join();
-    assertEquals(List.of(message), store.read(TOPIC).join().waitingFor(WALLET));
-    assertEquals(
-        "00000001" + "00000000" + "78".repeat(1001),
-        records.get(key.concat(TopicRecords.field(message))).orElseThrow().value().toHex());
+  void writesAndReadsFormat2() {
+    Message message =
+        new Message(
+            TOPIC,
+            MessageId.beginningWith(MESSAGE.id().hash()),
+            APP,
+            0x100,
+            0x100 + 30_000_000,
+            3,
+            Optional.of(CONTENT),
+            Optional.of(new Position(5, 6)));
+    Route route = new Route(WALLET, ROUTE.relay(), 0x80, OptionalLong.of(0x70));
+    Cursor cursor =
+        new Cursor(
+            WALLET,
+            1,
+            List.of(new Cursor.Span(2, 3, 4, 5)),
+            List.of(new Cursor.Recent(6, 7)),
+            0x7000000);
+    String ofWallet = ROUTE.relay().location().toHex() + "00".repeat(14) + "22".repeat(32);
 
-    store.remove(message).join();
-    assertEquals(Optional.empty(), store.content(message).join());
+    store.add(message, CONTENT).join();
+    store.add(TOPIC, route).join();
+    store.add(TOPIC, cursor, ROUTE.relay()).join();
+
+    Map<String, String> found = new HashMap<>();
+    records
+        .scan(key)
+        .forEach(entry -> found.put(entry.field().toHex(), entry.record().value().toHex()));
+    assertEquals(
+        Map.of(
+            "40000000000001006d"
+                + "44".repeat(16)
+                + "0000000000000005000000060000001e"
+                + "11".repeat(32),
+            "00000000000001000000000300000454000000016a6869",
+            "7fffffffffffffff63" + ofWallet,
+            "0000000000000001000000000700000000000001"
+                + "000000000000000200000003000000040000000000000005"
+                + "00000000000000060000000000000007",
+            "7fffffffffffffff72" + ofWallet,
+            "0000000000000080" + "55".repeat(32) + "0000000000000070"),
+        found);
+    TopicState state = store.read(TOPIC).join();
+    assertEquals(
+        List.of(List.of(message), List.of(route), cursor),
+        List.of(state.messages(), state.routes(), state.cursorOf(WALLET)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_001, 16_384, 16_385})
+  void aContentIsFoundAgainInBothFormats(int size) {
+    Content content = new Content(Bytes.utf8("x".repeat(size)), 1, Bytes.empty());
+    Message message =
+        Message.of(new Publication(TOPIC, content, 2_592_000), APP, nowMicros, new Position(1, 0));
+    Message old =
+        new Message(
+            TOPIC, MESSAGE.id(), APP, 0x100, 0x200, size, Optional.empty(), Optional.empty());
+
+    store.add(message, content).join();
+    records.set(
+        key.concat(TopicRecords.field(old)),
+        Bytes.fromHex("0000000100000000" + "78".repeat(size)),
+        Duration.ofHours(1));
+
+    assertEquals(Optional.of(content), store.content(message.withoutContent()).join());
+    assertEquals(Optional.of(content), store.content(old).join());
+  }
+
+  @Test
+  void everyPageOfALongTopicHasItsRoutes() {
+    STORED.forEach(this::put);
+    for (int n = 0; n < 300; n++) {
+      store
+          .add(
+              Message.of(new Publication(TOPIC, CONTENT, 300), APP, n, new Position(1, n)), CONTENT)
+          .join();
+    }
+
+    TopicState first = store.read(TOPIC).join();
+    TopicState second = store.read(TOPIC, first.nextMicros().orElseThrow()).join();
+    TopicState last = store.read(TOPIC, second.nextMicros().orElseThrow()).join();
+
+    assertEquals(OptionalLong.empty(), last.nextMicros());
+    assertEquals(
+        301,
+        Stream.of(first, second, last)
+            .flatMap(page -> page.messages().stream())
+            .distinct()
+            .count());
+    List.of(first, second, last).forEach(page -> assertEquals(List.of(ROUTE), page.routes()));
   }
 }

@@ -20,6 +20,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Content;
 import network.wcn.relay.rules.Message;
+import network.wcn.relay.rules.Position;
 import network.wcn.relay.rules.Publication;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Topic;
@@ -39,7 +40,8 @@ class WakeUpPortTest {
               new Content(Bytes.utf8("x".repeat(Message.MAX_INLINE_BYTES)), 1, Bytes.empty()),
               30),
           CLIENT,
-          1);
+          1,
+          new Position(2, 3));
   private static final WakeUp WAKE_UP = new WakeUp(CLIENT, LARGEST, Optional.of(LARGEST.id()));
 
   private final EventLoop thread =
@@ -54,20 +56,21 @@ class WakeUpPortTest {
   }
 
   private static Bytes receive(DatagramSocket socket) throws IOException {
-    DatagramPacket packet = new DatagramPacket(new byte[2000], 2000);
+    DatagramPacket packet = new DatagramPacket(new byte[20_000], 20_000);
     socket.receive(packet);
     return Bytes.of(packet.getData(), 0, packet.getLength());
   }
 
   @Test
-  void anUnconfirmedWakeUpIsRepeatedAndFitsIntoOnePacket() throws IOException {
+  void anUnconfirmedWakeUpIsRepeatedInOnePacket() throws IOException {
     try (DatagramSocket peer = new DatagramSocket(anyPort)) {
       Bytes location = WakeUpPort.location((InetSocketAddress) peer.getLocalSocketAddress());
       thread.execute(() -> port.send(new RelayAddress(location, KEY), WAKE_UP));
       Bytes first = receive(peer);
-      assertEquals(first, receive(peer));
+      Bytes second = receive(peer);
+      assertEquals(Optional.of(WAKE_UP.shortened()), WakeUpPacket.open(second, KEY));
       assertEquals(Optional.of(WAKE_UP), WakeUpPacket.open(first, KEY));
-      assertTrue(first.size() <= 1280, "size " + first.size());
+      assertTrue(second.size() + Message.MAX_SMALL_BYTES + 8 <= 1280, "size " + second.size());
     }
   }
 

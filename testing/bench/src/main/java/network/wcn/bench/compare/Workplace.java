@@ -16,7 +16,7 @@ import network.wcn.devnet.ProjectDirectory;
  * The directory and the processes of one contender. Closing it kills the processes, and so does the
  * end of this program.
  */
-final class Workplace implements AutoCloseable {
+public final class Workplace implements AutoCloseable {
   /** What a devnet's servers run with: it saves context switches where servers share cores. */
   private static final List<String> BATCH_SCHEDULING = List.of("chrt", "--batch", "0");
 
@@ -24,7 +24,7 @@ final class Workplace implements AutoCloseable {
   private final List<Supplier<List<ProcessHandle>>> started = new CopyOnWriteArrayList<>();
   private final Thread atExit = Thread.ofPlatform().unstarted(this::killAll);
 
-  Workplace(Path directory) throws IOException {
+  public Workplace(Path directory) throws IOException {
     this.directory = Files.createDirectories(directory);
     Runtime.getRuntime().addShutdownHook(atExit);
   }
@@ -46,7 +46,7 @@ final class Workplace implements AutoCloseable {
   }
 
   /** Starts a server, whose output goes to the file {@code NAME.log}. */
-  ProcessHandle startServer(String name, ProcessBuilder command) throws IOException {
+  public ProcessHandle startServer(String name, ProcessBuilder command) throws IOException {
     command.command(Stream.concat(BATCH_SCHEDULING.stream(), command.command().stream()).toList());
     return start(command.redirectErrorStream(true).redirectOutput(resolve(name + ".log").toFile()))
         .toHandle();
@@ -57,7 +57,7 @@ final class Workplace implements AutoCloseable {
    *
    * @throws CommandException if it fails
    */
-  String run(ProcessBuilder command) throws IOException, InterruptedException {
+  public String run(ProcessBuilder command) throws IOException, InterruptedException {
     Path output = resolve("command.out");
     Path errors = resolve("command.log");
     if (start(command.redirectOutput(output.toFile()).redirectError(errors.toFile())).waitFor()
@@ -74,7 +74,7 @@ final class Workplace implements AutoCloseable {
    *
    * @throws CommandException if one of them ends meanwhile
    */
-  void await(ProcessBuilder command, List<ProcessHandle> servers)
+  public void await(ProcessBuilder command, List<ProcessHandle> servers)
       throws IOException, InterruptedException {
     Process waiting =
         start(command.redirectErrorStream(true).redirectOutput(resolve("waiting.log").toFile()));

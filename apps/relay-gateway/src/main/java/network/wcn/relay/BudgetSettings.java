@@ -1,0 +1,52 @@
+package network.wcn.relay;
+
+import java.util.Map;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.relay.rules.Budgets.Allowance;
+import network.wcn.relay.rules.Budgets.Scope;
+
+/** Reads what clients, addresses and projects may use of a relay. */
+final class BudgetSettings {
+  private static final long MIB = 1 << 20;
+
+  /** Each wider rate is so many times the one before, unless it is set. */
+  private static final int WIDER = 10;
+
+  private BudgetSettings() {}
+
+  /** Reads the settings; problems are noted in {@code in}. */
+  static Map<Scope, Allowance> read(Environment in) {
+    int ofClient =
+        in.optional(
+            "RELAY_MAX_REQUESTS_PER_SEC",
+            SettingType.integer(1, 1_000_000),
+            "100",
+            "of one client; ten times as many at once");
+    int ofAddress = rate(in, "RELAY_MAX_ADDRESS_REQUESTS_PER_SEC", "of one address", ofClient);
+    int ofProject = rate(in, "RELAY_MAX_PROJECT_REQUESTS_PER_SEC", "of one project", ofAddress);
+    return Map.of(
+        Scope.CLIENT,
+            new Allowance(ofClient, bytes(in, "RELAY_MAX_CLIENT_BYTES", 64, "one client")),
+        Scope.ADDRESS,
+            new Allowance(ofAddress, bytes(in, "RELAY_MAX_ADDRESS_BYTES", 256, "one address")),
+        Scope.PROJECT,
+            new Allowance(ofProject, bytes(in, "RELAY_MAX_PROJECT_BYTES", 2_048, "one project")),
+        Scope.RELAY,
+            new Allowance(
+                Integer.MAX_VALUE, bytes(in, "RELAY_MAX_STORED_BYTES", 4_096, "all together")));
+  }
+
+  private static int rate(Environment in, String name, String meaning, int narrower) {
+    return in.optional(
+            name,
+            SettingType.integer(1, 100_000_000),
+            meaning + "; by default ten times the one above")
+        .orElse(WIDER * narrower);
+  }
+
+  private static long bytes(Environment in, String name, long usualMib, String who) {
+    return in.optional(
+        name, SettingType.bytes(1), String.valueOf(usualMib * MIB), "what " + who + " may store");
+  }
+}

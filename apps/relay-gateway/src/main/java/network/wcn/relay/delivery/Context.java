@@ -1,0 +1,16 @@
+package network.wcn.relay.delivery;
+
+import network.wcn.port.time.WallClock;
+import network.wcn.relay.rules.Limits;
+
+/** What the parts of one relay share. */
+record Context(
+    Relay.Options options, TopicStore store, WakeUpSender wakeUps, WallClock clock, Timers timers) {
+  Limits limits() {
+    return options.limits();
+  }
+
+  long nowMicros() {
+    return clock.unixMicros();
+  }
+}

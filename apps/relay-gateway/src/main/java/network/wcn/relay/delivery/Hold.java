@@ -1,0 +1,41 @@
+package network.wcn.relay.delivery;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import network.wcn.domain.Backoff;
+import network.wcn.relay.rules.Refusal;
+import network.wcn.relay.rules.RefusedException;
+
+/**
+ * Repeats the steps of a request while the network fails, for a limited time. The SDKs survive a
+ * late answer, but an error ends their programs.
+ */
+final class Hold {
+  private static final Backoff PAUSE = new Backoff(Relay.TICK, Duration.ofSeconds(2));
+
+  private final Timers timers;
+  private final long endNanos;
+
+  /**
+   * @param sinceNanos when the request arrived
+   */
+  Hold(Context context, long sinceNanos) {
+    this.timers = context.timers();
+    this.endNanos = sinceNanos + context.options().maxHold().toNanos();
+  }
+
+  <T> CompletableFuture<T> repeat(Supplier<CompletableFuture<T>> step) {
+    return attempt(step, 1);
+  }
+
+  private <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> step, int number) {
+    return step.get()
+        .exceptionallyCompose(failure -> {
+          RefusedException refusal = Futures.refusalOf(failure);
+          return refusal.kind() == Refusal.STORAGE && timers.nanos() < endNanos
+              ? timers.after(PAUSE.after(number)).thenCompose(_ -> attempt(step, number + 1))
+              : CompletableFuture.failedFuture(refusal);
+        });
+  }
+}

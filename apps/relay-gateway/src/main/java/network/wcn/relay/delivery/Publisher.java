@@ -1,0 +1,169 @@
+package network.wcn.relay.delivery;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import network.wcn.relay.rules.ClientId;
+import network.wcn.relay.rules.Message;
+import network.wcn.relay.rules.Publication;
+import network.wcn.relay.rules.Publications;
+import network.wcn.relay.rules.Refusal;
+import network.wcn.relay.rules.RefusedException;
+import network.wcn.relay.rules.Route;
+import network.wcn.relay.rules.Topic;
+
+/**
+ * Stores the messages of one connection in one topic, and wakes the relays of their subscribers.
+ *
+ * <p>It wakes the routes that it knows at once. Each write is followed by a read of the routes,
+ * which finds new subscribers; messages in quick succession share that read.
+ */
+final class Publisher {
+  private static final Duration ROUTES_INTERVAL = Duration.ofMillis(500);
+
+  /** A subscriber whose receipt is not stored by then is taken not to be connected. */
+  private static final Duration NOTIFICATION_DELAY = Duration.ofSeconds(3);
+
+  private final Context context;
+  private final TopicStore store;
+  private final Topic topic;
+  private final Publications known;
+
+  /** The routes through which the latest message was announced. */
+  private final Set<Route> woken = new HashSet<>();
+
+  private Optional<Stored> latest = Optional.empty();
+  private boolean isRead;
+  private long readAtNanos;
+  private boolean isCheckPlanned;
+
+  private record Stored(Message message, Optional<Message> previous) {}
+
+  Publisher(Context context, ClientId client, Topic topic) {
+    this.context = context;
+    this.store = context.store();
+    this.topic = topic;
+    this.known = new Publications(client, context.options().random().nextLong());
+  }
+
+  /**
+   * Fails unless these fit into the mailbox. Before it refuses, it waits for the receipts that
+   * other relays have not stored yet.
+   *
+   * @param sinceNanos when the request arrived
+   */
+  CompletableFuture<Boolean> checkRoom(List<Publication> more, long sinceNanos) {
+    int max = context.limits().maxMailboxMessages();
+    BooleanSupplier fits = () -> known.hasRoomFor(more, max, context.nowMicros());
+    CompletableFuture<?> read =
+        isRead ? (fits.getAsBoolean() ? Futures.done() : readHead()) : readAll();
+    return read.thenCompose(_ -> {
+      if (fits.getAsBoolean()) {
+        return completedFuture(true);
+      }
+      Duration wait =
+          Cursors.WRITE_DELAY.multipliedBy(2).minusNanos(context.timers().nanos() - sinceNanos);
+      return context
+          .timers()
+          .after(wait)
+          .thenCompose(_ -> readAll())
+          .thenApply(_ -> {
+            if (!fits.getAsBoolean()) {
+              throw new RefusedException(
+                  Refusal.MAILBOX_LIMIT,
+                  "the mailbox of this topic is full: " + max + " of your messages may wait");
+            }
+            return true;
+          });
+    });
+  }
+
+  private CompletableFuture<?> readAll() {
+    readAtNanos = context.timers().nanos();
+    return store
+        .read(topic)
+        .thenCompose(page -> store.scan(topic, page, List.of(known)))
+        .thenRun(() -> isRead = true);
+  }
+
+  private CompletableFuture<?> readHead() {
+    readAtNanos = context.timers().nanos();
+    return store.readHead(topic).thenAccept(known::add);
+  }
+
+  CompletableFuture<Boolean> publish(Publication publication) {
+    long beganNanos = context.timers().nanos();
+    Message message = known.next(publication, context.nowMicros());
+    if (known.isDelivered(message)) {
+      return completedFuture(true);
+    }
+    return store
+        .add(message, publication.content())
+        .thenApply(_ -> {
+          if (context.timers().nanos() - beganNanos > Message.MAX_WRITE_MICROS * 1_000) {
+            throw new RefusedException(Refusal.STORAGE, "the relay's network is too slow");
+          }
+          latest = Optional.of(new Stored(message, known.latest()));
+          known.stored(message);
+          woken.clear();
+          wake();
+          planCheck();
+          planNotification(new Delivery(message, publication.content()));
+          return true;
+        });
+  }
+
+  /** A relay that has missed earlier messages notices that by the latest one. */
+  private void wake() {
+    Stored stored = latest.orElseThrow();
+    for (Route route : known.routes()) {
+      if (woken.add(route)) {
+        context.wakeUps().send(route.relay(), known.wakeUp(route, stored.message, stored.previous));
+      }
+    }
+  }
+
+  /** If the read fails, new subscribers find the messages by their sweeps. */
+  private void planCheck() {
+    if (isCheckPlanned) {
+      return;
+    }
+    isCheckPlanned = true;
+    Runnable check =
+        () -> {
+          isCheckPlanned = false;
+          var _ = Futures.outcome(readHead().thenRun(this::wake));
+        };
+    Duration wait = ROUTES_INTERVAL.minusNanos(context.timers().nanos() - readAtNanos);
+    if (wait.isPositive() && !woken.isEmpty()) {
+      context.timers().after(wait, check);
+    } else {
+      check.run();
+    }
+  }
+
+  /** A missing receipt also shows a socket that is open but asleep, and a relay that has gone. */
+  private void planNotification(Delivery delivery) {
+    context
+        .options()
+        .notifier()
+        .filter(notifier -> notifier.wants(delivery.content()))
+        .ifPresent(notifier -> {
+          var _ =
+              Futures.outcome(
+                  context
+                      .timers()
+                      .after(NOTIFICATION_DELAY)
+                      .thenCompose(_ -> store.readHead(topic))
+                      .thenAccept(head ->
+                          head.awaiting(delivery.message())
+                              .forEach(client -> notifier.send(client, delivery))));
+        });
+  }
+}

@@ -1,0 +1,82 @@
+package network.wcn.relay.delivery;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import network.wcn.relay.rules.Caller;
+import network.wcn.relay.rules.Publication;
+import network.wcn.relay.rules.Topic;
+
+/**
+ * Publishes for one connection, and keeps the {@link Publisher}s of the topics that it has lately
+ * used.
+ */
+final class Publishers {
+  private static final int MAX_TOPICS = 16;
+  private static final Duration IDLE_TIME = Duration.ofSeconds(30);
+
+  private final Context context;
+  private final Caller caller;
+
+  /** The one that was used longest ago comes first. */
+  private final SequencedMap<Topic, Publisher> byTopic = new LinkedHashMap<>();
+
+  /** Since the idle ones were last dropped. */
+  private final Set<Topic> used = new HashSet<>();
+
+  Publishers(Context context, Caller caller) {
+    this.context = context;
+    this.caller = caller;
+  }
+
+  /** Stores publications in their order. If a limit refuses one, none is stored. */
+  CompletableFuture<?> publish(List<Publication> publications, long sinceNanos) {
+    Hold hold = new Hold(context, sinceNanos);
+    Map<Topic, List<Publication>> grouped =
+        publications.stream().collect(Collectors.groupingBy(Publication::topic));
+    Map<Topic, Publisher> chosen = new HashMap<>();
+    Function<Topic, Publisher> publisher =
+        topic -> chosen.computeIfAbsent(topic, this::publisherOf);
+    return Futures.inParallel(
+            grouped.entrySet(),
+            each ->
+                hold.repeat(
+                    () -> publisher.apply(each.getKey()).checkRoom(each.getValue(), sinceNanos)))
+        .thenRun(() ->
+            context.options().budgets().publish(caller, publications, context.timers().nanos()))
+        .thenCompose(_ ->
+            Futures.inOrder(
+                publications,
+                each -> hold.repeat(() -> publisher.apply(each.topic()).publish(each))));
+  }
+
+  private Publisher publisherOf(Topic topic) {
+    if (byTopic.isEmpty()) {
+      context.timers().after(IDLE_TIME, this::dropIdle);
+    }
+    Publisher publisher =
+        byTopic.computeIfAbsent(topic, _ -> new Publisher(context, caller.client(), topic));
+    byTopic.putLast(topic, publisher);
+    used.add(topic);
+    if (byTopic.size() > MAX_TOPICS) {
+      used.remove(byTopic.pollFirstEntry().getKey());
+    }
+    return publisher;
+  }
+
+  private void dropIdle() {
+    byTopic.keySet().retainAll(used);
+    used.clear();
+    if (!byTopic.isEmpty()) {
+      context.timers().after(IDLE_TIME, this::dropIdle);
+    }
+  }
+}

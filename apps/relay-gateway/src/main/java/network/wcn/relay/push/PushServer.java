@@ -1,0 +1,128 @@
+package network.wcn.relay.push;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Base58;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.WallClock;
+import network.wcn.relay.delivery.Delivery;
+import network.wcn.relay.delivery.Notifier;
+import network.wcn.relay.rules.ClientId;
+import network.wcn.relay.rules.Content;
+import network.wcn.relay.rules.Sha256;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls WalletConnect's push server, or one like it: {@code POST /clients/<client>}, signed with
+ * Ed25519. A failed call is not repeated, and its message stays in the mailbox.
+ */
+public final class PushServer implements Notifier, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(PushServer.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int MAX_IN_FLIGHT = 64;
+  private static final int NOT_FOUND = 404;
+  private static final int ENCRYPTED_FLAG = 1;
+  private static final Bytes ED25519_MULTICODEC = Bytes.fromHex("ed01");
+
+  private final PushSettings settings;
+  private final WallClock clock;
+  private final Metrics metrics;
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
+  private final Semaphore room = new Semaphore(MAX_IN_FLIGHT);
+  private final AtomicBoolean isFailing = new AtomicBoolean();
+
+  public PushServer(PushSettings settings, WallClock clock, Metrics metrics) {
+    this.settings = settings;
+    this.clock = clock;
+    this.metrics = metrics;
+  }
+
+  @Override
+  public boolean wants(Content content) {
+    return settings.tags().contains(content.tag());
+  }
+
+  @Override
+  public void send(ClientId client, Delivery delivery) {
+    if (room.tryAcquire()) {
+      Thread.ofVirtual().name("relay-push").start(() -> call(client, delivery));
+    } else {
+      count("dropped");
+    }
+  }
+
+  private void call(ClientId client, Delivery delivery) {
+    try {
+      // The timeout ends with the headers, so the body is not awaited.
+      HttpResponse<InputStream> response =
+          http.send(request(client, delivery), HttpResponse.BodyHandlers.ofInputStream());
+      response.body().close();
+      int status = response.statusCode();
+      if (status / 100 != 2 && status != NOT_FOUND) {
+        throw new IOException("it answers with status " + status);
+      }
+      isFailing.set(false);
+      count(status == NOT_FOUND ? "unregistered" : "sent");
+    } catch (IOException | InterruptedException e) {
+      count("failed");
+      if (!isFailing.getAndSet(true)) {
+        log.atWarn().addKeyValue("reason", e.toString()).log("The push server fails");
+      }
+    } finally {
+      room.release();
+    }
+  }
+
+  private HttpRequest request(ClientId client, Delivery delivery) {
+    Bytes body = body(delivery);
+    String time = String.valueOf(clock.unixSeconds());
+    String path = "/clients/z" + Base58.encode(ED25519_MULTICODEC.concat(client.publicKey()));
+    return HttpRequest.newBuilder(
+            URI.create(settings.url().toString().replaceFirst("/$", "") + path))
+        .timeout(TIMEOUT)
+        .header("Content-Type", "application/json")
+        .header("X-Ed25519-Timestamp", time)
+        .header(
+            "X-Ed25519-Signature",
+            settings.key().sign(Bytes.utf8(time + "." + body.size() + ".").concat(body)).toHex())
+        .POST(HttpRequest.BodyPublishers.ofByteArray(body.unsafeArray()))
+        .build();
+  }
+
+  /** It has the message in both forms, since the server knows for which a wallet has registered. */
+  private static Bytes body(Delivery delivery) {
+    Content content = delivery.content();
+    String topic = delivery.message().topic().hex();
+    String text = content.text().toUtf8();
+    ObjectNode body =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("topic", topic)
+            .put("tag", content.tag())
+            .put("message", text)
+            .put("id", Sha256.of(content.text()).toHex());
+    body.putObject("payload").put("topic", topic).put("flags", ENCRYPTED_FLAG).put("blob", text);
+    return Bytes.utf8(body.toString());
+  }
+
+  private void count(String outcome) {
+    metrics.counter("wcn_relay_notifications_total", "outcome", outcome).increment();
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}

@@ -1,0 +1,51 @@
+package network.wcn.relay.push;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.wire.identity.SecretKey;
+
+/**
+ * The push server of a relay's operator.
+ *
+ * @param key signs each request
+ * @param tags of the messages for which a client is woken
+ */
+public record PushSettings(URI url, SecretKey key, Set<Long> tags) {
+  /** Reads the settings, if a server is set; problems are noted in {@code in}. */
+  public static Optional<PushSettings> read(Environment in) {
+    String urlName = "RELAY_PUSH_URL";
+    String keyName = "RELAY_PUSH_SECRET_KEY";
+    Optional<URI> url =
+        in.optional(
+            urlName,
+            SettingType.url(List.of("http", "https")),
+            "turns push notifications on: the push server");
+    Optional<SecretKey> key =
+        in.optional(keyName, SettingType.SECRET_KEY, "signs the requests to it");
+    List<Integer> tags =
+        in.optional(
+            "RELAY_PUSH_TAGS",
+            SettingType.listOf(SettingType.integer(0, Integer.MAX_VALUE)),
+            "1100,1108,1116",
+            "the messages that wake a client: proposals, requests and sign-ins");
+    if (url.isPresent() != key.isPresent()) {
+      in.problem(
+          url.isEmpty() ? urlName : keyName,
+          "is not set",
+          "both the push server and its key, or neither");
+    }
+    if (url.filter(base -> base.getRawQuery() != null || base.getRawFragment() != null)
+        .isPresent()) {
+      in.problem(urlName, "has a query or fragment", "the URL below which /clients lies");
+    }
+    return url.flatMap(base ->
+        key.map(signer ->
+            new PushSettings(
+                base, signer, tags.stream().map(Long::valueOf).collect(Collectors.toSet()))));
+  }
+}

@@ -1,0 +1,114 @@
+package network.wcn.relay.rules;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * What one connection knows of a topic in which it publishes, so that it need not read the topic
+ * for each message: the routes, and its client's messages that nobody has received.
+ */
+public final class Publications implements TopicScan {
+  private final ClientId publisher;
+  private final long stream;
+
+  /** By push ID. It may still have some that were received since the last read. */
+  private final Map<Long, Message> unreceived = new HashMap<>();
+
+  private TopicState head =
+      new TopicState(List.of(), List.of(), List.of(), List.of(), OptionalLong.empty());
+  private int count;
+  private Optional<Message> latest = Optional.empty();
+
+  /**
+   * @param stream a random number
+   */
+  public Publications(ClientId publisher, long stream) {
+    this.publisher = publisher;
+    this.stream = stream;
+  }
+
+  @Override
+  public void add(TopicState page) {
+    head = page.head();
+    page.messages().stream()
+        .filter(message -> message.publisher().equals(publisher))
+        .forEach(this::stored);
+    unreceived.values().removeIf(page::isReceived);
+  }
+
+  @Override
+  public OptionalLong fromMicros() {
+    return OptionalLong.of(head.receivedUntil(publisher));
+  }
+
+  /** Returns whether these fit beside the messages that nobody is known to have received. */
+  public boolean hasRoomFor(List<Publication> more, int max, long nowMicros) {
+    if (unreceived.size() + more.size() <= max) {
+      return true;
+    }
+    unreceived.values().removeIf(message -> message.isExpired(nowMicros));
+    Set<Long> all = new HashSet<>(unreceived.keySet());
+    more.forEach(
+        each -> all.add(MessageId.of(each.topic(), publisher, each.content().text()).pushId()));
+    return all.size() <= max;
+  }
+
+  /**
+   * Returns the next message. Whatever the clock says, it is after its client's earlier ones, and
+   * after the cursors.
+   */
+  public Message next(Publication publication, long nowMicros) {
+    long earliest =
+        Math.max(
+            head.receivedUntil(publisher),
+            latest.map(message -> message.publishedAtMicros() + 1).orElse(0L));
+    return Message.of(
+        publication, publisher, Math.max(nowMicros, earliest), new Position(stream, count++));
+  }
+
+  /** Returns whether a message repeats one that has left the mailbox. */
+  public boolean isDelivered(Message message) {
+    return head.isReceived(message) && head.awaiting(message).isEmpty();
+  }
+
+  /** Returns the client's latest message that is known to be stored. */
+  public Optional<Message> latest() {
+    return latest;
+  }
+
+  public void stored(Message message) {
+    Message kept = message.withoutContent();
+    unreceived.put(kept.id().pushId(), kept);
+    if (latest.stream().allMatch(before -> before.publishedAtMicros() < kept.publishedAtMicros())) {
+      latest = Optional.of(kept);
+    }
+  }
+
+  /** Returns the routes of the other clients. */
+  public List<Route> routes() {
+    return head.routes().stream().filter(route -> !route.client().equals(publisher)).toList();
+  }
+
+  /**
+   * Returns the wake-up that announces a message through a route.
+   *
+   * @param previous what was the {@link #latest} before it
+   */
+  public WakeUp wakeUp(Route route, Message message, Optional<Message> previous) {
+    ClientId client = route.client();
+    boolean mayLagUnseen =
+        previous.isEmpty() && head.cursorOf(client).untilMicros() < head.receivedUntil(publisher);
+    // A relay of 0.4.0 takes only small contents in a wake-up, and expects the others in records.
+    return mayLagUnseen || (route.isOfOldRelay() && !message.isSmall())
+        ? WakeUp.toRead(client, message.topic())
+        : new WakeUp(
+            client,
+            message,
+            previous.filter(before -> head.waits(before, client)).map(Message::id));
+  }
+}

@@ -1,0 +1,48 @@
+package network.wcn.relay.socket;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Optional;
+import network.wcn.app.base.command.Printable;
+import network.wcn.port.time.Ticker;
+import network.wcn.relay.rules.RateLimit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs refused clients, one a second on average. Safe for use by many threads. */
+final class RefusalLog {
+  private static final Logger log = LoggerFactory.getLogger(RefusalLog.class);
+  private static final int MAX_TEXT_LENGTH = 200;
+
+  private final Ticker ticker;
+
+  @GuardedBy("this")
+  private final RateLimit rate;
+
+  @GuardedBy("this")
+  private long leftOut;
+
+  RefusalLog(Ticker ticker) {
+    this.ticker = ticker;
+    this.rate = new RateLimit(1, ticker.nanos());
+  }
+
+  synchronized void add(Optional<String> address, String project, @Nullable String reason) {
+    if (!rate.tryTake(1, ticker.nanos())) {
+      leftOut++;
+      return;
+    }
+    log.atInfo()
+        .addKeyValue("address", address.orElse("local or unknown"))
+        .addKeyValue("project", shown(project))
+        .addKeyValue("reason", shown(String.valueOf(reason)))
+        .addKeyValue("not_logged", leftOut)
+        .log("A client was refused");
+    leftOut = 0;
+  }
+
+  /** Returns a client's text short, and on one line. */
+  static String shown(String text) {
+    return Printable.line(text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)));
+  }
+}

@@ -1,0 +1,36 @@
+package network.wcn.relay.socket;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Notices that a client sends or takes bytes, also in the middle of a large frame. */
+final class SignsOfLife extends ChannelInboundHandlerAdapter {
+  private boolean hasSent;
+
+  /** What the socket had not taken at the last look. */
+  private @Nullable Object stuck;
+
+  private long stuckAtBytes;
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) {
+    hasSent = true;
+    context.fireChannelRead(bytes);
+  }
+
+  /** Returns whether there was one since the last call. */
+  @SuppressWarnings("ReferenceEquality") // Equal bytes may be another frame.
+  boolean take(Channel channel) {
+    ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+    Object next = unsent == null ? null : unsent.current();
+    long nextAtBytes = unsent == null ? 0 : unsent.currentProgress();
+    boolean isAlive = hasSent || (stuck != null && (next != stuck || nextAtBytes != stuckAtBytes));
+    hasSent = false;
+    stuck = next;
+    stuckAtBytes = nextAtBytes;
+    return isAlive;
+  }
+}

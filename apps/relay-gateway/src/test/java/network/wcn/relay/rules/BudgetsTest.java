@@ -1,0 +1,96 @@
+package network.wcn.relay.rules;
+
+import static network.wcn.relay.rules.Examples.APP;
+import static network.wcn.relay.rules.Examples.WALLET;
+import static network.wcn.relay.rules.Examples.publication;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class BudgetsTest {
+  private static final long NANOS = 1_000_000_000;
+  private static final Caller CALLER = new Caller(APP, Optional.of("192.0.2.1"), "ours");
+
+  /** Of 1,000 bytes each. */
+  private static List<Publication> messages(int count, long ttlSeconds) {
+    return Collections.nCopies(
+        count, publication("x".repeat(1_000 - Budgets.RECORD_BYTES), ttlSeconds));
+  }
+
+  private static Budgets only(Budgets.Scope scope, boolean keepsExpired) {
+    return new Budgets(Map.of(scope, new Budgets.Allowance(1, 4_000)), keepsExpired);
+  }
+
+  private static String refusal(Executable action) {
+    return String.valueOf(assertThrows(RefusedException.class, action).getMessage());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aBudgetIsExactAndComesBackWhenTheMessagesExpire(Budgets.Scope scope) {
+    Budgets budgets = only(scope, false);
+    assertEquals(
+        "this " + scope.label() + " may store 4000 bytes",
+        refusal(() -> budgets.publish(CALLER, messages(5, 300), 0)));
+
+    budgets.publish(CALLER, messages(4, 300), NANOS);
+
+    refusal(() -> budgets.publish(CALLER, messages(1, 300), 359 * NANOS));
+    refusal(() -> budgets.subscribe(CALLER, 359 * NANOS));
+    budgets.publish(CALLER, messages(4, 300), 360 * NANOS);
+  }
+
+  @Test
+  void aNewKeyDoesNotEscapeItsAddressAndAnotherAddressIsNotHarmed() {
+    Budgets budgets = only(Budgets.Scope.ADDRESS, false);
+    budgets.request(CALLER, 10, 0);
+
+    assertEquals(
+        "this address may make 1 requests a second",
+        refusal(() -> budgets.request(new Caller(WALLET, CALLER.address(), "other"), 1, 0)));
+    budgets.request(new Caller(APP, Optional.of("192.0.2.2"), "ours"), 1, 0);
+  }
+
+  @Test
+  void messagesForAMonthLeaveHalfOfABudgetToThoseOfADay() {
+    Budgets budgets = only(Budgets.Scope.RELAY, false);
+    budgets.publish(CALLER, messages(2, 86_401), 0);
+
+    assertEquals(
+        "this relay may store 2000 bytes for more than a day",
+        refusal(() -> budgets.publish(CALLER, messages(1, 86_401), 0)));
+    budgets.publish(CALLER, messages(2, 86_400), 0);
+  }
+
+  @Test
+  void subscriptionsAndVerifiedRecordsCountFor30Days() {
+    Budgets budgets = only(Budgets.Scope.RELAY, true);
+
+    budgets.publish(CALLER, messages(1, 30), NANOS);
+    budgets.subscribe(CALLER, NANOS);
+
+    assertEquals(1_512, budgets.storedBytes((Limits.MAX_TTL_SECONDS + 3_599) * NANOS));
+    assertEquals(0, budgets.storedBytes((Limits.MAX_TTL_SECONDS + 3_600) * NANOS));
+  }
+
+  @Test
+  void namesThatCostNothingCannotFillTheMemory() {
+    Budgets budgets = only(Budgets.Scope.PROJECT, false);
+    budgets.request(CALLER, 10, 0);
+
+    IntStream.range(0, Budgets.MAX_ACCOUNTS)
+        .forEach(n -> budgets.request(new Caller(APP, Optional.empty(), "p" + n), 1, 0));
+
+    assertDoesNotThrow(() -> budgets.request(CALLER, 1, 0));
+  }
+}

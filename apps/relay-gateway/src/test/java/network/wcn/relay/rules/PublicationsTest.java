@@ -1,0 +1,93 @@
+package network.wcn.relay.rules;
+
+import static network.wcn.relay.rules.Examples.APP;
+import static network.wcn.relay.rules.Examples.SECOND;
+import static network.wcn.relay.rules.Examples.THIRD;
+import static network.wcn.relay.rules.Examples.TOPIC;
+import static network.wcn.relay.rules.Examples.WALLET;
+import static network.wcn.relay.rules.Examples.message;
+import static network.wcn.relay.rules.Examples.numbered;
+import static network.wcn.relay.rules.Examples.page;
+import static network.wcn.relay.rules.Examples.publication;
+import static network.wcn.relay.rules.Examples.route;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class PublicationsTest {
+  private static final List<Publication> ONE_MORE = List.of(publication("new", 300));
+  private static final Cursor AFTER_5 = new Cursor(WALLET, 5 * SECOND, List.of(), List.of(), 0);
+
+  private final Publications known = new Publications(APP, 8);
+
+  @Test
+  void onlyOwnLiveMessagesThatNobodyHasReceivedTakeRoom() {
+    known.add(
+        page(
+            List.of(numbered(4), numbered(5), numbered(6), message(TOPIC, THIRD, "x", 9 * SECOND)),
+            AFTER_5));
+
+    assertTrue(known.hasRoomFor(ONE_MORE, 3, 0));
+    assertFalse(known.hasRoomFor(ONE_MORE, 2, 0));
+    assertTrue(known.hasRoomFor(List.of(publication("m5", 300)), 2, 0), "a repetition");
+    assertTrue(known.hasRoomFor(ONE_MORE, 2, 305 * SECOND));
+    assertEquals(OptionalLong.of(5 * SECOND), known.fromMicros());
+  }
+
+  @Test
+  void aClockThatIsBehindPutsNoMessageBeforeACursorOrAnEarlierMessage() {
+    known.add(page(List.of(), AFTER_5));
+    Message first = known.next(ONE_MORE.getFirst(), 0);
+    known.stored(first);
+    known.stored(numbered(1));
+
+    Message second = known.next(ONE_MORE.getFirst(), 0);
+
+    assertEquals(5 * SECOND, first.publishedAtMicros());
+    assertEquals(5 * SECOND + 1, second.publishedAtMicros());
+    assertEquals(Optional.of(new Position(8, 1)), second.position());
+  }
+
+  @Test
+  void aWakeUpNamesThePreviousMessageIfThatMayStillWait() {
+    known.add(page(List.of(numbered(5)), AFTER_5));
+
+    assertEquals(List.of(route(WALLET)), known.routes());
+    assertEquals(
+        Optional.of(numbered(5).id()),
+        known.wakeUp(route(WALLET), numbered(6), known.latest()).previous());
+    assertEquals(
+        Optional.empty(),
+        known.wakeUp(route(WALLET), numbered(6), Optional.of(numbered(4))).previous());
+    assertEquals(
+        Optional.empty(), known.wakeUp(route(WALLET), numbered(6), Optional.empty()).previous());
+    assertEquals(
+        Optional.of(MessageId.UNKNOWN),
+        known.wakeUp(route(THIRD), numbered(6), Optional.empty()).previous());
+  }
+
+  @Test
+  void anOldRelayIsToldToReadWhatItCouldNotTakeFromAWakeUp() {
+    Route old = new Route(WALLET, route(WALLET).relay(), 0, OptionalLong.empty());
+
+    assertEquals(
+        numbered(0), known.wakeUp(old, numbered(0), Optional.empty()).shortened().message());
+    assertEquals(
+        WakeUp.toRead(WALLET, TOPIC),
+        known.wakeUp(old, message("x".repeat(1_001), 0), Optional.empty()));
+  }
+
+  @Test
+  void aRepetitionOfWhatAllHaveReceivedNeedsNoWrite() {
+    assertFalse(known.isDelivered(message("m0", 9)));
+
+    known.add(page(List.of(), Cursor.empty(WALLET).with(numbered(0))));
+
+    assertTrue(known.isDelivered(message("m0", 9)));
+  }
+}
