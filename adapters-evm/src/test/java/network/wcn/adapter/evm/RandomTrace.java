@@ -166,6 +166,7 @@ final class RandomTrace {
             assertTrue(before.maintenance().isEmpty(), "no migration starts in maintenance");
             yield 1;
           }
+          case ContractCall.ForceMigration _ -> 1;
           case ContractCall.AbortMigration _ -> -1;
           case ContractCall.SetMaintenance maintenance -> {
             assertTrue(
