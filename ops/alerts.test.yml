@@ -328,3 +328,16 @@ tests:
         exp_alerts:
           - exp_annotations:
               summary: 2 of the machines are not ready, so some or all records have no quorum. See wcn network status.
+
+  - name: a network's backups stop
+    interval: 1m
+    input_series:
+      - {series: 'wcn_network_backup_verified_timestamp_seconds{instance="kv1"}', values: 0x240}
+      - {series: 'wcn_network_backup_interval_seconds{instance="kv1"}', values: 3600x240}
+    alert_rule_test:
+      - {alertname: WcnNetworkBackupOld, eval_time: 3h}
+      - alertname: WcnNetworkBackupOld
+        eval_time: 4h
+        exp_alerts:
+          - exp_labels: {instance: kv1}
+            exp_annotations: {summary: kv1 finds no verified backup of the network from the last two intervals. wcn network status says why.}

@@ -65,6 +65,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has made no backup for two days, or its clock is wrong. Its log says why."
 
+      - alert: WcnNetworkBackupOld
+        expr: time() - wcn_network_backup_verified_timestamp_seconds > 2 * wcn_network_backup_interval_seconds
+        for: 1h
+        annotations:
+          summary: "{{ $labels.instance }} finds no verified backup of the network from the last two intervals. wcn network status says why."
+
       - alert: WcnRefillWaits
         expr: wcn_node_refill_awaits == 1
         for: 2m

@@ -41,8 +41,20 @@
       <artifactId>wcn-adapters-memory</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-client-apps</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>

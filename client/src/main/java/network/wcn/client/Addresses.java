@@ -1,9 +1,7 @@
 package network.wcn.client;
 
 import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.transport.ResolvingTransport;
+import network.wcn.port.time.Ticker;
 
 /** Makes the socket address that a client connects to from a node's host and port. */
 final class Addresses {
@@ -32,7 +34,7 @@ final class Addresses {
     }
     if (!HOST_NAME.matcher(host).matches()) {
       throw new IllegalArgumentException(
-          "a host is a name or an IPv4 address (nodes have no IPv6), got \"" + host + "\"");
+          "a host is a name or an IPv4 address (IPv6 needs a name), got \"" + host + "\"");
     }
     return InetSocketAddress.createUnresolved(host, checked(port));
   }
@@ -41,19 +43,27 @@ final class Addresses {
     return new InetSocketAddress(Inet4Address.ofLiteral(address.toString()), checked(port));
   }
 
-  /** Looks up the first IPv4 address of an unresolved host; blocks. */
+  /** Returns where a listed node takes operations; unresolved if it is found by a name. */
+  static InetSocketAddress of(NodeEndpoint node, Map<PeerId, String> hostNames) {
+    String name = hostNames.get(node.peerId());
+    return name == null
+        ? of(node.address(), node.primaryPort())
+        : InetSocketAddress.createUnresolved(name, checked(node.primaryPort()));
+  }
+
+  /** Returns a transport that also dials such names, and follows them. */
+  static RpcTransport resolving(RpcTransport transport) {
+    return new ResolvingTransport(transport, ResolvingTransport::lookUp, Ticker.system());
+  }
+
+  /** Looks up the first address of an unresolved host; blocks. */
   static Optional<InetSocketAddress> resolve(InetSocketAddress address) {
     if (!address.isUnresolved()) {
       return Optional.of(address);
     }
-    try {
-      return Stream.of(InetAddress.getAllByName(address.getHostString()))
-          .filter(Inet4Address.class::isInstance)
-          .findFirst()
-          .map(found -> new InetSocketAddress(found, address.getPort()));
-    } catch (UnknownHostException _) {
-      return Optional.empty();
-    }
+    return ResolvingTransport.lookUp(address.getHostString()).stream()
+        .findFirst()
+        .map(found -> new InetSocketAddress(found, address.getPort()));
   }
 
   /** Looks the host names of all nodes up at once; one that takes too long has no address. */

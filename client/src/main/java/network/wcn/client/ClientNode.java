@@ -12,13 +12,14 @@ import network.wcn.port.rpc.LinkTarget;
  *
  * @param operator who runs the node; empty if the program named it
  * @param peer its peer ID, which it must prove
- * @param address UDP address of its primary port
+ * @param address UDP address of its primary port; unresolved if the cluster view gives the node a
+ *     host name
  */
 public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketAddress address) {
   /**
    * Reads {@code <peer ID>@<host>:<port>}, as of a bootstrap node. A host name is looked up now.
    *
-   * @throws IllegalArgumentException if a part is malformed, or the host has no IPv4 address
+   * @throws IllegalArgumentException if a part is malformed, or the host has no address
    */
   public static ClientNode parse(String text) {
     return parseUnresolved(text).resolveOrThrow();
@@ -48,7 +49,7 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
    *
    * @param host an IPv4 address, or a host name, which is looked up now
    * @param port 1 to 65,535
-   * @throws IllegalArgumentException if either is malformed, or the host has no IPv4 address
+   * @throws IllegalArgumentException if either is malformed, or the host has no address
    */
   public static ClientNode of(PeerId peer, String host, int port) {
     return new ClientNode(Optional.empty(), peer, Addresses.parse(host, port)).resolveOrThrow();

@@ -17,7 +17,7 @@ import network.wcn.port.rpc.LinkException;
 public record NodeFailure(ClientNode node, Reason reason, String message) {
   /** What keeps a client from a node. */
   public enum Reason {
-    /** The node's host name has no IPv4 address. */
+    /** The node's host name has no address. */
     UNKNOWN_HOST,
     /** Nothing listens at that port, or no answer came. */
     UNREACHABLE,
@@ -62,7 +62,7 @@ public record NodeFailure(ClientNode node, Reason reason, String message) {
   }
 
   static NodeFailure unknownHost(ClientNode node) {
-    return new NodeFailure(node, Reason.UNKNOWN_HOST, "the host name has no IPv4 address");
+    return new NodeFailure(node, Reason.UNKNOWN_HOST, "the host name has no address");
   }
 
   /** Returns the transport's words without the link's target, which the node names already. */

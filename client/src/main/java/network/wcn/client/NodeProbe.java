@@ -2,9 +2,11 @@ package network.wcn.client;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.wcn.client.wiring.QuicTransports;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.LinkException;
@@ -17,6 +19,7 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.PrivateSettings;
 
 /**
  * Checks single nodes, for example before a migration: whether they answer, have the listed
@@ -32,13 +35,21 @@ public final class NodeProbe implements AutoCloseable {
   private final RpcTransport transport;
   private final Ticker ticker = Ticker.system();
 
-  private NodeProbe(RpcTransport transport) {
-    this.transport = transport;
+  private final Map<PeerId, String> hostNames;
+
+  private NodeProbe(Map<PeerId, String> hostNames) {
+    this.transport = Addresses.resolving(QuicTransports.open(SecretKey.random()));
+    this.hostNames = hostNames;
   }
 
   /** Returns a probe with a random identity. */
   public static NodeProbe open() {
-    return new NodeProbe(QuicTransports.open(SecretKey.random()));
+    return new NodeProbe(Map.of());
+  }
+
+  /** Returns a probe that finds nodes by their host names, where {@code view} gives them one. */
+  public static NodeProbe open(ContractView view) {
+    return new NodeProbe(PrivateSettings.in(view).hostNames());
   }
 
   /**
@@ -49,6 +60,11 @@ public final class NodeProbe implements AutoCloseable {
    *     a malformed answer
    */
   public ContractView view(NodeEndpoint node, Duration timeout) throws InterruptedException {
+    return viewOf(locate(node), timeout);
+  }
+
+  /** Returns the same of a node that the program names. */
+  public ContractView viewOf(ClientNode node, Duration timeout) throws InterruptedException {
     return ask(node, timeout, ClusterReader::view);
   }
 
@@ -60,25 +76,27 @@ public final class NodeProbe implements AutoCloseable {
    * @throws LinkException as {@link #view} does
    */
   public List<String> features(NodeEndpoint node, Duration timeout) throws InterruptedException {
-    return ask(node, timeout, ClusterReader::features);
+    return ask(locate(node), timeout, ClusterReader::features);
   }
 
   private interface Question<T> {
     T ask(ClusterReader reader, Deadline deadline) throws InterruptedException;
   }
 
-  private <T> T ask(NodeEndpoint node, Duration timeout, Question<T> question)
+  private ClientNode locate(NodeEndpoint node) {
+    return new ClientNode(Optional.empty(), node.peerId(), Addresses.of(node, hostNames));
+  }
+
+  private <T> T ask(ClientNode node, Duration timeout, Question<T> question)
       throws InterruptedException {
-    LinkTarget target =
-        new LinkTarget(
-            node.peerId(), Addresses.of(node.address(), node.primaryPort()), Api.CLUSTER);
+    LinkTarget target = new LinkTarget(node.peer(), node.address(), Api.CLUSTER);
     Deadline deadline = Deadline.after(ticker, timeout);
     try (RpcLink link = transport.dial(target, SETTINGS)) {
       if (!link.awaitOpen(deadline)) {
-        ClientNode probed = new ClientNode(Optional.empty(), target.peer(), target.address());
+
         throw new LinkException(
             LinkException.Kind.CONNECT,
-            NodeFailure.of(probed, link.lastFailure(), Optional.empty()).message());
+            NodeFailure.of(node, link.lastFailure(), Optional.empty()).message());
       }
       return question.ask(new ClusterReader(link), deadline);
     } catch (LinkException e) {

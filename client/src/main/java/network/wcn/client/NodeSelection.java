@@ -5,12 +5,14 @@ import java.lang.System.Logger.Level;
 import java.net.Inet4Address;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterKeyCheck;
 import network.wcn.domain.membership.ClusterKeyCheck.Verdict;
 import network.wcn.domain.membership.ContractDataReader;
@@ -19,6 +21,7 @@ import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.wire.onchain.OnChainData;
+import network.wcn.wire.onchain.PrivateSettings;
 
 /**
  * Picks from the cluster view the nodes that a client may dial. Until the cluster key is known to
@@ -115,14 +118,13 @@ final class NodeSelection {
 
   private List<ClientNode> listedIn(ContractView view) {
     List<ClientNode> nodes = new ArrayList<>();
+    Map<PeerId, String> hostNames = PrivateSettings.in(view).hostNames();
     for (OperatorEntry entry : view.operatorSlots().stream().flatMap(Optional::stream).toList()) {
       for (NodeEndpoint endpoint : keyed.orElse(WITHOUT_KEY).operator(entry).nodes()) {
         if (endpoint.primaryPort() != 0) {
           nodes.add(
               new ClientNode(
-                  Optional.of(entry.id()),
-                  endpoint.peerId(),
-                  Addresses.of(endpoint.address(), endpoint.primaryPort())));
+                  Optional.of(entry.id()), endpoint.peerId(), Addresses.of(endpoint, hostNames)));
         }
       }
     }

@@ -278,7 +278,7 @@ public final class WcnClientBuilder {
                 observer,
                 maxConcurrentOperations,
                 directCalls),
-            openTransport(),
+            Addresses.resolving(openTransport()),
             contractData,
             config,
             clusterKey,

@@ -3,7 +3,6 @@ package network.wcn.clientapp;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +58,16 @@ public final class ClientApp {
       Supplier<WcnClient> connector,
       Lifecycle lifecycle,
       Readiness readiness) {
+    this(settings, connector, lifecycle, readiness, new ServedPorts(lifecycle));
+  }
+
+  /** Does the same as a part of a process, whose HTTP port it may share. */
+  public ClientApp(
+      ClientAppSettings settings,
+      Supplier<WcnClient> connector,
+      Lifecycle lifecycle,
+      Readiness readiness,
+      ServedPorts ports) {
     this.settings = settings;
     this.lifecycle = lifecycle;
     this.readiness = readiness;
@@ -71,7 +80,8 @@ public final class ClientApp {
         });
     readiness.set(Unready.NETWORK_UNREACHABLE, true);
     SystemGauges.register(metrics);
-    settings.metricsPort().ifPresent(this::openHttp);
+    ports.offerHttp(
+        settings.metricsPort(), HealthRoutes.of(metrics, readiness, this::isResponsive));
     this.client = connect(connector);
     lifecycle.onClose("client", client);
     metrics.gauge("wcn_app_nodes", client::openLinkCount);
@@ -85,11 +95,6 @@ public final class ClientApp {
           refusal.get());
     }
     Thread.ofPlatform().name("checks").daemon().start(this::checkUntilTheEnd);
-  }
-
-  private void openHttp(int port) {
-    new ServedPorts(lifecycle)
-        .openHttp(port, HealthRoutes.of(metrics, readiness, this::isResponsive), Set.of());
   }
 
   private boolean isResponsive() {

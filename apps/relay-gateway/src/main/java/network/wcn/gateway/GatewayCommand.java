@@ -29,7 +29,7 @@ public final class GatewayCommand extends CommandGroup implements TopLevelComman
     this(ProcessText.environment());
   }
 
-  GatewayCommand(Map<String, String> variables) {
+  public GatewayCommand(Map<String, String> variables) {
     this.variables = Map.copyOf(variables);
   }
 

@@ -1,11 +1,13 @@
 package network.wcn.gateway;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.client.Records;
 import network.wcn.clientapp.ClientApp;
 import network.wcn.clientapp.TcpListener;
@@ -15,7 +17,7 @@ import network.wcn.gateway.command.Store;
 import network.wcn.gateway.connection.GatewayProtocol;
 
 /** Puts a gateway together. Each command that calls the network gets a virtual thread. */
-final class GatewayServer {
+public final class GatewayServer {
   private final GatewaySettings settings;
   private final ClientApp app;
   private final InstantSource clock;
@@ -29,8 +31,16 @@ final class GatewayServer {
 
   /** Connects to the network of the settings, and begins to serve. */
   static TcpListener start(GatewaySettings settings, Lifecycle lifecycle, Readiness readiness) {
+    return start(settings, lifecycle, readiness, new ServedPorts(lifecycle));
+  }
+
+  /** Does the same as a part of a process. */
+  @CanIgnoreReturnValue
+  public static TcpListener start(
+      GatewaySettings settings, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
     ClientApp app =
-        new ClientApp(settings.app(), settings.app().network()::connect, lifecycle, readiness);
+        new ClientApp(
+            settings.app(), settings.app().network()::connect, lifecycle, readiness, ports);
     InstantSource clock = () -> Instant.now().plus(app.client().clockCorrection());
     return new GatewayServer(settings, app, clock).listen();
   }

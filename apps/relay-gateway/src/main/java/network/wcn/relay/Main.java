@@ -2,9 +2,8 @@ package network.wcn.relay;
 
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.ServerProcess;
-import network.wcn.clientapp.ClientApp;
-import network.wcn.clientapp.ClientAppSettings;
 
 /** Starts a relay, or runs one of its commands. */
 public final class Main {
@@ -15,11 +14,11 @@ public final class Main {
       System.exit(
           CommandShell.of(new RelayCommand()).setCommandName("wcn relay").execute(arguments));
     }
-    ServerProcess.run((lifecycle, readiness) -> {
-      RelaySettings settings = RelaySettings.from(ProcessText.environment());
-      ClientAppSettings common = settings.app();
-      ClientApp app = new ClientApp(common, common.network()::connect, lifecycle, readiness);
-      var _ = new RelayServer(settings, app, lifecycle);
-    });
+    ServerProcess.run((lifecycle, readiness) ->
+        RelayServer.start(
+            RelaySettings.from(ProcessText.environment()),
+            lifecycle,
+            readiness,
+            new ServedPorts(lifecycle)));
   }
 }

@@ -1,5 +1,6 @@
 package network.wcn.relay;
 
+import java.util.Map;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
@@ -20,9 +21,19 @@ import picocli.CommandLine.Mixin;
       "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
     })
 public final class RelayCommand extends CommandGroup implements TopLevelCommand {
+  private final Map<String, String> variables;
+
+  public RelayCommand() {
+    this(ProcessText.environment());
+  }
+
+  public RelayCommand(Map<String, String> variables) {
+    this.variables = Map.copyOf(variables);
+  }
+
   @Command(name = "config", description = "Shows and checks the settings, without secrets.")
   int config(@Mixin SettingsOutput output) {
-    Environment in = new Environment(ProcessText.environment());
+    Environment in = new Environment(variables);
     RelaySettings _ = RelaySettings.read(in);
     return output.show(in);
   }
@@ -34,6 +45,6 @@ public final class RelayCommand extends CommandGroup implements TopLevelCommand 
         "Exit status 1 after a FAIL."
       })
   int doctor(@Mixin Output output) {
-    return RelayDoctor.examine(new Environment(ProcessText.environment())).show(output);
+    return RelayDoctor.examine(new Environment(variables)).show(output);
   }
 }

@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.client.WcnClient;
 import network.wcn.clientapp.ClientApp;
+import network.wcn.clientapp.ClientAppSettings;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.domain.Bytes;
 import network.wcn.port.metrics.Metrics;
@@ -98,6 +101,17 @@ public final class RelayServer {
                 clock,
                 Ticker.system(),
                 metrics));
+  }
+
+  /** Connects to the network of the settings, and begins to serve. */
+  public static void start(
+      RelaySettings settings, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
+    ClientAppSettings common = settings.app();
+    var _ =
+        new RelayServer(
+            settings,
+            new ClientApp(common, common.network()::connect, lifecycle, readiness, ports),
+            lifecycle);
   }
 
   /** Expirations are compared between relays, so all use the time of the nodes. */

@@ -24,6 +24,7 @@ import network.wcn.domain.operation.Refusal;
  *  copy shards              during a migration every node, once copying has begun;
  *                           otherwise nodes of an operator that holds all of these shards,
  *                           from another one that does
+ *  copy them for a backup   every node, if all machines are one owner's
  *  compare a shard          nodes of an operator that holds it
  *  write in bulk            nobody: a node writes only into its own database
  * </pre>
@@ -87,6 +88,12 @@ public final class NodeRights {
     return slots.stream().anyMatch(slot -> view.primary().holdsAll(slot, shards))
         ? Optional.empty()
         : Optional.of(Refusal.unauthorized("the operator does not hold all of these shards"));
+  }
+
+  /** Returns the same where all machines are one owner's: there any node may back up all shards. */
+  public static Optional<Refusal> refusalOfBackup(
+      ClusterView view, PeerId peer, long keyspaceVersion, long nowUnixNanos) {
+    return refusalOfCopy(view, peer, ShardSet.EMPTY, keyspaceVersion, nowUnixNanos);
   }
 
   /**

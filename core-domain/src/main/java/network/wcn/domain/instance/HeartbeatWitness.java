@@ -166,7 +166,7 @@ public final class HeartbeatWitness {
         replicas == ReplicaSet.MAX_SIZE && view.settings().allowsVerifiedNamespaces()
             ? Math.ceilDiv(view.primary().members().size(), 3)
             : 0;
-    return Math.max(Math.min(replicas, next) / 2, ofMembers);
+    return Math.max(Math.max(1, Math.min(replicas, next) / 2), ofMembers);
   }
 
   private static Set<OperatorId> membersOf(ClusterView view) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *       without that, it would be on C alone.
  * </ul>
  *
- * <p>Each shard is computed when asked for.
+ * <p>A single replica is copied by every joiner. Each shard is computed when asked for.
  *
  * @param from the keyspace that is replaced
  * @param to the keyspace that replaces it
@@ -45,7 +45,8 @@ public record MigrationPlan(Keyspace from, Keyspace to) {
     List<Integer> sources = Stream.of(leavers, before.slots()).flatMap(List::stream).toList();
     List<Copy> copies = new ArrayList<>();
     for (int i = 0; i < Math.max(joiners.size(), leavers.size()); i++) {
-      copies.add(new Copy(shard, receivers.get(i), sources.get(i)));
+      copies.add(
+          new Copy(shard, receivers.get(i % receivers.size()), sources.get(i % sources.size())));
     }
     return copies;
   }

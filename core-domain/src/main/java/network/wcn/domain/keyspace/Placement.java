@@ -14,7 +14,8 @@ import network.wcn.domain.Checks;
  * <p>It holds its own copy of the members' labels, so an operator that edits its data moves
  * nothing.
  *
- * @param replicas how many operators hold each shard: three or five
+ * @param replicas how many operators hold each shard: three or five, or one if it is the only
+ *     member
  * @param members kept by ascending slot
  * @see "docs/keyspace.md#placement"
  */
@@ -46,12 +47,12 @@ public record Placement(int replicas, List<Member> members) implements Layout {
   /**
    * Sorts and checks the members.
    *
-   * @throws IllegalArgumentException if there are neither three nor five replicas, fewer members
-   *     than replicas, or a slot twice
+   * @throws IllegalArgumentException for another number of replicas, fewer members than replicas,
+   *     or a slot twice
    */
   public Placement {
     members = members.stream().sorted(Comparator.comparingInt(Member::slot)).toList();
-    if (!ReplicaSet.isSize(replicas)) {
+    if (!ReplicaSet.isSize(replicas) || (replicas == 1 && members.size() > 1)) {
       throw new IllegalArgumentException("a shard has 3 or 5 replicas, got " + replicas);
     }
     if (members.size() < replicas) {

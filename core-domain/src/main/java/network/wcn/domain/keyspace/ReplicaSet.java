@@ -3,7 +3,8 @@ package network.wcn.domain.keyspace;
 import java.util.List;
 
 /**
- * The three or five operators that store a shard: they get its writes and answer its reads.
+ * The operators that store a shard: they get its writes and answer its reads. They are three or
+ * five, or the one machine with which a private network may begin.
  *
  * <p>{@link Keyspace} sets their order, by which a migration pairs old operators with new ones.
  *
@@ -11,26 +12,28 @@ import java.util.List;
  * @param size how many operators it has
  */
 public record ReplicaSet(long packed, int size) {
+  /** The fewest that outlast the loss of one. */
   public static final int MIN_SIZE = 3;
+
   public static final int MAX_SIZE = 5;
 
   /**
    * Checks the slots.
    *
    * @throws IllegalArgumentException unless {@code packed} holds exactly {@code size} different
-   *     ones, three or five
+   *     ones: one, three or five
    */
   public ReplicaSet {
     if (!isSize(size) || packed >>> (Byte.SIZE * size) != 0 || hasSlotTwice(packed, size)) {
       throw new IllegalArgumentException(
-          "a replica set has three or five different slots, got %d in 0x%x"
+          "a replica set has one, three or five different slots, got %d in 0x%x"
               .formatted(size, packed));
     }
   }
 
   /** Returns whether a shard may have so many replicas. */
   public static boolean isSize(int size) {
-    return size == MIN_SIZE || size == MAX_SIZE;
+    return size == 1 || size == MIN_SIZE || size == MAX_SIZE;
   }
 
   private static boolean hasSlotTwice(long packed, int size) {
@@ -96,9 +99,11 @@ public record ReplicaSet(long packed, int size) {
 
   /** Returns the operator slots, best score first. */
   public List<Integer> slots() {
-    return size == MIN_SIZE
-        ? List.of(slot(0), slot(1), slot(2))
-        : List.of(slot(0), slot(1), slot(2), slot(3), slot(4));
+    return switch (size) {
+      case 1 -> List.of(slot(0));
+      case MIN_SIZE -> List.of(slot(0), slot(1), slot(2));
+      default -> List.of(slot(0), slot(1), slot(2), slot(3), slot(4));
+    };
   }
 
   @Override

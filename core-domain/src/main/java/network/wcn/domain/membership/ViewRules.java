@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Placement;
-import network.wcn.domain.keyspace.ReplicaSet;
 
 /**
  * Checks that what was read from the smart contract (operators, nodes, keyspaces) is valid before a
@@ -71,8 +70,8 @@ final class ViewRules {
   }
 
   private static Optional<String> slotProblem(List<Optional<OperatorEntry>> slots) {
-    if (slots.size() < ReplicaSet.MIN_SIZE || slots.size() > Keyspace.MAX_OPERATORS) {
-      return Optional.of("a cluster has 3 to 256 operator slots, got " + slots.size());
+    if (slots.isEmpty() || slots.size() > Keyspace.MAX_OPERATORS) {
+      return Optional.of("a cluster has 1 to 256 operator slots, got " + slots.size());
     }
     Set<OperatorId> seen = new HashSet<>();
     return slots.stream()

@@ -242,6 +242,15 @@ class RightsTest {
   }
 
   @Test
+  void whereAllMachinesAreOneOwnersAnyNodeMayBackUp() {
+    long now = NOW * 1_000_000_000;
+    assertEquals(
+        Optional.empty(), NodeRights.refusalOfBackup(view, ViewFixture.peer(5, 0), 0, now));
+    assertEquals(
+        Optional.of(Refusal.unauthorized()), NodeRights.refusalOfBackup(view, GUEST, 0, now));
+  }
+
+  @Test
   void duringAMigrationAJoinerMayCopy() {
     assertEquals(
         Optional.empty(),

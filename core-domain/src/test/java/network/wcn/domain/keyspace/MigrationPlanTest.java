@@ -21,7 +21,7 @@ class MigrationPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3,3", "3,5", "5,3", "5,5"})
+  @CsvSource({"1,3", "1,5", "3,3", "3,5", "5,3", "5,5"})
   void whatAMajorityHeldIsOnAMajorityAfterwards(int before, int after) {
     for (int shift = 0; shift <= before; shift++) {
       MigrationPlan plan = new MigrationPlan(keyspace(before, 0), keyspace(after, shift));

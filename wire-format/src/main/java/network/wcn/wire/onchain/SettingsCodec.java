@@ -32,6 +32,8 @@ public final class SettingsCodec {
   private static final int PLACEMENTS = 16;
 
   private static final int VERIFIED_NAMESPACES = 17;
+  static final int HOST_NAMES = 18;
+  static final int SEALED_PLAN = 19;
 
   private SettingsCodec() {}
 
@@ -65,12 +67,27 @@ public final class SettingsCodec {
     if (settings.allowsVerifiedNamespaces() != allowsVerifiedNamespaces(old)) {
       set(values, VERIFIED_NAMESPACES, bigEndian(settings.allowsVerifiedNamespaces() ? 1 : 0, 1));
     }
-    Bytes extra =
-        PostcardWriter.encode(sink -> {
-          sink.u8(LIST_OF_VALUES);
-          sink.list(values, PostcardWriter::bytes);
-        });
-    return new ContractSettings(settings.maxOperatorDataBytes(), settings.minOperators(), extra);
+    return new ContractSettings(
+        settings.maxOperatorDataBytes(), settings.minOperators(), extra(values));
+  }
+
+  private static Bytes extra(List<Bytes> values) {
+    return PostcardWriter.encode(sink -> {
+      sink.u8(LIST_OF_VALUES);
+      sink.list(values, PostcardWriter::bytes);
+    });
+  }
+
+  /** Returns one value, which is empty if it is not set. */
+  static Bytes value(ContractSettings settings, int id) {
+    List<Bytes> values = values(settings);
+    return id < values.size() ? values.get(id) : Bytes.empty();
+  }
+
+  static ContractSettings withValue(ContractSettings old, int id, Bytes value) {
+    List<Bytes> values = new ArrayList<>(values(old));
+    set(values, id, value);
+    return new ContractSettings(old.maxOperatorDataBytes(), old.minOperators(), extra(values));
   }
 
   private static void set(List<Bytes> values, int id, Bytes value) {

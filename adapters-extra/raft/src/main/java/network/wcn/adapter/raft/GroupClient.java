@@ -11,12 +11,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.group.Command;
 import network.wcn.domain.group.Outcome;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractRefusal;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.port.cluster.ChainException;
@@ -154,6 +157,30 @@ final class GroupClient implements AutoCloseable {
     }
     throw CallNotSentException.before(
         new ChainException("other processes keep using the nonces of " + signer.account()));
+  }
+
+  /** Reads view and nonce together, so a call is not made if its account has made another since. */
+  void submitUntilDone(
+      OperatorId network,
+      AccountSigner signer,
+      Function<ContractView, Optional<ContractCall>> next) {
+    for (int conflicts = 0; conflicts < MAX_NONCE_CONFLICTS; ) {
+      Reply.State state = read(network, new Request.Read(signer.account(), true, Optional.empty()));
+      Optional<ContractCall> call =
+          next.apply(
+              state
+                  .ledger()
+                  .orElseThrow(() -> new ChainException("a voter left out the view"))
+                  .view());
+      if (call.isEmpty()) {
+        return;
+      }
+      conflicts =
+          send(sign(signer, state.group(), state.nextNonce(), new Command.Call(call.get())))
+              ? 0
+              : conflicts + 1;
+    }
+    throw new ChainException("other processes keep using the nonces of " + signer.account());
   }
 
   static SignedCommand sign(AccountSigner signer, Bytes group, long nonce, Command.Action action) {

@@ -140,6 +140,9 @@ final class Participation implements AutoCloseable {
 
   /** For a replica with a majority: gives the group its network if that is still to be done. */
   void finishFounding(Replica running) throws IOException {
+    if (running.isTakingOver()) {
+      return;
+    }
     Optional<FirstView> first = config.firstView().filter(_ -> isFounding());
     if (first.isPresent() && running.applied().state().isEmpty()) {
       long now = WallClock.system().unixSeconds();

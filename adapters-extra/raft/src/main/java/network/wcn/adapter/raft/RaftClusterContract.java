@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import network.wcn.domain.group.Command;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -84,6 +85,15 @@ public final class RaftClusterContract implements ClusterContract {
     } finally {
       submitting.unlock();
     }
+  }
+
+  /**
+   * Makes the call that {@code next} finds for the present view, until it finds none. If another
+   * holder of the same key has come first, {@code next} is asked again: no change of theirs is
+   * overwritten.
+   */
+  public void submitUntilDone(Function<ContractView, Optional<ContractCall>> next) {
+    group.submitUntilDone(network, signer.orElseThrow(), next);
   }
 
   /**

@@ -233,6 +233,11 @@ final class Replica implements AutoCloseable {
     }
   }
 
+  /** Returns whether it has just been elected, and takes no command yet. */
+  boolean isTakingOver() {
+    return isLeader() && !division.getInfo().isLeaderReady();
+  }
+
   boolean isLeader() {
     return division.getInfo().isLeader();
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -262,7 +263,7 @@ public abstract class UdpStack implements QuicStack {
       if (address.isUnresolved()) {
         throw new UnresolvedAddressException();
       }
-      InetSocketAddress own = new InetSocketAddress(from.get(), 0);
+      InetSocketAddress own = new InetSocketAddress(sourceFor(address), 0);
       UdpSocket socket = UdpSocket.connect(this, own, address, parameters.priority());
       Route route = Route.to(address, socket.address());
       UdpConnection made = new UdpConnection(this, socket, route, parameters);
@@ -301,5 +302,12 @@ public abstract class UdpStack implements QuicStack {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private InetAddress sourceFor(InetSocketAddress peer) {
+    InetAddress own = from.get();
+    return own.isAnyLocalAddress() && peer.getAddress() instanceof Inet6Address
+        ? InetAddress.ofLiteral("::")
+        : own;
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.app.base.disk.DiskGauges;
 import network.wcn.app.base.disk.DiskWatchdog;
@@ -25,7 +26,9 @@ import network.wcn.app.db.admin.Administration;
 import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.switching.CopyException;
+import network.wcn.app.db.switching.CopyTarget;
 import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.RemoteDatabase;
@@ -74,6 +77,13 @@ public final class DatabaseServer {
     this.clock = clock;
     this.retention = retention;
     this.ticker = ticker;
+  }
+
+  /** Lets {@code work} store records before the server starts. A new database stays incomplete. */
+  public void fill(Consumer<CopyTarget> work) {
+    try (RestorableStore store = openStore(StoreListener.NONE)) {
+      work.accept(new LocalDatabase(store, settings.storage().directory()));
+    }
   }
 
   public void start(Lifecycle lifecycle, Readiness readiness) {
@@ -182,7 +192,7 @@ public final class DatabaseServer {
     }
   }
 
-  private RestorableStore openStore(StoreHealth watch) {
+  private RestorableStore openStore(StoreListener watch) {
     try {
       return new RestorableStore(engine, settings.storage().directory(), clock, watch);
     } catch (StoreException fault) {

@@ -33,9 +33,8 @@ final class ClusterModule {
   private ClusterModule() {}
 
   @Provides
-  @Singleton
-  static NodeAddresses addresses(NodeSettings settings) {
-    return new NodeAddresses(settings.addressCalledAtLoopback());
+  static NodeAddresses addresses(NodeAdapters adapters) {
+    return adapters.addresses();
   }
 
   @Provides
@@ -110,13 +109,15 @@ final class ClusterModule {
   @Singleton
   static HeartbeatExchange heartbeats(
       NodeSettings settings,
+      NodeAddresses addresses,
       Ticker ticker,
       Lifecycle lifecycle,
       RpcTransport transport,
       ClusterTracker tracker,
       ClusterLinks links) {
     return lifecycle.closing(
-        "heartbeats", new HeartbeatExchange(tracker, links, transport, settings, ticker));
+        "heartbeats",
+        new HeartbeatExchange(tracker, links, transport, addresses, settings, ticker));
   }
 
   @Provides

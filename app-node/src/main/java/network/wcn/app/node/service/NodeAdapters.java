@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.function.Function;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.membership.ClusterView;
@@ -31,6 +32,9 @@ public interface NodeAdapters {
 
   ContractDataReader onChainData();
 
+  /** Returns the same each time; it follows the views of {@link #track}. */
+  NodeAddresses addresses();
+
   PrometheusMetrics metrics();
 
   WallClock clock();
@@ -47,13 +51,16 @@ public interface NodeAdapters {
   default ClusterTracker track(
       ClusterContract contract, Function<ClusterView, Collection<ContractView>> peers) {
     try {
-      return new ClusterTracker(
-          contract,
-          new ClusterViewReader(onChainData()),
-          peers,
-          settings().viewPollInterval(),
-          ticker(),
-          metrics());
+      ClusterTracker tracker =
+          new ClusterTracker(
+              contract,
+              new ClusterViewReader(onChainData()),
+              peers,
+              settings().viewPollInterval(),
+              ticker(),
+              metrics());
+      tracker.follow((view, _) -> addresses().follow(view.contract()));
+      return tracker;
     } catch (IllegalStateException | ChainException e) {
       throw new StartException("Failed to read the cluster's contract", e);
     }

@@ -17,6 +17,7 @@ import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.settings.ChainSettings;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.node.settings.RewardsSettings;
@@ -43,6 +44,12 @@ final class NodeModule {
   @Singleton
   static ContractDataReader onChainData(NodeSettings settings) {
     return new OnChainData(settings.encryptionKey());
+  }
+
+  @Provides
+  @Singleton
+  static NodeAddresses addresses(NodeSettings settings) {
+    return new NodeAddresses(settings.addressCalledAtLoopback());
   }
 
   @Provides

@@ -2,6 +2,7 @@ package network.wcn.app.node.service;
 
 import jakarta.inject.Provider;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.port.cluster.ChainException;
@@ -26,5 +27,10 @@ public record TestAdapters(
     return () -> {
       throw new ChainException("this network has no rewards");
     };
+  }
+
+  @Override
+  public NodeAddresses addresses() {
+    return new NodeAddresses(settings.addressCalledAtLoopback());
   }
 }

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.app.base.command.CommandException;
@@ -21,8 +20,6 @@ import network.wcn.client.ClientNode;
 import network.wcn.client.NodeProbe;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
-import network.wcn.domain.membership.Ipv4Address;
-import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.storage.engine.FileTree;
@@ -103,12 +100,9 @@ final class ExportCommand implements Runnable {
   private ViewBackup fromNode(String text) {
     ClientNode node = contract.output().checked(() -> ClientNode.parse(text));
     OperatorId network = contract.address();
-    int port = node.address().getPort();
-    Ipv4Address host = Ipv4Address.parse(node.address().getAddress().getHostAddress());
+
     try (NodeProbe probe = NodeProbe.open()) {
-      return new ViewBackup(
-          network,
-          probe.view(new NodeEndpoint(node.peer(), host, Optional.empty(), port, port), TIMEOUT));
+      return new ViewBackup(network, probe.viewOf(node, TIMEOUT));
     } catch (LinkException e) {
       throw new CommandException("the node " + text + " is not reached: " + e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -82,7 +82,7 @@ final class ImportCommand implements Runnable {
             .flatMap(operator -> operator.nodes().stream())
             .toList();
     List<KnownView> known =
-        contract.output().during("Asking the nodes", () -> KnownView.ask(nodes));
+        contract.output().during("Asking the nodes", () -> KnownView.ask(view, nodes));
     List<KnownView> newer =
         known.stream()
             .filter(node -> node.version().compareTo(view.version()) > 0)

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.client.NodeProbe;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.LinkException;
 
@@ -19,11 +20,11 @@ record KnownView(String node, BigInteger version) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Asks all {@code nodes} at once, and leaves out those that do not answer. */
-  static List<KnownView> ask(List<NodeEndpoint> nodes) {
+  static List<KnownView> ask(ContractView view, List<NodeEndpoint> nodes) {
     if (nodes.isEmpty()) {
       return List.of();
     }
-    try (NodeProbe probe = NodeProbe.open()) {
+    try (NodeProbe probe = NodeProbe.open(view)) {
       return nodes.stream()
           .gather(Gatherers.mapConcurrent(nodes.size(), node -> ask(probe, node)))
           .flatMap(Optional::stream)

@@ -48,7 +48,7 @@ final class ListedNodes {
                 session.at(slot).orElseThrow().nodes().stream()
                     .map(node -> new Node(slot, session.label(slot), node)))
             .toList();
-    try (NodeProbe probe = NodeProbe.open()) {
+    try (NodeProbe probe = NodeProbe.open(session.view())) {
       return nodes.stream()
           .gather(
               Gatherers.mapConcurrent(MAX_CONCURRENT_PROBES, node -> ask(probe, node, question)))

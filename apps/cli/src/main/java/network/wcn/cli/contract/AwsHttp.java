@@ -32,7 +32,7 @@ public final class AwsHttp implements SdkHttpService {
   private static volatile ProxyVariables proxies = new ProxyVariables(System::getenv);
 
   /** Makes this the SDK's HTTP client, with the proxies of {@code environment}. */
-  static void install(Function<String, @Nullable String> environment) {
+  public static void install(Function<String, @Nullable String> environment) {
     proxies = new ProxyVariables(environment);
     ProxyVariables.allowPasswordsInTunnels();
     System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), AwsHttp.class.getName());

@@ -78,6 +78,14 @@ public final class SettingsText {
     return this;
   }
 
+  /** Returns the settings that {@code other} does not have with the same value. */
+  public SettingsText without(SettingsText other) {
+    SettingsText rest = new SettingsText();
+    rest.values.putAll(values);
+    other.values.forEach(rest.values::remove);
+    return rest;
+  }
+
   /** Returns the whole file, with its secrets. */
   public String secretText() {
     return appliedTo("");

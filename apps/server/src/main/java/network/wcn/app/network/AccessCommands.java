@@ -2,6 +2,7 @@ package network.wcn.app.network;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -55,16 +56,21 @@ final class AccessCommands {
       String _ = options.checked(() -> NetworkDirectory.clientName(name));
       NetworkDirectory directory = options.directory();
       try (Closeable _ = directory.lock();
-          RunningNetwork network = RunningNetwork.connect(directory.read())) {
-        NetworkPlan plan = withClient(directory.read());
-        directory.save(plan);
-        PeerId peer = Optional.ofNullable(plan.clients().get(name)).orElseThrow();
-        plan.machines()
-            .forEach(machine -> network.update(machine, operator -> listing(operator, peer)));
+          RunningNetwork network = options.connect()) {
+        Client client = client(network.plan());
+        network.change(plan ->
+            plan.client(name)
+                    .filter(known -> known.hasAccess() || known.peer().equals(client.peer()))
+                    .isPresent()
+                ? plan
+                : plan.withClient(name, client.withAccess(false)));
+        PeerId peer = network.plan().client(name).orElseThrow().peer();
+        network.update((plan, operator) ->
+            plan.ofAccount(operator.id()).isPresent() ? listing(operator, peer) : operator);
+        network.synchronize();
         Path file = directory.clientFile(name);
         options.answer(
-            "%s has access. Give it %s, and keep a copy: that is the only key to its data."
-                .formatted(name, file),
+            "%s has access. Give it %s, which has the key to its data.".formatted(name, file),
             new JsonObject()
                 .put("result", "done")
                 .put("name", name)
@@ -74,37 +80,33 @@ final class AccessCommands {
       return ExitStatus.DONE;
     }
 
-    private NetworkPlan withClient(NetworkPlan plan) throws IOException {
-      NetworkDirectory directory = options.directory();
-      Optional<ClientConfig> old = directory.client(name);
-      Optional<SecretKey> own = old.flatMap(ClientConfig::namespaceKey);
-      Optional<SecretKey> shared = partner.map(this::namespaceOf);
+    private Client client(NetworkPlan plan) {
+      Path file = options.directory().clientFile(name);
+      Optional<SecretKey> own = namespaceOf(plan, name);
+      Optional<SecretKey> shared =
+          partner.map(other ->
+              namespaceOf(plan, options.checked(() -> NetworkDirectory.clientName(other)))
+                  .orElseThrow(() ->
+                      new CommandException(
+                          "there is no "
+                              + options.directory().clientFile(other)
+                              + " with a namespace_key")));
       if (own.isPresent() && shared.isPresent() && !own.equals(shared)) {
+        throw new CommandException(file + " has the key of another namespace; choose another name");
+      }
+      Optional<Client> present = plan.client(name).filter(Client::hasAccess);
+      if (present.isPresent() && own.isEmpty() && !Files.exists(file)) {
         throw new CommandException(
-            directory.clientFile(name) + " has the key of another namespace; choose another name");
+            "%s has access already, but %s is gone; put it back, or revoke first"
+                .formatted(name, file));
       }
-      if (plan.clients().containsKey(name)) {
-        if (old.isEmpty()) {
-          throw new CommandException(
-              "%s has access already, but %s is gone; put it back, or revoke first"
-                  .formatted(name, directory.clientFile(name)));
-        }
-        return plan;
-      }
-      ClientConfig client =
-          NetworkDirectory.newClient(plan, own.or(() -> shared).orElseGet(SecretKey::random));
-      directory.writeClient(name, client);
-      return plan.withClient(name, client.secretKey().peerId());
+      return present.orElseGet(() -> Client.of(own.or(() -> shared).orElseGet(SecretKey::random)));
     }
 
-    private SecretKey namespaceOf(String other) {
-      NetworkDirectory directory = options.directory();
-      return directory
-          .client(options.checked(() -> NetworkDirectory.clientName(other)))
-          .flatMap(ClientConfig::namespaceKey)
-          .orElseThrow(() ->
-              new CommandException(
-                  "there is no " + directory.clientFile(other) + " with a namespace_key"));
+    private Optional<SecretKey> namespaceOf(NetworkPlan plan, String client) {
+      return plan.client(client)
+          .flatMap(Client::namespace)
+          .or(() -> options.directory().client(client).flatMap(ClientConfig::namespaceKey));
     }
 
     private static NodeOperator listing(NodeOperator operator, PeerId peer) {
@@ -123,29 +125,34 @@ final class AccessCommands {
   static final class Revoke implements Callable<Integer> {
     @Mixin private DirectoryOptions options = new DirectoryOptions();
 
-    @Parameters(paramLabel = "NAME", description = "As it was given to grant.")
+    @Parameters(paramLabel = "NAME", description = "As wcn network status names it.")
     private String name = "";
 
     @Override
     public Integer call() throws IOException {
-      NetworkDirectory directory = options.directory();
-      try (Closeable _ = directory.lock()) {
-        NetworkPlan plan = directory.read();
-        PeerId peer = plan.clients().get(name);
-        if (peer == null) {
+      try (Closeable _ = options.directory().lock();
+          RunningNetwork network = options.connect()) {
+        Findings before = network.findings();
+        if (!before.clientNames().contains(name)) {
           throw new CommandException(
-              name + " has no access; the clients are " + plan.clients().keySet());
+              name + " has no access; the clients are " + before.clientNames());
         }
-        try (RunningNetwork network = RunningNetwork.connect(plan)) {
-          plan.machines()
-              .forEach(machine ->
-                  network.update(
-                      machine, operator -> operator.withClients(others(operator, peer))));
-        }
-        directory.save(plan.withoutClient(name));
+        PeerId peer =
+            before.plan().client(name).map(Client::peer).orElseGet(() -> PeerId.parse(name));
+        network.update((_, operator) -> operator.withClients(others(operator, peer)));
+        network.synchronize();
+        List<String> left = network.findings().clientNames();
         options.answer(
-            name + " has no access any more.",
-            new JsonObject().put("result", "done").put("name", name).put("peer_id", peer));
+"""
+%s has no access any more. The clients are %s.
+The key of its namespace stays valid: any of these that is given it, such as a gateway, reaches the data.\
+"""
+                .formatted(name, left),
+            new JsonObject()
+                .put("result", "done")
+                .put("name", name)
+                .put("peer_id", peer)
+                .put("clients", left));
       }
       return ExitStatus.DONE;
     }

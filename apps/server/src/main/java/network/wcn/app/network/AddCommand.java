@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Adds machines.",
       "It writes their folders, waits until they run, and gives them their share of the data.",
-      "With the fifth machine, three replicas and three voters become five."
+      "With the third and the fifth machine, replicas and voters become three and five."
     })
 final class AddCommand implements Callable<Integer> {
   @Mixin private ChangeOptions options = new ChangeOptions();
@@ -45,6 +45,9 @@ final class AddCommand implements Callable<Integer> {
   private String add(List<HostSpec> specs, NetworkPlan before, RunningNetwork network)
       throws IOException {
     NetworkPlan plan = options.checked(() -> withAdded(specs, before)).withVotersChosen();
+    if (plan.staying().size() == 2) {
+      throw options.wrongUsage("two machines outlast no more than one; add two or more at once");
+    }
     List<Machine> leaving = plan.inStage(Stage.REMOVING);
     if (!leaving.isEmpty()) {
       throw new CommandException(
@@ -60,7 +63,7 @@ final class AddCommand implements Callable<Integer> {
         network.requireUnlisted(machine);
       }
     }
-    directory.save(plan);
+    network.saveMachines(plan);
 
     Rollout rollout = new Rollout(plan, network, options);
     rollout.listMachines();
@@ -72,15 +75,14 @@ final class AddCommand implements Callable<Integer> {
             .map(MachineHealth::machine)
             .toList();
     if (!silent.isEmpty()) {
-      options.instruct(instructions.start(silent));
+      options.instruct(instructions.start(plan, silent));
     }
     options.instruct(instructions.changeVotes(before, plan));
     rollout.awaitReady(adding);
     options.await(voters::step);
     int count = rollout.moveData(replicas);
-    directory.save(plan.withFinished(Stage.ADDING));
-    return "The network has %d machines, %d replicas and %d voters."
-        .formatted(plan.machines().size(), count, plan.voters().size());
+    network.saveMachines(plan.withFinished(Stage.ADDING));
+    return "The network has " + network.plan().shape(count) + ".";
   }
 
   /** To add a machine that is being removed takes that back. */

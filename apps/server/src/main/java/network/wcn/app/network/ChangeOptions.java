@@ -34,16 +34,32 @@ final class ChangeOptions extends DirectoryOptions {
   }
 
   static void requireReplicas(Output output, int replicas, int machines) {
-    if (!ReplicaSet.isSize(replicas) || replicas > machines) {
-      throw output.wrongUsage("--replicas is 3, or 5 with five machines or more; got " + replicas);
+    if (!ReplicaSet.isSize(replicas) || replicas > machines || (replicas == 1 && machines > 1)) {
+      throw output.wrongUsage(
+          "--replicas is 3, or 5 with five machines or more, or 1 with one; got " + replicas);
     }
   }
 
+  /** The same for a command that connects by itself. */
+  @FunctionalInterface
+  interface Work {
+    String run() throws IOException;
+  }
+
   void run(Change change) throws IOException {
+    runLocked(() -> connected(change));
+  }
+
+  String connected(Change change) throws IOException {
+    try (RunningNetwork network = connect()) {
+      return change.make(network.plan(), network);
+    }
+  }
+
+  void runLocked(Work work) throws IOException {
     try (Closeable _ = directory().lock()) {
-      NetworkPlan plan = directory().read();
-      try (RunningNetwork network = RunningNetwork.connect(plan)) {
-        answer(change.make(plan, network), result("done"));
+      try {
+        answer(work.run(), result("done"));
       } catch (WouldWaitException e) {
         String what = String.valueOf(e.getMessage());
         answer(

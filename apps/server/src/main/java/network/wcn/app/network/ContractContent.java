@@ -1,6 +1,7 @@
 package network.wcn.app.network;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.domain.keyspace.Labels;
@@ -35,7 +36,11 @@ final class ContractContent {
         machine.account().id(),
         name(machine),
         List.of(machine.node()),
-        plan.clients().values().stream().map(AuthorizedClient::of).toList(),
+        plan.clients().values().stream()
+            .filter(Client::hasAccess)
+            .map(Client::peer)
+            .map(AuthorizedClient::of)
+            .toList(),
         machine.labels());
   }
 
@@ -73,14 +78,25 @@ final class ContractContent {
    * network.
    */
   static ViewBackup genesis(NetworkPlan plan, int replicas) {
+    return genesis(plan, replicas, NetworkSettings.DEFAULTS, machine -> operator(plan, machine));
+  }
+
+  /** Returns the same with what a restored network keeps of the old one. */
+  static ViewBackup genesis(
+      NetworkPlan plan,
+      int replicas,
+      NetworkSettings kept,
+      Function<Machine, NodeOperator> operatorOf) {
     ContractSettings settings =
-        new ContractSettings(
-            MAX_OPERATOR_DATA_BYTES,
-            NetworkPlan.MIN_MACHINES,
-            SettingsCodec.encode(NetworkSettings.DEFAULTS).extra());
+        SealedPlan.appliedTo(
+            new ContractSettings(
+                Math.max(MAX_OPERATOR_DATA_BYTES, kept.maxOperatorDataBytes()),
+                Math.min(NetworkPlan.MIN_MACHINES, plan.machines().size()),
+                SettingsCodec.encode(kept).extra()),
+            plan);
     List<Machine> machines = plan.machines();
     List<OperatorEntry> operators =
-        machines.stream().map(machine -> entry(plan, operator(plan, machine), settings)).toList();
+        machines.stream().map(machine -> entry(plan, operatorOf.apply(machine), settings)).toList();
     if (!(Ledger.initialize(new Genesis(plan.owner().id(), settings, operators))
         instanceof LedgerOutcome.Changed(Ledger first, _))) {
       throw new IllegalStateException("the contract refuses " + operators.size() + " operators");

@@ -15,4 +15,8 @@ class DirectoryOptions extends Output {
   final NetworkDirectory directory() {
     return new NetworkDirectory(path);
   }
+
+  final RunningNetwork connect() {
+    return RunningNetwork.connect(directory(), directory().read());
+  }
 }

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.app.base.input.TextFile;
 import network.wcn.cli.setup.SecretFolder;
 import network.wcn.cli.setup.SettingsText;
 import network.wcn.domain.Bytes;
+import network.wcn.wire.identity.SecretKey;
 
 /**
  * Writes the folder that {@code wcn server --dir} runs. It holds the secrets of one machine only.
@@ -29,22 +31,49 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   private static final String DATA = "data";
   private static final String BACKUPS = DATA + "/backups";
 
+  /** What {@code wcn network restore} gives a machine to load. */
+  static final String RECORDS = "records";
+
+  private static final int PASSWORD_BYTES = 16;
+
+  static boolean isFolder(Path path) {
+    return Files.exists(path.resolve(NODE));
+  }
+
+  static boolean isFolderOf(Path path, Machine machine) {
+    return isFolder(path)
+        && TextFile.read(path.resolve(NODE)).text().contains(machine.account().privateKey());
+  }
+
   /**
-   * Writes the files that are missing. In the others it changes only the lists of voters, so the
-   * owner's own settings stay.
+   * Writes the files that are missing. In the others it changes only what the plan has changed, so
+   * the owner's own settings stay.
    *
    * @param genesis only for a new network: a folder that is copied later must never found one
+   * @param before the machine for which the folder was last written
    */
-  void write(Optional<ViewBackup> genesis) throws IOException {
+  void write(Optional<ViewBackup> genesis, Optional<Machine> before) throws IOException {
     SecretFolder.create(path.resolve(BACKUPS));
-    write(DATABASE, database(), new SettingsText());
-    write(NODE, node(), providers());
+    write(DATABASE, FolderWriter::database, before, new SettingsText());
+    write(NODE, FolderWriter::node, before, providers());
+    for (Service service : plan.services()) {
+      write(
+          service.text() + ".env",
+          writer -> writer.settingsOf(service),
+          before,
+          new SettingsText());
+      SecretFolder.write(
+          path.resolve(service.text() + ".json"),
+          Bytes.utf8(plan.configOf(service.text()).orElseThrow().secretText()));
+    }
     boolean founds = machine.isVoter() && genesis.isPresent();
     if (machine.isVoter()) {
       write(
           VOTER,
-          voter(),
+          FolderWriter::voter,
+          before,
           new SettingsText()
+              .put("RAFT_OWNER", plan.owner().id())
               .put("RAFT_VOTERS", list(plan.voters()))
               .put("RAFT_GENESIS", founds ? GENESIS : ""));
     } else {
@@ -57,11 +86,21 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     }
   }
 
-  private void write(String name, SettingsText first, SettingsText current) throws IOException {
+  private void write(
+      String name,
+      Function<FolderWriter, SettingsText> ofMachine,
+      Optional<Machine> before,
+      SettingsText current)
+      throws IOException {
     Path file = path.resolve(name);
     Optional<String> old =
         Files.exists(file) ? Optional.of(TextFile.read(file).text()) : Optional.empty();
-    String text = current.appliedTo(old.orElseGet(first::secretText));
+    SettingsText all = ofMachine.apply(this);
+    SettingsText changed =
+        before
+            .map(former -> all.without(ofMachine.apply(new FolderWriter(path, plan, former))))
+            .orElse(all);
+    String text = current.appliedTo(old.map(changed::appliedTo).orElseGet(all::secretText));
     if (!old.equals(Optional.of(text))) {
       SecretFolder.write(file, Bytes.utf8(text));
     }
@@ -71,6 +110,7 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     return SettingsText.database(
             machine.keys().database(), machine.databasePorts(), machine.node().peerId())
         .put("RPC_SERVER_BIND_ADDRESS", "127.0.0.1")
+        .put("ADMIN_PASSWORD", passwordOf(machine.keys().database()))
         .put("ADMIN_SERVER_PORT", machine.adminPort())
         .put("ROCKSDB_DIR", DATA + "/db")
         .put("DUMP_DIR", BACKUPS);
@@ -79,7 +119,7 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   private SettingsText node() {
     return SettingsText.node(
             machine.keys().node(),
-            machine.address().toString(),
+            machine.site().dialled(),
             machine.keys().database().peerId(),
             machine.databasePorts())
         .ports(machine.nodePorts())
@@ -103,10 +143,37 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   private SettingsText voter() {
     return new SettingsText()
         .put("SECRET_KEY", machine.keys().voter().secretText())
-        .put("RAFT_DIR", DATA + "/voter")
-        .put("RAFT_OWNER", plan.owner().id())
+        .put(
+            "RAFT_DIR",
+            DATA
+                + "/voter"
+                + (machine.keys().generation() == 1 ? "" : "-" + machine.keys().generation()))
         .put("RAFT_BIND_ADDRESS", boundAddress())
         .put("METRICS_SERVER_PORT", machine.voter().peerPort() + 1);
+  }
+
+  private SettingsText settingsOf(Service service) {
+    SettingsText text =
+        new SettingsText()
+            .put("WCN_CONFIG", service.text() + ".json")
+            .put(service + "_BIND_ADDRESS", machine.isOnLoopback() ? machine.address() : "::")
+            .put(service + "_PORT", service.portAt(machine));
+    return switch (service) {
+      case RELAY ->
+          text.put("RELAY_URLS", machine.host().equals("127.0.0.1") ? "" : service.urlAt(machine));
+      case GATEWAY ->
+          text.put(
+              "GATEWAY_PASSWORD",
+              machine.isOnLoopback()
+                  ? ""
+                  : passwordOf(
+                      plan.client(service.text()).flatMap(Client::keys).orElseThrow().identity()));
+    };
+  }
+
+  /** Only who has the key can compute it, and a rebuilt folder gets the same. */
+  private static String passwordOf(SecretKey key) {
+    return key.sign(Bytes.utf8("wcn network password")).slice(0, PASSWORD_BYTES).toHex();
   }
 
   /** Others bind all addresses: behind NAT a machine does not have the one that it is called at. */

@@ -1,10 +1,7 @@
 package network.wcn.app.network;
 
-import java.net.Inet4Address;
 import java.util.Locale;
 import network.wcn.app.base.environment.SettingType;
-import network.wcn.app.base.input.WrongValueException;
-import network.wcn.domain.membership.Ipv4Address;
 
 /**
  * A machine as its owner names it: {@code HOST} or {@code HOST=REGION}.
@@ -31,23 +28,5 @@ record HostSpec(String host, String region) {
               .formatted(text, SettingType.SERVER_HOST.expected(), SettingType.REGION.expected()),
           e);
     }
-  }
-
-  /**
-   * Looks the host up.
-   *
-   * @throws IllegalArgumentException if it has no address that a machine can have
-   */
-  Ipv4Address address() {
-    Inet4Address found;
-    try {
-      found = SettingType.HOST.parser().apply(host);
-    } catch (WrongValueException e) {
-      throw new IllegalArgumentException("the command " + e.getMessage(), e);
-    }
-    if (found.isAnyLocalAddress() || found.isMulticastAddress()) {
-      throw new IllegalArgumentException(host + " is not the address of one machine");
-    }
-    return Ipv4Address.parse(found.getHostAddress());
   }
 }

@@ -6,8 +6,13 @@ import network.wcn.app.base.command.JsonObject;
 
 /** Says what the owner has to do on the machines: what to copy where, and which ports to open. */
 record Instructions(NetworkDirectory directory) {
+  static final String HAND_OUT = " The files of clients have changed; hand them out when you can.";
+
   /** Returns how to start machines from their folders. */
-  List<String> start(List<Machine> machines) {
+  List<String> start(NetworkPlan plan, List<Machine> machines) {
+    if (Kubernetes.runs(plan)) {
+      return new Kubernetes(directory, plan).start(machines);
+    }
     List<String> lines = new ArrayList<>();
     Machine first = machines.getFirst();
     if (first.isOnLoopback()) {
@@ -24,13 +29,67 @@ record Instructions(NetworkDirectory directory) {
             .formatted(first.voter().port(), first.voter().peerPort()));
     lines.add(
         "  TCP %d, to this machine and to your monitoring".formatted(first.nodePorts().metrics()));
+    for (Service service : plan.services()) {
+      lines.add(
+          "  TCP %d, to the users of the %s".formatted(service.portAt(first), service.text())
+              + (service == Service.RELAY ? ", and as UDP to the other machines" : ""));
+    }
     lines.add("Copy each folder to its machine:");
-    machines.forEach(machine ->
-        lines.add(
-            "  scp -r %s/. root@%s:%s"
-                .formatted(directory.folder(machine), machine.host(), FolderWriter.INSTALLED)));
+    machines.forEach(machine -> lines.add("  " + copy(machine)));
     lines.add(
         "Then install the package wcn-server there, and run: systemctl enable --now wcn-server");
+    return lines;
+  }
+
+  private String copy(Machine machine) {
+    return "scp -r %s/. root@%s:%s"
+        .formatted(directory.folder(machine), machine.host(), FolderWriter.INSTALLED);
+  }
+
+  /** Returns how to restart machines whose folders have changed. */
+  List<String> restart(NetworkPlan plan, List<Machine> machines) {
+    if (Kubernetes.runs(plan)) {
+      return new Kubernetes(directory, plan).restart(machines);
+    }
+    return machines.stream()
+        .map(machine ->
+            "Unless you have, restart "
+                + machine.host()
+                + ": "
+                + (machine.isOnLoopback() || directory.folder(machine).equals(directory.path())
+                    ? "wcn server --dir " + directory.folder(machine)
+                    : copy(machine)
+                        + " && ssh root@"
+                        + machine.host()
+                        + " systemctl restart wcn-server"))
+        .toList();
+  }
+
+  /** Returns how a new network's machines are found, and what they offer. */
+  List<String> describe(NetworkPlan plan) {
+    List<String> lines = new ArrayList<>();
+    Machine first = plan.machines().getFirst();
+    if (plan.machines().size() == 1) {
+      lines.add("One machine outlasts no loss. wcn network add grows it to three, with its data.");
+    }
+    if (plan.machines().stream().anyMatch(machine -> machine.site().isFoundByName())) {
+      lines.add(
+          "Machines are found by their names, which all machines and clients must be able to look up.");
+    }
+    plan.machines().stream()
+        .filter(machine -> !machine.host().equals(machine.site().dialled()))
+        .forEach(machine ->
+            lines.add(
+                "%s has an underscore, so it is not looked up again: it stays at %s."
+                    .formatted(machine.host(), machine.address())));
+    plan.services()
+        .forEach(service ->
+            lines.add(
+                "Each machine runs a %s, such as %s. Its settings are in %s.env."
+                    .formatted(
+                        service.text(),
+                        service.urlAt(first),
+                        directory.folder(first).resolve(service.text()))));
     return lines;
   }
 
@@ -54,6 +113,9 @@ record Instructions(NetworkDirectory directory) {
 
   /** Returns how to start the voter of a machine that has run without one. */
   String startVoter(Machine machine) {
+    if (Kubernetes.isPod(machine.host())) {
+      return "apply " + NetworkDirectory.KUBERNETES + ", and delete its pod";
+    }
     return machine.isOnLoopback()
         ? "restart its wcn server"
         : "scp %s/voter.env root@%2$s:%3$s && ssh root@%2$s systemctl restart wcn-server"

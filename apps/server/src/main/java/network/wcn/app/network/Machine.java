@@ -1,9 +1,15 @@
 package network.wcn.app.network;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Optional;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.backup.AccountCipher;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.Host;
+import network.wcn.app.base.input.SecretFiles;
 import network.wcn.cli.setup.NewSecrets;
 import network.wcn.cli.setup.ServerPorts;
 import network.wcn.client.ClientNode;
@@ -16,12 +22,10 @@ import network.wcn.wire.identity.SecretKey;
 /**
  * One machine of a private network: an operator with a database, a node, and maybe a voter.
  *
- * @param host as the owner named it; also the name of its folder
  * @param basePort all its ports count from this one
  */
 record Machine(
-    String host,
-    Ipv4Address address,
+    Site site,
     int basePort,
     Labels labels,
     Account account,
@@ -31,6 +35,7 @@ record Machine(
   /** The distance between the base ports of machines on loopback, which share all TCP ports. */
   static final int PORT_STEP = 100;
 
+  static final int DEFAULT_BASE_PORT = 3000;
   static final int MAX_BASE_PORT = 65_535 - PORT_STEP;
 
   private static final int ADMIN_OFFSET = 3;
@@ -55,6 +60,17 @@ record Machine(
       return of(NewSecrets.accountKey());
     }
 
+    /** Reads a file with the key. */
+    static Account read(Path file) {
+      return of(
+          SecretFiles.read(
+              file, SettingType.ACCOUNT_KEY.expected(), SettingType.ACCOUNT_KEY.parser()));
+    }
+
+    AccountCipher cipher() {
+      return new AccountCipher(privateKey);
+    }
+
     /** Does not show the key. */
     @Override
     public String toString() {
@@ -62,19 +78,50 @@ record Machine(
     }
   }
 
-  /** The identities of a machine's three servers. */
-  record Keys(SecretKey database, SecretKey node, SecretKey voter) {
+  /**
+   * The identities of a machine's three servers.
+   *
+   * @param generation counts the voter's keys, from 1; each needs a directory of its own
+   */
+  record Keys(SecretKey database, SecretKey node, SecretKey voter, int generation) {
     static Keys random() {
-      return new Keys(SecretKey.random(), SecretKey.random(), SecretKey.random());
+      return new Keys(SecretKey.random(), SecretKey.random(), SecretKey.random(), 1);
+    }
+
+    Keys renewed() {
+      return new Keys(SecretKey.random(), SecretKey.random(), SecretKey.random(), generation + 1);
+    }
+
+    Keys withNewVoter() {
+      return new Keys(database, node, SecretKey.random(), generation + 1);
     }
   }
 
+  String host() {
+    return site.host();
+  }
+
+  Ipv4Address address() {
+    return site.address();
+  }
+
+  Machine withIdentity(Account nextAccount, Keys nextKeys) {
+    return new Machine(site, basePort, labels, nextAccount, nextKeys, isVoter, stage);
+  }
+
   Machine withStage(Stage next) {
-    return new Machine(host, address, basePort, labels, account, keys, isVoter, next);
+    return new Machine(site, basePort, labels, account, keys, isVoter, next);
   }
 
   Machine withVote(boolean votes) {
-    return new Machine(host, address, basePort, labels, account, keys, votes, stage);
+    return new Machine(site, basePort, labels, account, keys, votes, stage);
+  }
+
+  void requireSettled() {
+    if (stage == Stage.ADDING || stage == Stage.REMOVING) {
+      throw new CommandException(
+          host() + " is being added or removed; run wcn network remove for it");
+    }
   }
 
   boolean stays() {
@@ -82,7 +129,7 @@ record Machine(
   }
 
   boolean isOnLoopback() {
-    return address.toString().startsWith("127.");
+    return site.isOnLoopback();
   }
 
   ServerPorts databasePorts() {
@@ -100,24 +147,27 @@ record Machine(
   NodeEndpoint node() {
     return new NodeEndpoint(
         keys.node().peerId(),
-        address,
+        address(),
         Optional.empty(),
         nodePorts().primary(),
         nodePorts().secondary());
   }
 
   ClientNode clientNode() {
-    return ClientNode.of(keys.node().peerId(), address.toString(), nodePorts().primary());
+    return new ClientNode(
+        Optional.empty(),
+        keys.node().peerId(),
+        Host.parse(site.dialled()).at(nodePorts().primary()));
   }
 
   /** Returns where its voter listens, if it has one. */
   VoterAddress voter() {
-    return new VoterAddress(keys.voter().peerId(), address.toString(), basePort + VOTER_OFFSET);
+    return new VoterAddress(keys.voter().peerId(), site.dialled(), basePort + VOTER_OFFSET);
   }
 
   /** Returns the address and TCP port of its health, status and metrics. */
   String httpAddress() {
-    return address + ":" + nodePorts().metrics();
+    return site.dialled() + ":" + nodePorts().metrics();
   }
 
   URI page(String path) {

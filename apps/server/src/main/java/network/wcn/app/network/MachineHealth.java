@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 
 /**
@@ -105,5 +106,12 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
   /** Returns {@link #explainedProblem} as a sentence with the machine's name. */
   Optional<String> namedProblem() {
     return explainedProblem().map(problem -> machine.host() + ": " + problem);
+  }
+
+  Stream<String> problemsOfServices() {
+    return Stream.of(Service.values())
+        .map(Service::text)
+        .filter(ready::has)
+        .map(name -> "%s: its %s does not serve; its log says why".formatted(machine.host(), name));
   }
 }

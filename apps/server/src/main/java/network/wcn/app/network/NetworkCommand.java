@@ -19,6 +19,11 @@ import picocli.CommandLine.Option;
       AddCommand.class,
       RemoveCommand.class,
       ReplaceCommand.class,
+      MoveCommand.class,
+      RotateCommand.class,
+      PullCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
       AccessCommands.Grant.class,
       AccessCommands.Revoke.class
     },
@@ -31,7 +36,7 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
   @Command(
       name = "status",
       description = {
-        "Shows all machines, and what needs attention. It waits at most 20 s for their answers.",
+        "Shows all machines, and what needs attention. It waits at most 10 s for an answer.",
         "Exit status 1 unless every machine and voter is ready."
       })
   int status(

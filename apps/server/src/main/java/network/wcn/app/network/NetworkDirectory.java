@@ -6,7 +6,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.ViewBackup;
@@ -14,20 +16,21 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.cli.file.NetworkFile;
 import network.wcn.cli.setup.SecretFolder;
 import network.wcn.client.ClientConfig;
-import network.wcn.client.ClientNode;
 import network.wcn.domain.Bytes;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.wire.identity.SecretKey;
 
 /**
- * The directory of a network on its owner's machine.
+ * The directory of a network on its owner's machine: a copy of what the network keeps.
  *
  * <pre>
  * owner/network.json   the plan, with all keys
- * HOST/                the folder of each machine
+ * owner/owner.key      the owner's key alone, with which all else can be rebuilt
+ * owner/view           an export of the view after the last change
+ * HOST/                the folder of each machine, unless this directory is that itself
  * client.json          the first client
  * clients/NAME.json    the others
  * compose.yaml         if the owner wants it
+ * kubernetes.yaml      likewise
  * prometheus.yml       likewise, with prometheus-targets.yml
  * </pre>
  */
@@ -38,10 +41,11 @@ record NetworkDirectory(Path path) {
   private static final String OWNER = "owner";
   private static final String CLIENTS = "clients";
   private static final String COMPOSE = "compose.yaml";
+  static final String KUBERNETES = "kubernetes.yaml";
   private static final String PROMETHEUS = "prometheus.yml";
   private static final String TARGETS = "prometheus-targets.yml";
   private static final List<String> OWN_NAMES =
-      List.of(OWNER, CLIENTS, COMPOSE, PROMETHEUS, TARGETS, "client.json");
+      List.of(OWNER, CLIENTS, COMPOSE, KUBERNETES, PROMETHEUS, TARGETS, "client.json");
 
   /**
    * Returns {@code text} if a client can have it as its name, which is a part of a file's name.
@@ -63,7 +67,19 @@ record NetworkDirectory(Path path) {
   }
 
   Path folder(Machine machine) {
-    return path.resolve(machine.host());
+    return FolderWriter.isFolderOf(path, machine) ? path : path.resolve(machine.host());
+  }
+
+  Path keyFile(String name) {
+    return path.resolve(OWNER, name + ".key");
+  }
+
+  void writeKey(String name, Machine.Account account) throws IOException {
+    write(keyFile(name), account.privateKey() + "\n");
+  }
+
+  void saveView(ViewBackup view) throws IOException {
+    SecretFolder.write(path.resolve(OWNER, "view"), view.encode());
   }
 
   Path clientFile(String name) {
@@ -77,9 +93,19 @@ record NetworkDirectory(Path path) {
       throw new CommandException(
           "there is no "
               + planFile()
-              + "; give --dir the directory that wcn network init has written");
+              + "; give --dir the directory that wcn network init has written, or rebuild it with wcn network pull");
     }
-    return PlanFile.read(planFile());
+    NetworkPlan plan = PlanFile.read(planFile());
+    Map<String, Client> clients = new LinkedHashMap<>(plan.clients());
+    // Release 0.4.0 kept their keys only in their files.
+    clients.replaceAll(
+        (name, client) -> client.keys().isPresent() ? client : client.withKeysOf(keysInFile(name)));
+    return plan.withClients(clients);
+  }
+
+  private Optional<Client.Keys> keysInFile(String name) {
+    return client(name)
+        .flatMap(file -> file.namespaceKey().map(key -> new Client.Keys(file.secretKey(), key)));
   }
 
   /**
@@ -125,31 +151,44 @@ record NetworkDirectory(Path path) {
     }
   }
 
-  /** Makes room for new keys in a machine's folder; refuses if a server has run there. */
-  void removeKeysOf(Machine machine) throws IOException {
-    Path data = folder(machine).resolve("data");
-    if (Files.exists(data) && !FileTree.filesOf(data).isEmpty()) {
-      throw new CommandException(data + " belongs to the old keys; move it away");
+  /** Gives a machine's folder its new name, so that the owner's own settings stay. */
+  void renameFolder(Machine machine, String host) throws IOException {
+    Path old = path.resolve(machine.host());
+    if (host.equals(machine.host()) || !Files.exists(old)) {
+      return;
     }
-    FileTree.remove(folder(machine));
+    if (Files.exists(old.resolve("data", "db")) && MachineHealth.of(machine).answers()) {
+      throw new CommandException(
+          machine.host() + " runs in " + old + ", which gets another name; stop it first");
+    }
+    requireAbsent(path.resolve(host));
+    Files.move(old, path.resolve(host));
   }
 
-  /** Writes a new network. The plan comes last: a directory that has one is whole. */
-  void create(NetworkPlan plan, ViewBackup genesis, ClientConfig client) throws IOException {
-    writeClient(FIRST_CLIENT, client);
-    writeFolders(plan, Optional.of(genesis));
-    write(planFile(), PlanFile.secretText(plan));
+  /** Writes a new network. */
+  void create(NetworkPlan plan, ViewBackup genesis) throws IOException {
+    saveView(genesis);
+    writeAll(plan, Optional.of(genesis));
   }
 
   /** Stores the plan of a network that has been founded, and brings all other files up to date. */
   void save(NetworkPlan plan) throws IOException {
-    write(planFile(), PlanFile.secretText(plan));
-    writeFolders(plan, Optional.empty());
-    for (String name : plan.clients().keySet()) {
-      Optional<ClientConfig> old = client(name);
-      if (old.isPresent() && !old.get().nodes().equals(nodes(plan))) {
-        writeClient(name, old.get().withNodes(nodes(plan)));
-      }
+    writeAll(plan, Optional.empty());
+  }
+
+  /** The plan comes last: a directory that has one is whole. */
+  private void writeAll(NetworkPlan plan, Optional<ViewBackup> genesis) throws IOException {
+    NetworkPlan before = Files.exists(planFile()) ? PlanFile.read(planFile()) : plan;
+    if (!before.owner().id().equals(plan.owner().id())) {
+      writeKey(before.owner().id().toString(), before.owner());
+    }
+    writeKey(OWNER, plan.owner());
+    for (Machine machine : plan.staying()) {
+      new FolderWriter(folder(machine), plan, machine)
+          .write(genesis, before.ofAccount(machine.account().id()));
+    }
+    for (String name : plan.namesWithAccess()) {
+      writeClient(plan, name);
     }
     if (Files.exists(path.resolve(COMPOSE))) {
       writeCompose(plan);
@@ -157,16 +196,37 @@ record NetworkDirectory(Path path) {
     if (Files.exists(path.resolve(TARGETS))) {
       writeTargets(plan);
     }
+    if (Kubernetes.runs(plan)) {
+      write(path.resolve(KUBERNETES), new Kubernetes(this, plan).secretText());
+    }
+    write(planFile(), PlanFile.secretText(plan));
   }
 
-  private void writeFolders(NetworkPlan plan, Optional<ViewBackup> genesis) throws IOException {
-    for (Machine machine : plan.staying()) {
-      new FolderWriter(folder(machine), plan, machine).write(genesis);
+  /** A file keeps the namespace that it has, whose key may be nowhere else. */
+  private void writeClient(NetworkPlan plan, String name) throws IOException {
+    Optional<ClientConfig> planned = plan.configOf(name);
+    Optional<ClientConfig> old = client(name);
+    Optional<ClientConfig> next =
+        old.map(file ->
+                new ClientConfig(
+                    plan.clientNodes(),
+                    planned.orElse(file).secretKey(),
+                    file.clusterKey(),
+                    file.namespace(),
+                    file.namespaceKey()))
+            .or(() -> planned);
+    if (!next.equals(old)) {
+      write(clientFile(name), next.orElseThrow().secretText());
     }
   }
 
   void writeCompose(NetworkPlan plan) throws IOException {
-    write(path.resolve(COMPOSE), ToolSettings.compose(plan));
+    write(
+        path.resolve(COMPOSE),
+        ToolSettings.compose(plan.staying(), machine -> "./" + machine.host()));
+    for (Machine machine : plan.staying()) {
+      write(folder(machine).resolve(COMPOSE), ToolSettings.compose(List.of(machine), _ -> "."));
+    }
   }
 
   /** The files have no secret, and Prometheus runs as a user of its own. */
@@ -181,20 +241,6 @@ record NetworkDirectory(Path path) {
         path.toAbsolutePath().resolve(TARGETS), Bytes.utf8(ToolSettings.prometheusTargets(plan)));
   }
 
-  /** Returns a client with a new key, for the private namespace of {@code namespaceKey}. */
-  static ClientConfig newClient(NetworkPlan plan, SecretKey namespaceKey) {
-    return new ClientConfig(
-        nodes(plan),
-        SecretKey.random(),
-        Optional.of(plan.clusterKey()),
-        Optional.empty(),
-        Optional.of(namespaceKey));
-  }
-
-  private static List<ClientNode> nodes(NetworkPlan plan) {
-    return plan.staying().stream().map(Machine::clientNode).toList();
-  }
-
   /** Returns a client's file, unless the owner has taken it away. */
   Optional<ClientConfig> client(String name) {
     return Stream.of(clientFile(name))
@@ -204,10 +250,6 @@ record NetworkDirectory(Path path) {
             NetworkFile.read(file)
                 .clientConfig()
                 .orElseThrow(() -> new CommandException(file + " is not the file of a client")));
-  }
-
-  void writeClient(String name, ClientConfig client) throws IOException {
-    write(clientFile(name), client.secretText());
   }
 
   private static void write(Path file, String text) throws IOException {

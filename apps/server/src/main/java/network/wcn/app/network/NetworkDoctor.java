@@ -49,7 +49,7 @@ final class NetworkDoctor {
       return Stream.of(toNodes, toVoters)
           .flatMap(page -> page.path("paths").valueStream())
           .filter(path ->
-              path.path("host").asText().equals(other.address().toString())
+              path.path("host").asText().equals(other.site().dialled())
                   && path.path("protocol").asText().equalsIgnoreCase(port.protocol())
                   && path.path("port").asInt() == port.number())
           .map(path -> path.path("open").asBoolean())
@@ -61,11 +61,12 @@ final class NetworkDoctor {
     this.plan = plan;
   }
 
-  static Checkup examine(NetworkPlan plan) {
-    NetworkDoctor doctor = new NetworkDoctor(plan);
-    List<MachineHealth> machines = MachineHealth.of(plan.machines());
+  static Checkup examine(NetworkPlan local) {
+    NetworkStatus status = NetworkStatus.askBriefly(local, PageReader.DEFAULT);
+    NetworkDoctor doctor = new NetworkDoctor(status.plan());
+    List<MachineHealth> machines = status.machines();
     machines.forEach(doctor::machine);
-    doctor.voters();
+    doctor.voters(status.voters());
     List<CompletableFuture<Report>> reports =
         machines.stream()
             .filter(MachineHealth::answers)
@@ -86,9 +87,7 @@ final class NetworkDoctor {
             : "start it, or open that port to this machine");
   }
 
-  private void voters() {
-    VoterTable voters = VoterTable.ask(plan.voters());
-    voters.requireNetwork(plan.address());
+  private void voters(VoterTable voters) {
     int count = voters.members().size();
     List<String> problems = new VoterProblems(plan, voters).list();
     checkup.require("voters", problems.isEmpty(), count + " members", String.join("; ", problems));

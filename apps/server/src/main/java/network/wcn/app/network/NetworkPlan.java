@@ -2,6 +2,7 @@ package network.wcn.app.network;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,11 +18,12 @@ import network.wcn.app.network.Machine.Account;
 import network.wcn.app.network.Machine.Keys;
 import network.wcn.app.network.Machine.Stage;
 import network.wcn.cli.setup.NewSecrets;
+import network.wcn.client.ClientConfig;
+import network.wcn.client.ClientNode;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Labels;
-import network.wcn.domain.membership.Ipv4Address;
 
 /**
  * What the owner wants a private network to be, with the keys of all machines. Operators, voters
@@ -35,8 +37,12 @@ record NetworkPlan(
     Account owner,
     ClusterKey clusterKey,
     List<Machine> machines,
-    Map<String, PeerId> clients,
-    List<PeerId> formerVoters) {
+    Map<String, Client> clients,
+    List<PeerId> formerVoters,
+    List<Service> services) {
+  /**
+   * The fewest machines that outlast the loss of one. A network may also begin with a single one.
+   */
   static final int MIN_MACHINES = 3;
 
   /** From this number of machines on there are five replicas and five voters, else three. */
@@ -46,6 +52,7 @@ record NetworkPlan(
     machines = List.copyOf(machines);
     clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
     formerVoters = List.copyOf(formerVoters);
+    services = List.copyOf(services);
   }
 
   /** Returns a network with new keys and without machines. */
@@ -56,18 +63,42 @@ record NetworkPlan(
         NewSecrets.clusterKey(),
         List.of(),
         Map.of(),
+        List.of(),
         List.of());
+  }
+
+  /** Returns a network with new keys, of machines as {@link HostSpec} reads them. */
+  static NetworkPlan of(List<String> hosts, int basePort) {
+    NetworkPlan plan = random();
+    for (String host : hosts) {
+      plan = plan.withNew(HostSpec.parse(host), basePort, Stage.MEMBER);
+    }
+    return plan.withVotersChosen();
+  }
+
+  String shape(int replicas) {
+    return staying().size() == 1
+        ? "one machine"
+        : "%d machines, %d replicas and %d voters"
+            .formatted(staying().size(), replicas, voters().size());
   }
 
   /** Returns how many replicas, and how many voters, so many machines have by default. */
   static int groupSize(int machines) {
+    if (machines < MIN_MACHINES) {
+      return 1;
+    }
     return machines >= LARGE ? LARGE : MIN_MACHINES;
   }
 
   Optional<Machine> find(String host) {
     return machines.stream()
-        .filter(machine -> machine.host().equals(host) || machine.address().toString().equals(host))
+        .filter(machine -> machine.host().equals(host) || machine.site().dialled().equals(host))
         .findFirst();
+  }
+
+  Optional<Machine> ofAccount(OperatorId id) {
+    return machines.stream().filter(machine -> machine.account().id().equals(id)).findFirst();
   }
 
   Machine machine(String host) {
@@ -112,7 +143,7 @@ record NetworkPlan(
    * @throws IllegalArgumentException if it does not fit the others
    */
   NetworkPlan withNew(HostSpec spec, int basePort, Stage stage) {
-    Machine added = newMachine(spec, basePort, Account.random(), false, stage);
+    Machine added = newMachine(spec, basePort, stage);
     return withMachines(Stream.concat(machines.stream(), Stream.of(added)).toList());
   }
 
@@ -122,26 +153,41 @@ record NetworkPlan(
    * @throws IllegalArgumentException if that does not fit the others
    */
   NetworkPlan withReplaced(Machine lost, String host) {
-    Machine next =
-        withMachines(machines.stream().filter(other -> !other.equals(lost)).toList())
-            .newMachine(
-                new HostSpec(host, lost.labels().region()),
-                lost.basePort(),
-                lost.account(),
-                lost.isVoter(),
-                Stage.REPLACING);
-    return new NetworkPlan(
-        address,
-        owner,
-        clusterKey,
-        machines.stream().map(machine -> machine.equals(lost) ? next : machine).toList(),
-        clients,
-        Stream.concat(formerVoters.stream(), Stream.of(lost.voter().peer())).toList());
+    return withChanged(
+            lost, host.equals(lost.host()) ? lost.site() : Site.of(host), lost.keys().renewed())
+        .requireFit(host);
   }
 
-  private Machine newMachine(
-      HostSpec spec, int basePort, Account account, boolean votes, Stage stage) {
-    Ipv4Address found = spec.address();
+  /** Returns the plan in which a machine has to start from a new folder. */
+  NetworkPlan withChanged(Machine old, Site site, Keys keys) {
+    Machine next =
+        new Machine(
+            site,
+            old.basePort(),
+            old.labels(),
+            old.account(),
+            keys,
+            old.isVoter(),
+            Stage.REPLACING);
+    Stream<PeerId> retired =
+        Stream.of(old.voter().peer()).filter(peer -> !peer.equals(next.voter().peer()));
+    return withEach(machine -> machine.equals(old) ? next : machine)
+        .withFormerVoters(Stream.concat(formerVoters.stream(), retired).toList());
+  }
+
+  /**
+   * Returns this plan.
+   *
+   * @throws IllegalArgumentException if the machine at {@code host} does not fit the others
+   */
+  @CanIgnoreReturnValue
+  NetworkPlan requireFit(String host) {
+    Machine one = machine(host);
+    machines.stream().filter(other -> !other.equals(one)).forEach(other -> requirePair(one, other));
+    return this;
+  }
+
+  private Machine newMachine(HostSpec spec, int basePort, Stage stage) {
     int port = basePort;
     while (isTakenOnLoopback(port)) {
       port += Machine.PORT_STEP;
@@ -152,15 +198,14 @@ record NetworkPlan(
     }
     Machine machine =
         new Machine(
-            spec.host(),
-            found,
+            Site.of(spec.host()),
             port,
             new Labels(spec.region(), ""),
-            account,
+            Account.random(),
             Keys.random(),
-            votes,
+            false,
             stage);
-    machines.forEach(other -> requireFit(machine, other));
+    machines.forEach(other -> requirePair(machine, other));
     return machine;
   }
 
@@ -170,16 +215,16 @@ record NetworkPlan(
             other.isOnLoopback() && Math.abs(other.basePort() - basePort) < Machine.PORT_STEP);
   }
 
-  private static void requireFit(Machine one, Machine other) {
+  private static void requirePair(Machine one, Machine other) {
     String both = other.host() + " and " + one.host();
-    if (one.address().equals(other.address())) {
+    if (other.site().isAt(one.site())) {
       throw new IllegalArgumentException(
           "%s are one machine, %s; to try a network on this one, name 127.0.0.1, 127.0.0.2 and so on"
               .formatted(both, one.address()));
     }
     if (one.isOnLoopback() != other.isOnLoopback()) {
       throw new IllegalArgumentException(
-          "%s cannot reach each other: of %s and %s, one is a loopback address"
+          "%s cannot reach each other: of %s and %s, one is a loopback address. wcn network move gives a machine another"
               .formatted(both, other.address(), one.address()));
     }
     if (one.labels().region().isEmpty() != other.labels().region().isEmpty()) {
@@ -191,7 +236,7 @@ record NetworkPlan(
   }
 
   /**
-   * Returns the plan with three or five voters among the machines that stay. As few as possible
+   * Returns the plan with its number of voters among the machines that stay. As few as possible
    * change, and they are spread over the regions.
    */
   NetworkPlan withVotersChosen() {
@@ -223,27 +268,61 @@ record NetworkPlan(
         : withStage(inStage(stage), Stage.MEMBER);
   }
 
-  NetworkPlan withoutFormerVoters() {
-    return new NetworkPlan(address, owner, clusterKey, machines, clients, List.of());
+  NetworkPlan withFormerVoters(List<PeerId> next) {
+    return new NetworkPlan(address, owner, clusterKey, machines, clients, next, services);
   }
 
-  NetworkPlan withClient(String name, PeerId peer) {
-    Map<String, PeerId> next = new LinkedHashMap<>(clients);
-    next.put(name, peer);
-    return new NetworkPlan(address, owner, clusterKey, machines, next, formerVoters);
+  NetworkPlan withOwner(Account next) {
+    return new NetworkPlan(address, next, clusterKey, machines, clients, formerVoters, services);
   }
 
-  NetworkPlan withoutClient(String name) {
-    Map<String, PeerId> next = new LinkedHashMap<>(clients);
-    next.remove(name);
-    return new NetworkPlan(address, owner, clusterKey, machines, next, formerVoters);
+  List<String> namesWithAccess() {
+    return clients.entrySet().stream()
+        .filter(named -> named.getValue().hasAccess())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  Optional<Client> client(String name) {
+    return Optional.ofNullable(clients.get(name));
+  }
+
+  /** Returns the content of a client's file, if its keys are known. */
+  Optional<ClientConfig> configOf(String name) {
+    return client(name)
+        .flatMap(Client::keys)
+        .map(keys ->
+            new ClientConfig(
+                clientNodes(),
+                keys.identity(),
+                Optional.of(clusterKey),
+                Optional.empty(),
+                Optional.of(keys.namespace())));
+  }
+
+  List<ClientNode> clientNodes() {
+    return staying().stream().map(Machine::clientNode).toList();
+  }
+
+  NetworkPlan withClient(String name, Client client) {
+    Map<String, Client> next = new LinkedHashMap<>(clients);
+    next.put(name, client);
+    return withClients(next);
+  }
+
+  NetworkPlan withClients(Map<String, Client> next) {
+    return new NetworkPlan(address, owner, clusterKey, machines, next, formerVoters, services);
+  }
+
+  NetworkPlan withServices(List<Service> next) {
+    return new NetworkPlan(address, owner, clusterKey, machines, clients, formerVoters, next);
   }
 
   private NetworkPlan withEach(UnaryOperator<Machine> change) {
     return withMachines(machines.stream().map(change).toList());
   }
 
-  private NetworkPlan withMachines(List<Machine> next) {
-    return new NetworkPlan(address, owner, clusterKey, next, clients, formerVoters);
+  NetworkPlan withMachines(List<Machine> next) {
+    return new NetworkPlan(address, owner, clusterKey, next, clients, formerVoters, services);
   }
 }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterStatus;
@@ -16,31 +18,80 @@ import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.cli.contract.Amounts;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.cli.contract.VoterTable;
+import network.wcn.cli.wiring.GroupAccess;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.port.cluster.ChainException;
 
 /**
  * How all machines of a network are, and what to do next. It needs no majority of the voters.
  *
+ * @param found empty if no voter tells a view; {@code plan} is then that of the directory
  * @param cluster the page {@code /status/cluster} of a machine; missing if none serves
  */
 record NetworkStatus(
-    NetworkPlan plan, List<MachineHealth> machines, VoterTable voters, JsonNode cluster) {
-  /**
-   * Asks machines and voters. Takes at most twice the limit of {@code pages}, or two voters'
-   * probes.
-   */
-  static NetworkStatus ask(NetworkPlan plan, PageReader pages) {
-    CompletableFuture<VoterTable> askedVoters =
-        CompletableFuture.supplyAsync(() -> VoterTable.ask(plan.voters()), PageReader.THREADS);
-    List<MachineHealth> machines = MachineHealth.of(plan.machines(), pages);
-    JsonNode cluster =
-        machines.stream()
+    NetworkPlan plan,
+    Optional<Findings> found,
+    List<MachineHealth> machines,
+    VoterTable voters,
+    JsonNode cluster,
+    BackupStatus backups) {
+  /** Asks the voters which machines there are, and then those. */
+  static NetworkStatus ask(NetworkPlan local, PageReader pages) {
+    NetworkStatus brief = askBriefly(local, pages);
+    List<Machine> serving =
+        brief.machines.stream()
             .filter(health -> health.status().has("operator"))
-            .findFirst()
-            .map(health -> pages.read(health.machine(), "/status/cluster").join())
-            .orElse(MissingNode.getInstance());
-    VoterTable voters = askedVoters.join();
-    voters.requireNetwork(plan.address());
-    return new NetworkStatus(plan, machines, voters, cluster);
+            .map(MachineHealth::machine)
+            .toList();
+    Optional<CompletableFuture<JsonNode>> cluster =
+        serving.stream().findFirst().map(machine -> pages.read(machine, "/status/cluster"));
+    BackupStatus backups = BackupStatus.ask(serving, pages);
+    return new NetworkStatus(
+        brief.plan,
+        brief.found,
+        brief.machines,
+        brief.voters,
+        cluster.map(CompletableFuture::join).orElse(MissingNode.getInstance()),
+        backups);
+  }
+
+  /** Does the same without the figures. */
+  static NetworkStatus askBriefly(NetworkPlan local, PageReader pages) {
+    VoterTable voters = VoterTable.ask(local.voters());
+    voters.requireNetwork(local.address());
+    Optional<Findings> found = viewOf(voters).map(view -> Findings.of(view, local));
+    NetworkPlan plan = found.map(Findings::plan).orElse(local);
+    return new NetworkStatus(
+        plan,
+        found,
+        MachineHealth.of(plan.machines(), pages),
+        voters,
+        MissingNode.getInstance(),
+        BackupStatus.NONE);
+  }
+
+  /** Returns the newest view that one of these voters has. */
+  static Optional<ContractView> viewOf(VoterTable table) {
+    try {
+      return table.voters().stream()
+          .filter(voter -> voter.status().flatMap(VoterStatus::network).isPresent())
+          .max(Comparator.comparing(voter -> voter.status().orElseThrow().version()))
+          .map(voter -> GroupAccess.exportOf(voter.address()).view());
+    } catch (ChainException _) {
+      return Optional.empty();
+    }
+  }
+
+  private List<String> clients() {
+    return found.map(Findings::clientNames).orElseGet(plan::namesWithAccess);
+  }
+
+  private List<String> otherOperators() {
+    return found.stream()
+        .flatMap(all -> all.otherOperators().stream())
+        .map(NodeOperator::name)
+        .toList();
   }
 
   /** Returns what keeps a machine or a voter from serving, the most urgent first. */
@@ -48,18 +99,21 @@ record NetworkStatus(
     VoterProblems ofVoters = new VoterProblems(plan, voters);
     return ofVoters.lacksNetwork()
         ? ofVoters.list()
-        : Stream.concat(MachineHealth.problems(machines).stream(), ofVoters.list().stream())
+        : Stream.of(
+                MachineHealth.problems(machines).stream(),
+                ofVoters.list().stream(),
+                machines.stream().flatMap(MachineHealth::problemsOfServices))
+            .flatMap(Function.identity())
             .toList();
   }
 
   /** Returns something to wait for until all machines and voters are ready, and up to date. */
   static Optional<String> pending(NetworkPlan plan) {
-    VoterTable voters = VoterTable.ask(plan.voters());
-    voters.requireNetwork(plan.address());
-    BigInteger version = voters.group().map(VoterStatus::version).orElse(BigInteger.ZERO);
-    List<MachineHealth> machines = MachineHealth.of(plan.machines());
-    return new NetworkStatus(plan, machines, voters, MissingNode.getInstance())
-        .problems().stream().findFirst().or(() -> MachineHealth.firstNotReady(machines, version));
+    NetworkStatus status = askBriefly(plan, PageReader.DEFAULT);
+    BigInteger version = status.voters.group().map(VoterStatus::version).orElse(BigInteger.ZERO);
+    return status.problems().stream()
+        .findFirst()
+        .or(() -> MachineHealth.firstNotReady(status.machines, version));
   }
 
   boolean isHealthy() {
@@ -67,9 +121,14 @@ record NetworkStatus(
   }
 
   private List<String> next() {
-    return Stream.concat(
+    return Stream.of(
             problems().stream(),
-            plan.machines().stream().flatMap(machine -> unfinished(machine).stream()))
+            plan.machines().stream().flatMap(machine -> unfinished(machine).stream()),
+            backups.problems(),
+            found.stream()
+                .filter(all -> !all.view().owner().equals(plan.owner().id()))
+                .map(_ -> RunningNetwork.OTHER_OWNER))
+        .flatMap(Function.identity())
         .toList();
   }
 
@@ -127,12 +186,21 @@ record NetworkStatus(
     lines.add("");
     if (cluster.has("replicas")) {
       lines.add(
-          "%d replicas; %s; clients: %s"
+          "%s; %s; clients: %s"
               .formatted(
-                  cluster.get("replicas").asInt(),
+                  cluster.get("replicas").asInt() == 1
+                      ? "1 replica, which outlasts no loss"
+                      : cluster.get("replicas") + " replicas",
                   cluster.path("migration").isObject() ? "a migration runs" : "no migration runs",
-                  String.join(", ", plan.clients().keySet())));
+                  String.join(", ", clients())));
     }
+    if (!otherOperators().isEmpty()) {
+      lines.add("Operators whose keys the owner lacks: " + String.join(", ", otherOperators()));
+    }
+    lines.add(
+        found.isEmpty()
+            ? "No voter tells a view, so these are the machines of the directory."
+            : backups.line());
     List<String> next = next();
     lines.add(next.isEmpty() ? "Nothing to do." : "Needs attention:");
     next.forEach(step -> lines.add("  " + step));
@@ -147,7 +215,9 @@ record NetworkStatus(
         .put("migration_runs", cluster.path("migration").isObject())
         .put("has_majority", voters.hasMajority())
         .put("machines", machines.stream().map(this::json).toList())
-        .put("clients", plan.clients().keySet())
+        .put("clients", clients())
+        .put("other_operators", otherOperators())
+        .put("backup_age_seconds", backups.ageSeconds())
         .put("next", next());
   }
 

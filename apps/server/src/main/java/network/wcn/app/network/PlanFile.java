@@ -10,13 +10,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.JsonFile;
+import network.wcn.app.base.input.TextFile;
 import network.wcn.app.network.Machine.Account;
 import network.wcn.app.network.Machine.Keys;
 import network.wcn.app.network.Machine.Stage;
-import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.membership.Ipv4Address;
 
@@ -49,11 +51,26 @@ final class PlanFile {
     plan.machines().forEach(machine -> write(machine, operators.addObject()));
     ArrayNode clients = file.putArray("clients");
     plan.clients()
-        .forEach(
-            (name, peer) -> clients.addObject().put("name", name).put("peer_id", peer.toString()));
+        .forEach((name, client) ->
+            write(
+                name,
+                client,
+                (client.hasAccess() ? clients : file.withArrayProperty("revoked_clients"))
+                    .addObject()));
+    plan.services().forEach(service -> file.withArrayProperty("services").add(service.text()));
     ArrayNode former = file.putArray("former_voters");
     plan.formerVoters().forEach(peer -> former.add(peer.toString()));
     return file.toPrettyString() + "\n";
+  }
+
+  private static void write(String name, Client client, ObjectNode object) {
+    object.put("name", name).put("peer_id", client.peer().toString());
+    client
+        .keys()
+        .ifPresent(keys ->
+            object
+                .put("secret_key", keys.identity().secretText())
+                .put("namespace_key", keys.namespace().secretText()));
   }
 
   private static void write(Machine machine, ObjectNode operator) {
@@ -72,9 +89,15 @@ final class PlanFile {
         .putArray("nodes")
         .addObject()
         .put("peer_id", machine.node().peerId().toString())
-        .put("address", machine.address().toString())
+        .put("address", machine.site().dialled())
         .put("primary_port", machine.nodePorts().primary())
         .put("metrics_port", machine.nodePorts().metrics());
+    if (machine.site().isFoundByName()) {
+      operator.put("found_by_name", true);
+    }
+    if (machine.keys().generation() > 1) {
+      operator.put("generation", machine.keys().generation());
+    }
   }
 
   /**
@@ -86,17 +109,35 @@ final class PlanFile {
     return new PlanFile(JsonFile.read(file)).plan();
   }
 
+  static NetworkPlan parse(Bytes text) {
+    return new PlanFile(JsonFile.of(TextFile.of(Path.of("the network's plan"), text))).plan();
+  }
+
+  private List<String> elementsIfAny(String pointer) {
+    return json.has(pointer) ? json.elements(pointer) : List.of();
+  }
+
+  private void readClient(String at, boolean hasAccess, Map<String, Client> clients) {
+    Optional<Client.Keys> keys =
+        json.has(at + "/secret_key")
+            ? Optional.of(
+                new Client.Keys(
+                    value(at + "/secret_key", SettingType.SECRET_KEY),
+                    value(at + "/namespace_key", SettingType.SECRET_KEY)))
+            : Optional.empty();
+    clients.put(
+        json.value(at + "/name", "the name of a client", NetworkDirectory::clientName),
+        new Client(value(at + "/peer_id", SettingType.PEER_ID), keys, hasAccess));
+  }
+
   private NetworkPlan plan() {
     if (value("/format", SettingType.integer(1, Integer.MAX_VALUE)) != FORMAT) {
       throw json.refusal(
           "/format", "is not " + FORMAT + ": a later release wrote this file; upgrade wcn");
     }
-    Map<String, PeerId> clients = new LinkedHashMap<>();
-    for (String client : json.elements("/clients")) {
-      clients.put(
-          json.value(client + "/name", "the name of a client", NetworkDirectory::clientName),
-          value(client + "/peer_id", SettingType.PEER_ID));
-    }
+    Map<String, Client> clients = new LinkedHashMap<>();
+    json.elements("/clients").forEach(at -> readClient(at, true, clients));
+    elementsIfAny("/revoked_clients").forEach(at -> readClient(at, false, clients));
     NetworkPlan plan =
         new NetworkPlan(
             value("/chain/contract_address", SettingType.ADDRESS),
@@ -106,25 +147,35 @@ final class PlanFile {
             clients,
             json.elements("/former_voters").stream()
                 .map(at -> value(at, SettingType.PEER_ID))
+                .toList(),
+            elementsIfAny("/services").stream()
+                .map(at -> value(at, SettingType.oneOf(Service.class)))
                 .toList());
-    if (plan.staying().size() < NetworkPlan.MIN_MACHINES || plan.voters().isEmpty()) {
-      throw json.refusal("/operators", "has fewer than three machines, or no voter");
+    if (plan.voters().isEmpty()) {
+      throw json.refusal("/operators", "has no voter");
     }
     return plan;
   }
 
   private Machine machine(String at) {
     return new Machine(
-        json.value(
-            at + "/host", SettingType.SERVER_HOST.expected(), text -> HostSpec.parse(text).host()),
-        json.value(at + "/address", SettingType.IPV4_ADDRESS.expected(), Ipv4Address::parse),
+        new Site(
+            json.value(
+                at + "/host",
+                SettingType.SERVER_HOST.expected(),
+                text -> HostSpec.parse(text).host()),
+            json.value(at + "/address", SettingType.IPV4_ADDRESS.expected(), Ipv4Address::parse),
+            json.has(at + "/found_by_name") && value(at + "/found_by_name", SettingType.FLAG)),
         value(at + "/base_port", SettingType.integer(1, Machine.MAX_BASE_PORT)),
         json.value(at + "/region", SettingType.REGION.expected(), text -> new Labels(text, "")),
         Account.of(value(at + "/private_key", SettingType.ACCOUNT_KEY)),
         new Keys(
             value(at + "/database_secret_key", SettingType.SECRET_KEY),
             value(at + "/node_secret_key", SettingType.SECRET_KEY),
-            value(at + "/voter_secret_key", SettingType.SECRET_KEY)),
+            value(at + "/voter_secret_key", SettingType.SECRET_KEY),
+            json.has(at + "/generation")
+                ? value(at + "/generation", SettingType.integer(1, Integer.MAX_VALUE))
+                : 1),
         value(at + "/votes", SettingType.FLAG),
         value(at + "/stage", SettingType.oneOf(Stage.class)));
   }

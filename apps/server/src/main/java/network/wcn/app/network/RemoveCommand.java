@@ -50,7 +50,7 @@ final class RemoveCommand implements Callable<Integer> {
     }
     NetworkPlan plan = marked.withVotersChosen();
     NetworkDirectory directory = options.directory();
-    directory.save(plan);
+    network.saveMachines(plan);
     options.instruct(new Instructions(directory).changeVotes(before, plan));
 
     Rollout rollout = new Rollout(plan, network, options);
@@ -59,14 +59,9 @@ final class RemoveCommand implements Callable<Integer> {
     options.await(rollout.beginVoterChange()::step);
     List<Machine> removed = plan.inStage(Stage.REMOVING);
     removed.forEach(network::remove);
-    directory.save(plan.withFinished(Stage.REMOVING));
-    return "The network has %d machines, %d replicas and %d voters. Stop %s, and delete the files there and in %s."
-        .formatted(
-            plan.staying().size(),
-            count,
-            plan.voters().size(),
-            NetworkPlan.hosts(removed),
-            directory.path());
+    network.saveMachines(plan.withFinished(Stage.REMOVING));
+    return "The network has %s. Stop %s, and delete the files there and in %s."
+        .formatted(network.plan().shape(count), NetworkPlan.hosts(removed), directory.path());
   }
 
   private void requireEnoughMachines(NetworkPlan plan, ContractView view) {
@@ -76,11 +71,12 @@ final class RemoveCommand implements Callable<Integer> {
           "first finish wcn network add for %s, or name it here, too"
               .formatted(NetworkPlan.hosts(unfinished)));
     }
-    if (plan.staying().size() < NetworkPlan.MIN_MACHINES) {
+    Layout layout = RunningNetwork.layout(view, view.keyspaceInForce());
+    boolean staysSingle = layout.replicas() == 1 && plan.staying().size() == 1;
+    if (plan.staying().size() < NetworkPlan.MIN_MACHINES && !staysSingle) {
       throw new CommandException(
           "a network needs three machines; add one first, or use wcn network replace for one that is lost");
     }
-    Layout layout = RunningNetwork.layout(view, view.keyspaceInForce());
     var leaving = RunningNetwork.slots(view, plan.inStage(Stage.REMOVING));
     int left = (int) layout.slots().stream().filter(slot -> !leaving.contains(slot)).count();
     replicas.ifPresent(count -> ChangeOptions.requireReplicas(options, count, left));

@@ -75,9 +75,7 @@ final class ReplaceCommand implements Callable<Integer> {
     Machine lost = plan.machine(lostHost);
     requireReplaceable(plan, lost, network);
     NetworkPlan next = options.checked(() -> plan.withReplaced(lost, nextHost));
-    if (lost.host().equals(nextHost)) {
-      options.directory().removeKeysOf(lost);
-    } else {
+    if (!lost.host().equals(nextHost)) {
       options.directory().requireRoomFor(next.machine(nextHost));
     }
     return next;
@@ -85,14 +83,11 @@ final class ReplaceCommand implements Callable<Integer> {
 
   /** New keys give the old machine's data up for good. */
   private void requireReplaceable(NetworkPlan plan, Machine lost, RunningNetwork network) {
-    if (lost.stage() == Stage.ADDING || lost.stage() == Stage.REMOVING) {
-      throw new CommandException(
-          lost.host() + " is being added or removed; run wcn network remove for it");
-    }
+    lost.requireSettled();
     if (runs(lost)) {
       throw new CommandException(
           lost.host()
-              + " still runs. To move it without losing a replica, add the new machine and then remove this one; or stop it");
+              + " still runs. wcn network rotate gives it new keys, and move a new address; to replace it, stop it");
     }
     List<Machine> failing =
         MachineHealth.of(plan.machines()).stream()
@@ -108,7 +103,7 @@ final class ReplaceCommand implements Callable<Integer> {
 
   private static boolean runs(Machine machine) {
     try (NodeProbe probe = NodeProbe.open()) {
-      var _ = probe.view(machine.node(), PROBE_TIMEOUT);
+      var _ = probe.viewOf(machine.clientNode(), PROBE_TIMEOUT);
       return true;
     } catch (LinkException _) {
       return false;
@@ -124,21 +119,16 @@ final class ReplaceCommand implements Callable<Integer> {
     if (!machine.stays()) {
       throw new CommandException(machine.host() + " is being removed; repeat wcn network remove");
     }
-    NetworkDirectory directory = options.directory();
-    directory.save(plan);
-    Rollout rollout = new Rollout(plan, network, options);
-    rollout.listMachines();
-    VoterChange voters = rollout.beginVoterChange();
-    if (!MachineHealth.of(machine).answers()) {
-      options.instruct(new Instructions(directory).start(List.of(machine)));
-    }
-    rollout.awaitReady(List.of(machine));
-    options.await(voters::step);
-    String done = machine.host() + " has all its data.";
-    if (machine.stage() != Stage.REPLACING) {
-      return done;
-    }
-    directory.save(plan.withStage(List.of(machine), Stage.MEMBER).withoutFormerVoters());
-    return done + " The files of clients now name it; hand them out when you can.";
+    network.saveMachines(plan);
+    Instructions instructions = new Instructions(options.directory());
+    new Rollout(plan, network, options)
+        .finishReplacing(
+            List.of(machine),
+            MachineHealth.of(machine).answers()
+                ? List.of()
+                : instructions.start(plan, List.of(machine)));
+    return machine.host()
+        + " has all its data."
+        + (machine.stage() == Stage.REPLACING ? Instructions.HAND_OUT : "");
   }
 }

@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +21,12 @@ import network.wcn.wire.onchain.KeyspaceCalls;
 record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) {
   /** Makes the view list every machine that stays, at its present address. */
   void listMachines() {
-    plan.inStage(Machine.Stage.ADDING)
-        .forEach(machine -> network.add(ContractContent.operator(plan, machine)));
+    plan.inStage(Machine.Stage.ADDING).forEach(network::add);
     for (Machine machine : plan.inStage(Machine.Stage.REPLACING)) {
-      network.update(
-          machine,
-          old -> old.withName(ContractContent.name(machine)).withNodes(List.of(machine.node())));
+      network.update((_, old) ->
+          old.id().equals(machine.account().id())
+              ? old.withName(ContractContent.name(machine)).withNodes(List.of(machine.node()))
+              : old);
     }
   }
 
@@ -33,6 +34,22 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
   void awaitReady(List<Machine> machines) {
     BigInteger version = network.view().version();
     options.await(() -> MachineHealth.firstNotReady(MachineHealth.of(machines), version));
+  }
+
+  /**
+   * Waits until these machines run from their new folders, with all their data, and ends their
+   * change.
+   */
+  void finishReplacing(List<Machine> machines, List<String> instructions) throws IOException {
+    listMachines();
+    VoterChange voters = beginVoterChange();
+    options.instruct(instructions);
+    awaitReady(machines);
+    options.await(voters::step);
+    List<Machine> replaced =
+        machines.stream().filter(machine -> machine.stage() == Machine.Stage.REPLACING).toList();
+    network.saveMachines(
+        plan.withStage(replaced, Machine.Stage.MEMBER).withFormerVoters(List.of()));
   }
 
   /** Returns the change of the voters; its first step is made at once. */
@@ -57,7 +74,7 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
   /**
    * Moves the data to the machines that stay, and returns how many replicas it has then.
    *
-   * @param replicas if empty, as many as before, or five when the fifth machine comes
+   * @param replicas if empty, as many as before, or more when the third or fifth machine comes
    */
   int moveData(Optional<Integer> replicas) {
     awaitMigration();
@@ -83,12 +100,15 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
     Layout after =
         ContractContent.layout(
             count, slots.stream().map(slot -> member(view, before, slot)).toList());
+    network.submitUntilDone(found ->
+        found.view().migration().id() == view.migration().id()
+            ? KeyspaceCalls.toPlace(found.view(), after).stream().findFirst()
+            : Optional.empty());
     ContractView latest = network.view();
-    if (latest.keyspaceVersion() != view.keyspaceVersion()) {
+    if (!RunningNetwork.layout(latest, latest.newestKeyspace()).equals(after)) {
       throw new CommandException(
           "somebody else has started a migration meanwhile; repeat this command");
     }
-    KeyspaceCalls.toPlace(latest, after).forEach(network::submit);
     awaitMigration();
     if (network.view().keyspaceVersion() == view.keyspaceVersion()) {
       throw new CommandException(

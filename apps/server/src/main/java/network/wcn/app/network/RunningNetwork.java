@@ -1,15 +1,17 @@
 package network.wcn.app.network;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.raft.RaftClusterContract;
+import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.cli.contract.ContractSession;
 import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
@@ -18,37 +20,112 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.NodeOperator;
-import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
-import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.SettingsCodec;
 
-/** The owner's connection to the voters of a network. Every method reads the view anew. */
+/**
+ * The owner's connection to the voters of a network. Every change begins with the present view, so
+ * it overwrites nothing that another administrator has done. The directory follows the network.
+ */
 final class RunningNetwork implements AutoCloseable {
-  private final NetworkPlan plan;
+  static final String OTHER_OWNER =
+      "the owner's key has been changed. Get the new owner.key, and run wcn network pull --key-file with it";
+
+  private final NetworkDirectory directory;
   private final RaftClusterContract group;
 
-  private RunningNetwork(NetworkPlan plan) {
-    this.plan = plan;
-    this.group =
-        new GroupAccess(plan.voters(), Optional.of(ChainSigner.of(plan.owner().privateKey())))
-            .contract(plan.address());
+  /** As this command has last seen it. */
+  private NetworkPlan plan;
+
+  private RunningNetwork(NetworkDirectory directory, NetworkPlan local) {
+    this.directory = directory;
+    this.plan = local;
+    this.group = groupOf(local);
   }
 
-  /** Connects, and fails unless the voters have a majority and keep this network. */
-  static RunningNetwork connect(NetworkPlan plan) {
-    RunningNetwork network = new RunningNetwork(plan);
+  /** Returns a connection that signs with the key of the plan's owner. */
+  static RaftClusterContract groupOf(NetworkPlan plan) {
+    return new GroupAccess(plan.voters(), Optional.of(ChainSigner.of(plan.owner().privateKey())))
+        .contract(plan.address());
+  }
+
+  /** Connects, and fails unless the voters have a majority and keep this owner's network. */
+  static RunningNetwork connect(NetworkDirectory directory, NetworkPlan local) {
+    RunningNetwork network = new RunningNetwork(directory, local);
     try {
-      ContractView _ = network.view();
+      ContractView view = network.view();
+      if (!view.owner().equals(local.owner().id())) {
+        throw new CommandException(OTHER_OWNER);
+      }
+      network.use(Findings.of(view, local).plan());
       return network;
     } catch (ChainException e) {
       network.close();
       throw new CommandException(
-          "nothing was changed: %s. See wcn network status; if most voters are lost for good, see docs/server.md, Restore the voters"
+          "nothing was changed: %s. See wcn network status. If the voters are others by now, run wcn network pull --from HOST; if most are lost for good, see docs/server.md, Restore the voters"
               .formatted(e.getMessage()),
           e);
+    } catch (CommandException e) {
+      network.close();
+      throw e;
     }
+  }
+
+  private void use(NetworkPlan next) {
+    plan = next;
+    group.alsoAsk(next.voters());
+  }
+
+  NetworkPlan plan() {
+    return plan;
+  }
+
+  Findings findings() {
+    return Findings.of(view(), plan);
+  }
+
+  /** Makes the call that {@code next} finds, until it finds none. */
+  void submitUntilDone(Function<Findings, Optional<ContractCall>> next) {
+    group.submitUntilDone(view -> next.apply(Findings.of(view, plan)));
+  }
+
+  /**
+   * Changes the plan in the network, and then in the directory. A repeated {@code change} must
+   * change nothing.
+   */
+  void change(UnaryOperator<NetworkPlan> change) throws IOException {
+    submitUntilDone(found -> {
+      NetworkPlan next = change.apply(found.plan());
+      return SealedPlan.open(found.view(), plan.owner()).equals(Optional.of(next))
+          ? Optional.empty()
+          : Optional.of(
+              new ContractCall.UpdateSettings(SealedPlan.appliedTo(found.view().settings(), next)));
+    });
+    Findings found = findings();
+    use(found.plan());
+    directory.save(plan);
+    directory.saveView(new ViewBackup(plan.address(), found.view()));
+  }
+
+  /** Brings the sealed plan and the directory up to date. */
+  void synchronize() throws IOException {
+    change(UnaryOperator.identity());
+  }
+
+  /**
+   * Stores the machines of {@code next}, unless another command has changed them since this one
+   * looked.
+   */
+  void saveMachines(NetworkPlan next) throws IOException {
+    change(present -> {
+      if (!present.machines().equals(plan.machines())
+          && !present.machines().equals(next.machines())) {
+        throw new CommandException(
+            "somebody else has changed the machines meanwhile; see wcn network status, and repeat this command");
+      }
+      return present.withMachines(next.machines()).withFormerVoters(next.formerVoters());
+    });
   }
 
   ContractView view() {
@@ -90,48 +167,42 @@ final class RunningNetwork implements AutoCloseable {
             > 0;
   }
 
-  /** Refuses a new machine at whose address and port the network has a node already. */
+  /** Refuses a new machine at whose address and port another operator has a node. */
   void requireUnlisted(Machine machine) {
-    boolean isListed =
-        view().operatorSlots().stream()
-            .flatMap(Optional::stream)
-            .map(new OnChainData(plan.clusterKey())::operator)
-            .flatMap(operator -> operator.nodes().stream())
-            .anyMatch(node ->
-                node.address().equals(machine.address())
-                    && node.primaryPort() == machine.node().primaryPort());
-    if (isListed) {
+    if (findings().otherOperators().stream()
+        .flatMap(operator -> operator.nodes().stream())
+        .anyMatch(node ->
+            node.address().equals(machine.address())
+                && node.primaryPort() == machine.node().primaryPort())) {
       throw new CommandException(
-          "the network has a node at %s already, which this directory does not know; is it an old copy?"
+          "the network has a node at %s already, without its keys; run wcn network pull in the directory that added it"
               .formatted(machine.host()));
     }
   }
 
-  /** Adds an operator, unless it is there. */
-  void add(NodeOperator operator) {
-    ContractView view = view();
-    if (view.slotOf(operator.id()).isEmpty()) {
-      submit(
-          new ContractCall.AddNodeOperator(ContractContent.entry(plan, operator, view.settings())));
-    }
+  /** Adds a machine's operator with the clients that have access, unless it is there. */
+  void add(Machine machine) {
+    submitUntilDone(found ->
+        found.view().slotOf(machine.account().id()).isPresent()
+            ? Optional.empty()
+            : Optional.of(
+                new ContractCall.AddNodeOperator(
+                    ContractContent.entry(
+                        plan,
+                        ContractContent.operator(found.plan(), machine),
+                        found.view().settings()))));
   }
 
-  /** Changes the operator of a machine, if there is one and that makes a difference. */
-  void update(Machine machine, UnaryOperator<NodeOperator> change) {
-    ContractView view = view();
-    OptionalInt slot = view.slotOf(machine.account().id());
-    if (slot.isEmpty()) {
-      return;
-    }
-    OperatorEntry stored = view.operatorSlots().get(slot.getAsInt()).orElseThrow();
-    NodeOperator old =
-        ContractSession.readable(new OnChainData(plan.clusterKey()).operator(stored));
-    NodeOperator next = change.apply(old);
-    if (!next.equals(old)) {
-      submit(
-          new ContractCall.UpdateNodeOperatorData(
-              next.id(), ContractContent.entry(plan, next, view.settings()).data()));
-    }
+  /** Changes operators until {@code change} makes no difference to any. */
+  void update(BiFunction<NetworkPlan, NodeOperator, NodeOperator> change) {
+    submitUntilDone(found ->
+        found.operators().stream()
+            .map(operator -> change.apply(found.plan(), operator))
+            .filter(next -> !found.operators().contains(next))
+            .findFirst()
+            .map(next ->
+                new ContractCall.UpdateNodeOperatorData(
+                    next.id(), ContractContent.entry(plan, next, found.view().settings()).data())));
   }
 
   /** Removes the operator of a machine, if there is one. */

@@ -2,6 +2,8 @@ package network.wcn.app.network;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.List;
+import java.util.function.Function;
 import network.wcn.app.base.environment.BuildVersion;
 
 /** Writes the settings of Docker Compose and Prometheus for all machines of a network. */
@@ -11,37 +13,40 @@ final class ToolSettings {
 
   private ToolSettings() {}
 
-  /** Returns a service for each machine, which runs on that machine's folder beside the file. */
-  static String compose(NetworkPlan plan) {
+  /** Returns a service for each machine, which runs on that machine's folder. */
+  static String compose(List<Machine> machines, Function<Machine, String> folder) {
     return """
     %s
-    # Put your own settings into compose.override.yaml. Copy this file beside a machine's folder, and run there:
-    #   WCN_USER="$(id -u):$(id -g)" docker compose up --detach HOST
+    # Put your own settings into compose.override.yaml. Each machine's folder has a file for that machine alone.
+    #   docker compose up --detach
     x-server: &server
       image: wcn-server:%s
-      # The owner of the folder.
-      user: "${WCN_USER:?set it to UID:GID of the folder}"
+      # Root, with no right but to use a folder of any owner. WCN_USER=UID:GID runs it as that owner.
+      user: "${WCN_USER:-0:0}"
       network_mode: host
       restart: unless-stopped
       stop_grace_period: 90s
       read_only: true
       tmpfs: [/tmp]
       cap_drop: [ALL]
+      cap_add: [DAC_OVERRIDE]
       security_opt: ["no-new-privileges:true"]
 
     services:
     """
             .formatted(NOTICE, BuildVersion.current().text())
-        + plan.staying().stream().map(ToolSettings::service).collect(joining());
+        + machines.stream()
+            .map(machine -> service(machine, folder.apply(machine)))
+            .collect(joining());
   }
 
-  private static String service(Machine machine) {
+  private static String service(Machine machine, String folder) {
     return """
       "%1$s":
         <<: *server
-        volumes: ["./%1$s:%2$s"]
+        volumes: ["%2$s:%3$s"]
     """
-        .formatted(machine.host(), FolderWriter.INSTALLED);
+        .formatted(machine.host(), folder, FolderWriter.INSTALLED);
   }
 
   /**

@@ -17,12 +17,15 @@ import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.log.LogConfigurator;
 import network.wcn.app.db.shell.DatabaseCommand;
+import network.wcn.app.network.SingleMachine;
 import network.wcn.app.node.shell.NodeCommand;
 import network.wcn.app.server.machine.MachineDoctor;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
 import network.wcn.app.voter.VoterCommand;
+import network.wcn.gateway.GatewayCommand;
+import network.wcn.relay.RelayCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
@@ -39,7 +42,9 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ServerCommand.OfDatabase.class,
       ServerCommand.OfNode.class,
-      ServerCommand.OfVoter.class
+      ServerCommand.OfVoter.class,
+      ServerCommand.OfRelay.class,
+      ServerCommand.OfGateway.class
     },
     footer = {
       "",
@@ -57,6 +62,8 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
           "The machine's folder, as wcn network writes it (default: /var/lib/wcn-server).")
   private String directory = "/var/lib/wcn-server";
 
+  @Mixin private SingleMachine single = new SingleMachine();
+
   public ServerCommand() {
     this(ProcessText.environment());
   }
@@ -72,6 +79,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Override
   public void run() {
     MachineFolder folder = folder();
+    single.prepare(folder.path());
     Map<String, String> ofProcess = folder.variables(MachineFolder.NODE);
     LogConfigurator.useLevelsOf(new GivenVariables(ofProcess));
     ServerProcess.run(
@@ -98,7 +106,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
     return MachineDoctor.examine(MachineSettings.read(folder())).show(output);
   }
 
-  /** Runs a command of one of the three servers with that server's file in the folder. */
+  /** Runs a command of one of the servers with that server's file in the folder. */
   abstract static class OfOneServer implements Callable<Integer> {
     private final List<String> arguments = new ArrayList<>();
     private final String file;
@@ -162,6 +170,26 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   static final class OfVoter extends OfOneServer {
     OfVoter() {
       super(MachineFolder.VOTER, VoterCommand::new);
+    }
+  }
+
+  @Command(
+      name = "relay",
+      preprocessor = TakeAll.class,
+      description = "Runs wcn relay with the folder's settings.")
+  static final class OfRelay extends OfOneServer {
+    OfRelay() {
+      super(MachineFolder.RELAY, RelayCommand::new);
+    }
+  }
+
+  @Command(
+      name = "gateway",
+      preprocessor = TakeAll.class,
+      description = "Runs wcn gateway with the folder's settings.")
+  static final class OfGateway extends OfOneServer {
+    OfGateway() {
+      super(MachineFolder.GATEWAY, GatewayCommand::new);
     }
   }
 }

@@ -1,6 +1,7 @@
 package network.wcn.app.network;
 
 import static network.wcn.app.network.Commands.wcn;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.ViewBackup;
@@ -21,6 +23,7 @@ import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.onchain.PrivateSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,7 +129,7 @@ class InitCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "192.0.2.1,192.0.2.2                        | the number of --host is 3 to 256, got 2",
+        "192.0.2.1,192.0.2.2                        | give one, or three or more",
         "192.0.2.1,192.0.2.2,192.0.2.1              | are one machine",
         "192.0.2.1,192.0.2.2,127.0.1.1              | one is a loopback address",
         "192.0.2.1,192.0.2.2,0.0.0.0                | is not the address of one machine",
@@ -174,5 +177,36 @@ class InitCommandTest {
 
     assertEquals("192.0.2.1, 192.0.2.2, 192.0.2.3", NetworkPlan.hosts(plan.machines()));
     assertEquals(Files.readString(fixture), PlanFile.secretText(plan));
+  }
+
+  @Test
+  void podsAreFoundByNamesThatLeadNowhereYet() throws IOException {
+    String _ = wcn("network init --kubernetes --namespace shop --gateway --out %s", out).done();
+    byte[] genesis = Files.readAllBytes(out.resolve("wcn-2.wcn.shop.svc/genesis"));
+    assertThat(
+            PrivateSettings.in(ViewBackup.decode(Bytes.wrap(genesis)).view()).hostNames().values())
+        .containsExactly("wcn-0.wcn.shop.svc", "wcn-1.wcn.shop.svc", "wcn-2.wcn.shop.svc");
+    assertThat(Files.readString(out.resolve("kubernetes.yaml")))
+        .contains("replicas: 3", "name: wcn-gateway", Base64.getEncoder().encodeToString(genesis))
+        .doesNotContain("@");
+  }
+
+  @Test
+  void gatewaysThatOtherMachinesReachShareOnePassword() throws IOException {
+    NetworkPlan _ = init(THREE + " --gateway");
+    assertThat(Files.readString(out.resolve("192.0.2.1/gateway.env")))
+        .containsPattern("GATEWAY_PASSWORD=\\w{32}")
+        .isEqualTo(Files.readString(out.resolve("192.0.2.3/gateway.env")));
+  }
+
+  @Test
+  void newKeysComeWithANewDirectoryForTheVoter() throws IOException {
+    NetworkPlan plan = init(THREE);
+    NetworkPlan next = plan.withReplaced(plan.machine("192.0.2.2"), "192.0.2.2");
+    new NetworkDirectory(out).save(next);
+    assertThat(Files.readAllLines(out.resolve("192.0.2.2/voter.env")))
+        .contains(
+            "RAFT_DIR=data/voter-2",
+            "SECRET_KEY=" + next.machine("192.0.2.2").keys().voter().secretText());
   }
 }

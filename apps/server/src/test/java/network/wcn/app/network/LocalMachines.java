@@ -22,16 +22,21 @@ import network.wcn.port.time.Ticker;
  */
 final class LocalMachines implements AutoCloseable {
   private final Path directory;
-  private final Map<Integer, Lifecycle> running = new HashMap<>();
+  private final Map<Path, Lifecycle> running = new HashMap<>();
 
   /** Writes a network of three machines, and starts none. */
   LocalMachines(Path directory, int basePort) {
-    this.directory = directory;
+    this(directory);
     String _ =
         wcn(
                 "network init --host 127.0.0.1,127.0.0.2,127.0.0.3 --out %s --base-port %d",
                 directory, basePort)
             .done();
+  }
+
+  /** Uses a directory that the test writes. */
+  LocalMachines(Path directory) {
+    this.directory = directory;
   }
 
   private Path folder(int machine) {
@@ -40,23 +45,45 @@ final class LocalMachines implements AutoCloseable {
 
   void start(int... machines) {
     for (int machine : machines) {
-      Readiness readiness = new Readiness();
-      Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
-      running.put(machine, lifecycle);
-      MachineSettings settings =
-          MachineSettings.from(new MachineFolder(folder(machine), Map.of("EVENT_LOOPS", "1")));
-      // A start blocks until the network is founded.
-      Thread.ofPlatform()
-          .daemon()
-          .start(() -> {
-            MachineComponent.of(settings).machine().start(lifecycle, readiness);
-            lifecycle.serving();
-          });
+      start(folder(machine), Map.of("EVENT_LOOPS", "1"));
     }
   }
 
+  /** Lets a name lead to 127.0.0.N, and starts its machine there. */
+  void startAt(String name, int number) {
+    String address = "127.0.0." + number;
+    TestNames.point(name, address);
+    start(
+        directory.resolve(name),
+        Map.of(
+            "EVENT_LOOPS", "1", "RPC_SERVER_BIND_ADDRESS", address, "RAFT_BIND_ADDRESS", address));
+  }
+
+  private void start(Path folder, Map<String, String> environment) {
+    Readiness readiness = new Readiness();
+    Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
+    running.put(folder, lifecycle);
+    MachineSettings settings = MachineSettings.from(new MachineFolder(folder, environment));
+    // A start blocks until the network is founded.
+    Thread.ofPlatform()
+        .daemon()
+        .start(() -> {
+          MachineComponent.of(settings).machine().start(lifecycle, readiness);
+          lifecycle.serving();
+        });
+  }
+
   void stop(int machine) {
-    Objects.requireNonNull(running.remove(machine)).shutDown();
+    stop("127.0.0." + machine);
+  }
+
+  void stop(String host) {
+    Objects.requireNonNull(running.remove(directory.resolve(host))).shutDown();
+  }
+
+  void stopAll() {
+    List.copyOf(running.values()).parallelStream().forEach(Lifecycle::shutDown);
+    running.clear();
   }
 
   void lose(int machine) throws IOException {
@@ -81,6 +108,6 @@ final class LocalMachines implements AutoCloseable {
 
   @Override
   public void close() {
-    List.copyOf(running.values()).parallelStream().forEach(Lifecycle::shutDown);
+    stopAll();
   }
 }

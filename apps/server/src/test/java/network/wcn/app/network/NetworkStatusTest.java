@@ -110,6 +110,7 @@ class NetworkStatusTest {
         new VoterTable(
             members.stream().map(voter -> new VoterHealth(voter, Optional.of(group), "")).toList(),
             Optional.of(group));
-    return new NetworkStatus(plan, List.of(), voters, MissingNode.getInstance());
+    return new NetworkStatus(
+        plan, Optional.empty(), List.of(), voters, MissingNode.getInstance(), BackupStatus.NONE);
   }
 }

@@ -93,12 +93,13 @@ public final class HeartbeatExchange implements AutoCloseable {
       ViewSource views,
       OperatorLinks operators,
       RpcTransport transport,
+      NodeAddresses addresses,
       NodeSettings settings,
       Ticker ticker) {
     this.views = views;
     this.operators = operators;
     this.self = settings.common().secretKey().peerId();
-    NodeAddresses addresses = new NodeAddresses(settings.addressCalledAtLoopback());
+
     this.siblings =
         new LinkPool<>(
             transport, ClusterLinks.OPERATIONS, node -> addresses.primary(node, Api.REPLICA));

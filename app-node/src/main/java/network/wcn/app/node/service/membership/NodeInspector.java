@@ -176,4 +176,9 @@ public final class NodeInspector {
         .forEach(told -> told.getValue().ifPresent(known -> bySlot.put(told.getKey(), known)));
     return bySlot.values();
   }
+
+  /** Returns the name by which {@code node} is found, or else its listed address. */
+  public String hostOf(NodeEndpoint node) {
+    return addresses.hostOf(node);
+  }
 }

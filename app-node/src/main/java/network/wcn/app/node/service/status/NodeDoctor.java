@@ -20,7 +20,6 @@ import network.wcn.app.base.doctor.Checkup.Verdict;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.lifecycle.StartException;
-import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.key.OwnClusterKey;
 import network.wcn.app.node.service.membership.ClusterTracker;
@@ -77,7 +76,7 @@ public final class NodeDoctor {
       NodeInspector inspector =
           new NodeInspector(
               transport,
-              new NodeAddresses(adapters.settings().addressCalledAtLoopback()),
+              adapters.addresses(),
               adapters.settings().database().secondary(Api.METRICS),
               adapters.ticker());
       database(checkup, inspector);

@@ -106,7 +106,7 @@ public final class PathsPage {
   }
 
   private static Stream<Trial> trials(NodeEndpoint node, NodeInspector inspector) {
-    String host = node.address().toString();
+    String host = inspector.hostOf(node);
     return Stream.of(
         new Trial("udp", host, node.primaryPort(), () -> inspector.isReachable(node)),
         new Trial("udp", host, node.secondaryPort(), () -> inspector.isSecondaryReachable(node)));

@@ -29,6 +29,7 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.PrivateSettings;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
@@ -97,12 +98,7 @@ public final class DataRelay {
     ReadDataRequest request = DataTransferCodec.decodeRequest(frame);
     ClusterView view = views.view();
     Optional<Refusal> refusal =
-        NodeRights.refusalOfCopy(
-                view,
-                stream.peer(),
-                request.shards(),
-                request.keyspaceVersion(),
-                KeyspaceSchedule.unixNanos(clock.unixMicros()))
+        refusalOf(view, stream.peer(), request)
             .or(() -> NodeRights.refusalAsSource(view, ownSlot.apply(view), request.shards()));
     if (refusal.isPresent()) {
       refuse(caller, refusal.get());
@@ -126,6 +122,13 @@ public final class DataRelay {
         permits.release();
       }
     }
+  }
+
+  private Optional<Refusal> refusalOf(ClusterView view, PeerId peer, ReadDataRequest request) {
+    long now = KeyspaceSchedule.unixNanos(clock.unixMicros());
+    return PrivateSettings.in(view.contract()).hasPlan()
+        ? NodeRights.refusalOfBackup(view, peer, request.keyspaceVersion(), now)
+        : NodeRights.refusalOfCopy(view, peer, request.shards(), request.keyspaceVersion(), now);
   }
 
   /** Passes comparisons on to our database and its answers back, until one is not allowed. */

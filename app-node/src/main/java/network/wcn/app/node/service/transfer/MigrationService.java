@@ -106,7 +106,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         new WriteCounts(
             new NodeInspector(
                 parts.transport,
-                new NodeAddresses(adapters.settings().addressCalledAtLoopback()),
+                adapters.addresses(),
                 adapters.settings().database().secondary(Api.METRICS),
                 ticker));
     this.pace =
@@ -162,7 +162,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
 
   private ClusterLinks linksToSources() {
     NodeSettings settings = parts.adapters.settings();
-    NodeAddresses addresses = new NodeAddresses(settings.addressCalledAtLoopback());
+    NodeAddresses addresses = parts.adapters().addresses();
     return new ClusterLinks(
         new PeerConnectionPolicy(settings.outgoingConnections()),
         parts.operator::slotIn,

@@ -9,7 +9,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.app.base.http.Readiness;
-import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.instance.DatabaseClaims;
@@ -125,11 +124,7 @@ public final class Refill {
   }
 
   private DisputedNodes disputes(RpcTransport transport, ClusterTracker tracker) {
-    NodeInspector inspector =
-        new NodeInspector(
-            transport,
-            new NodeAddresses(adapters.settings().addressCalledAtLoopback()),
-            adapters.ticker());
+    NodeInspector inspector = new NodeInspector(transport, adapters.addresses(), adapters.ticker());
     DisputedNodes disputes = new DisputedNodes(inspector, adapters.ticker());
     tracker.follow((view, _) -> disputes.follow(view));
     disputes.ask(tracker.view());

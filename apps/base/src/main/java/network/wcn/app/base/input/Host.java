@@ -1,12 +1,17 @@
 package network.wcn.app.base.input;
 
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import network.wcn.port.rpc.transport.ResolvingTransport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +32,12 @@ public final class Host {
   private final AtomicBoolean isFailing = new AtomicBoolean();
 
   /** Empty until the first look-up has ended. */
-  private volatile Optional<List<Inet4Address>> known;
+  private volatile Optional<List<InetAddress>> known;
 
-  /** Finds the IPv4 addresses of a name; may block. */
+  /** Finds the addresses of a name; may block. */
   @FunctionalInterface
   public interface Resolver {
-    List<Inet4Address> addressesOf(String name) throws UnknownHostException;
+    List<InetAddress> addressesOf(String name) throws UnknownHostException;
   }
 
   /**
@@ -49,7 +54,7 @@ public final class Host {
 
   /** Returns the host, with the system's resolver. */
   public static Host parse(String text) {
-    return new Host(text, HostName::lookUp);
+    return new Host(text, ResolvingTransport::lookUp);
   }
 
   /** Returns a port of this host; an unresolved one for a name. */
@@ -59,25 +64,38 @@ public final class Host {
         : new InetSocketAddress(HostName.literal(text), port);
   }
 
-  /** Returns the addresses; none if the name has never resolved. Blocks in native code. */
+  /** Returns a resolver that remembers the last addresses of each name, also for new links. */
+  public static Function<String, List<InetAddress>> rememberingResolver() {
+    Map<String, Host> hosts = new ConcurrentHashMap<>();
+    return name -> hosts.computeIfAbsent(name, Host::parse).lookUpAll();
+  }
+
+  /** Returns the IPv4 addresses; none if the name has never resolved. Blocks in native code. */
   public List<Inet4Address> lookUp() {
-    List<Inet4Address> before = known.orElse(List.of());
+    return lookUpAll().stream()
+        .filter(Inet4Address.class::isInstance)
+        .map(Inet4Address.class::cast)
+        .toList();
+  }
+
+  private List<InetAddress> lookUpAll() {
+    List<InetAddress> before = known.orElse(List.of());
     if (!HostName.isName(text)) {
       return before;
     }
-    List<Inet4Address> found = ask();
+    List<InetAddress> found = ask();
     boolean wasFailing = isFailing.getAndSet(found.isEmpty());
     if (found.isEmpty() && !wasFailing) {
-      log.atWarn().addKeyValue("host", text).log("A host name has no IPv4 address now");
+      log.atWarn().addKeyValue("host", text).log("A host name has no address now");
     } else if (!found.isEmpty() && (wasFailing || !Set.copyOf(found).equals(Set.copyOf(before)))) {
       log.atInfo().addKeyValue("host", text).addKeyValue("addresses", found).log("Found a host");
     }
-    List<Inet4Address> current = found.isEmpty() ? before : found;
+    List<InetAddress> current = found.isEmpty() ? before : found;
     known = Optional.of(current);
     return current;
   }
 
-  private List<Inet4Address> ask() {
+  private List<InetAddress> ask() {
     try {
       return resolver.addressesOf(text);
     } catch (UnknownHostException _) {
@@ -90,16 +108,16 @@ public final class Host {
    * background. Only the first call waits for the resolver.
    */
   public boolean has(Inet4Address address) {
-    Optional<List<Inet4Address>> last = known;
+    Optional<List<InetAddress>> last = known;
     if (last.isPresent() && HostName.isName(text) && isRefreshing.compareAndSet(false, true)) {
       Thread.ofPlatform().name("look-up").daemon().start(this::refresh);
     }
-    return last.orElseGet(this::lookUp).contains(address);
+    return last.orElseGet(this::lookUpAll).contains(address);
   }
 
   private void refresh() {
     try {
-      List<Inet4Address> _ = lookUp();
+      List<InetAddress> _ = lookUpAll();
     } finally {
       isRefreshing.set(false);
     }

@@ -37,7 +37,7 @@ public final class HostName {
   }
 
   /** Asks the system's resolver for the IPv4 addresses of a name. */
-  static List<Inet4Address> lookUp(String name) throws UnknownHostException {
+  private static List<Inet4Address> lookUp(String name) throws UnknownHostException {
     return Arrays.stream(InetAddress.getAllByName(name))
         .filter(Inet4Address.class::isInstance)
         .map(address -> literal(address.getHostAddress()))

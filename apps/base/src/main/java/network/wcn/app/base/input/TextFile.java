@@ -107,6 +107,11 @@ public final class TextFile {
     }
   }
 
+  /** Returns text that has come from elsewhere; messages name it by {@code path}. */
+  public static TextFile of(Path path, Bytes content) {
+    return new TextFile(path, content.toArray());
+  }
+
   private static Charset charsetOf(byte[] content) {
     for (Charset charset : WIDE) {
       byte[] mark = BYTE_ORDER_MARK.getBytes(charset);

@@ -74,6 +74,13 @@ public final class ServedPorts {
     }
   }
 
+  /** Shows the pages of a server that need not have an HTTP port, if it has or shares one. */
+  public void offerHttp(Optional<Integer> port, Map<String, Supplier<HttpReply>> routes) {
+    sharedHttp.ifPresentOrElse(
+        shared -> shared.accept(routes),
+        () -> port.ifPresent(own -> openHttp(own, routes, Set.of())));
+  }
+
   /** Opens a port for calls, and returns its number. */
   public int openRpc(RpcTransport transport, ServerSettings settings, List<RpcService> services) {
     RpcServer server;

@@ -5,12 +5,13 @@ import dagger.Provides;
 import jakarta.inject.Singleton;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
-import network.wcn.app.base.dns.ResolvingTransport;
+import network.wcn.app.base.input.Host;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.metrics.PeerLabels;
 import network.wcn.app.base.metrics.PrivateMetrics;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.transport.ResolvingTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import org.slf4j.LoggerFactory;
@@ -58,6 +59,7 @@ public final class ServerModule {
                 QuicSettings.of(settings.secretKey())
                     .withMetrics(new PrivateMetrics(metrics, shown), shown != PeerLabels.NONE),
                 loops),
+            Host.rememberingResolver(),
             ticker);
     return extension.extend(quic, metrics);
   }

@@ -1,34 +1,50 @@
 package network.wcn.app.server.machine;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.adapter.raft.FirstView;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.VoterConfig;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.input.TextFile;
 import network.wcn.app.base.peer.NodeAddresses;
-import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.voter.VoterSettings;
+import network.wcn.cli.setup.SecretFolder;
+import network.wcn.cli.setup.SettingsText;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a machine's voter from founding a network that exists although all of its first voters have
  * lost their directories. Its view would go back to the genesis, whatever data has moved since.
  */
 public final class FoundingGuard {
+  private static final Logger log = LoggerFactory.getLogger(FoundingGuard.class);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
   private final MachineSettings settings;
   private final NodeAdapters node;
+  private boolean mayFoundAlone;
 
   public FoundingGuard(MachineSettings settings, NodeAdapters node) {
     this.settings = settings;
     this.node = node;
+    this.mayFoundAlone =
+        settings
+            .voter()
+            .flatMap(VoterSettings::config)
+            .filter(own -> own.others().isEmpty() && own.firstView().isPresent())
+            .isPresent();
   }
 
   /**
@@ -40,21 +56,37 @@ public final class FoundingGuard {
         voter
             .config()
             .flatMap(VoterConfig::firstView)
-            .filter(_ -> !hasDatabaseServed())
+            .filter(_ -> !settings.hasDatabaseServed())
             .map(first -> new FirstView(first.genesis(), () -> runningNode(first.genesis()))));
   }
 
-  private boolean hasDatabaseServed() {
-    return switch (new IdentityFile(settings.database().storage().directory()).read()) {
-      case IdentityFile.Content.Absent() -> false;
-      case IdentityFile.Content.Damaged _ -> true;
-      case IdentityFile.Content.Intact intact -> intact.identity().owner().isPresent();
-    };
+  /**
+   * Takes the genesis from a machine that was the only first voter, once there are others. With an
+   * empty disk it would found the network again, without asking anybody.
+   */
+  void retireGenesis(int voters) {
+    Path file = settings.folder().path().resolve(MachineFolder.VOTER);
+    if (voters == 1 || !mayFoundAlone) {
+      return;
+    }
+    mayFoundAlone = false;
+    try {
+      SecretFolder.write(
+          file,
+          Bytes.utf8(
+              new SettingsText().put("RAFT_GENESIS", "").appliedTo(TextFile.read(file).text())));
+    } catch (IOException | InputException e) {
+      log.atWarn()
+          .addKeyValue("file", file)
+          .setCause(e)
+          .log("The network has grown: delete the line RAFT_GENESIS");
+    }
   }
 
   /** A node opens its port only when it has read a view, so one that answers proves a network. */
   private Optional<String> runningNode(ViewBackup genesis) {
     NodeAddresses addresses = new NodeAddresses(settings.node().addressCalledAtLoopback());
+    addresses.follow(genesis.view());
     ContractDataReader data = node.onChainData();
     List<RpcLink> links =
         genesis.view().operatorSlots().stream()

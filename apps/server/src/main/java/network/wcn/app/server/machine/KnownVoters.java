@@ -85,4 +85,8 @@ final class KnownVoters {
       log.atDebug().setCause(e).log("The known voters cannot be saved");
     }
   }
+
+  int count() {
+    return group.voters().size();
+  }
 }

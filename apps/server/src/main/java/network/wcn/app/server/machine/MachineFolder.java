@@ -19,6 +19,12 @@ public record MachineFolder(Path path, Map<String, String> environment) {
   /** Only machines that vote have it. */
   public static final String VOTER = "voter.env";
 
+  /** With these files the machine also runs a relay, a gateway, and the network's backups. */
+  public static final String RELAY = "relay.env";
+
+  public static final String GATEWAY = "gateway.env";
+  static final String BACKUP = "backup.env";
+
   public MachineFolder {
     environment = Map.copyOf(environment);
   }

@@ -1,9 +1,13 @@
 package network.wcn.app.server.machine;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.http.Readiness;
@@ -21,7 +25,7 @@ import network.wcn.port.time.Ticker;
  * The one HTTP port of a machine: health and metrics of all its servers, and the node's pages.
  *
  * <p>A voter without a majority does not make the machine unready. Its node goes on serving, and a
- * load balancer would drop all machines at once.
+ * load balancer would drop all machines at once. Nor do its {@link Extras}.
  */
 final class MachinePages {
   private static final String READY = "/health/ready";
@@ -31,15 +35,26 @@ final class MachinePages {
   private final Part database;
   private final Part node;
   private final Supplier<Optional<Part>> voter;
+  private final Extras extras;
 
-  MachinePages(Readiness readiness, Part database, Part node, Supplier<Optional<Part>> voter) {
+  MachinePages(
+      Readiness readiness,
+      Part database,
+      Part node,
+      Supplier<Optional<Part>> voter,
+      Extras extras) {
+    this.extras = extras;
     this.readiness = readiness;
     this.database = database;
     this.node = node;
     this.voter = voter;
   }
 
-  void open(ServedPorts ports, NodeSettings settings, PathsPage toVoters) {
+  void open(
+      ServedPorts ports,
+      NodeSettings settings,
+      PathsPage toVoters,
+      Supplier<List<VoterAddress>> voters) {
     SystemGauges.register(ofProcess);
     readiness.include(database.readiness);
     readiness.include(node.readiness);
@@ -49,6 +64,7 @@ final class MachinePages {
     routes.put(READY, this::ready);
     routes.put("/metrics", this::metrics);
     routes.put("/status/voter-paths", toVoters::reply);
+    routes.put("/status/voters", () -> list(voters.get()));
     int port = settings.common().metricsPort();
     try {
       ports.openHttp(port, routes, HttpPages.localPaths(settings), this::otherPage);
@@ -65,7 +81,14 @@ final class MachinePages {
   private Map<String, Part> parts() {
     Map<String, Part> parts = new TreeMap<>(Map.of("db", database, "node", node));
     voter.get().ifPresent(part -> parts.put("voter", part));
+    parts.putAll(extras.parts());
     return parts;
+  }
+
+  private static HttpReply list(List<VoterAddress> voters) {
+    ObjectNode page = JsonNodeFactory.instance.objectNode();
+    voters.stream().map(VoterAddress::toString).forEach(page.putArray("voters")::add);
+    return HttpReply.json(200, page.toString());
   }
 
   private HttpReply ready() {
@@ -75,6 +98,10 @@ final class MachinePages {
             .get()
             .flatMap(part -> part.readiness.reasons().stream().findFirst())
             .map(Unready::text));
+    extras
+        .parts()
+        .forEach((name, part) ->
+            readiness.note(name, part.readiness.reasons().stream().findFirst().map(Unready::text)));
     return readiness.reply();
   }
 
@@ -88,6 +115,9 @@ final class MachinePages {
     if (path.startsWith(READY + "/")) {
       return Optional.ofNullable(parts().get(path.substring(READY.length() + 1)))
           .map(part -> part.readiness::reply);
+    }
+    if (path.equals("/status/backup")) {
+      return Optional.ofNullable(extras.parts().get("backup")).flatMap(part -> part.page(path));
     }
     boolean hasNodeStarted = node.page(READY).isPresent();
     return hasNodeStarted ? node.page(path) : Optional.of(HttpPages::starting);

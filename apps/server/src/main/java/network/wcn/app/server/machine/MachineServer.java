@@ -1,7 +1,6 @@
 package network.wcn.app.server.machine;
 
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.RaftClusterContract;
+import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.input.InputException;
@@ -41,6 +41,7 @@ public final class MachineServer {
   private final MachineSettings settings;
   private final DatabaseServer databaseServer;
   private final NodeAdapters nodeAdapters;
+  private final FoundingGuard founding;
   private final Part database = new Part("database");
   private final Part node = new Part("node");
 
@@ -48,6 +49,7 @@ public final class MachineServer {
     this.settings = settings;
     this.databaseServer = database;
     this.nodeAdapters = node;
+    this.founding = new FoundingGuard(settings, node);
   }
 
   /**
@@ -60,11 +62,13 @@ public final class MachineServer {
   public void start(Lifecycle lifecycle, Readiness readiness) {
     createDataDirectory();
     Optional<VoterSupervisor> voter = settings.voter().map(this::supervisor);
-    new MachinePages(readiness, database, node, () -> voter.map(VoterSupervisor::current))
+    Extras extras = new Extras(settings, nodeAdapters);
+    new MachinePages(readiness, database, node, () -> voter.map(VoterSupervisor::current), extras)
         .open(
             new ServedPorts(lifecycle),
             settings.node(),
-            PathsPage.toTcpPorts(this::voterPorts, nodeAdapters.clock(), nodeAdapters.ticker()));
+            PathsPage.toTcpPorts(this::voterPorts, nodeAdapters.clock(), nodeAdapters.ticker()),
+            this::voters);
     // The node closes these two itself, but they are used before it starts.
     lifecycle.onClose("node's transport", nodeAdapters.transports().get());
     ClusterContract contract = nodeAdapters.contracts().get();
@@ -74,6 +78,8 @@ public final class MachineServer {
     voter.ifPresent(supervisor -> lifecycle.onClose("voter", supervisor));
     lifecycle.onClose("database", database.lifecycle::shutDown);
     lifecycle.onClose("node", node.lifecycle::shutDown);
+    lifecycle.onClose("extras", extras);
+    RestoredRecords.load(settings, databaseServer);
     voter.ifPresent(VoterSupervisor::start);
     database.start(databaseServer::start);
     Optional<KnownVoters> known = KnownVoters.load(settings.folder(), contract);
@@ -81,15 +87,19 @@ public final class MachineServer {
       node.start(new NodeServer(nodeAdapters)::start);
       // Not earlier: a node that has reached no voter knows less than the file.
       known.ifPresent(this::keepSaving);
+      extras.startAfter(node);
       log.atInfo().addKeyValue("folder", settings.folder().path()).log("The machine runs");
     }
   }
 
+  private List<VoterAddress> voters() {
+    return nodeAdapters.contracts().get() instanceof RaftClusterContract group
+        ? group.voters()
+        : List.of();
+  }
+
   private List<InetSocketAddress> voterPorts() {
-    if (!(nodeAdapters.contracts().get() instanceof RaftClusterContract group)) {
-      return List.of();
-    }
-    return group.voters().stream()
+    return voters().stream()
         .flatMap(voter ->
             Stream.of(voter.port(), voter.peerPort())
                 .map(port -> InetSocketAddress.createUnresolved(voter.host(), port)))
@@ -110,8 +120,7 @@ public final class MachineServer {
   private VoterSupervisor supervisor(VoterSettings voter) {
     try {
       return new VoterSupervisor(
-          new VoterServer(new FoundingGuard(settings, nodeAdapters).guard(voter))::start,
-          VOTER_RESTART_PAUSE);
+          new VoterServer(founding.guard(voter))::start, VOTER_RESTART_PAUSE);
     } catch (StoreException fault) {
       throw new StartException(
           "Failed to open the database in " + settings.database().storage().directory(), fault);
@@ -125,6 +134,7 @@ public final class MachineServer {
         .start(() -> {
           while (!node.lifecycle.awaitClosed(VOTERS_SAVE_INTERVAL)) {
             known.save();
+            founding.retireGenesis(known.count());
           }
         });
   }
@@ -137,7 +147,10 @@ public final class MachineServer {
     String logged = "";
     do {
       try {
-        BigInteger _ = contract.version();
+        if (contract.view().keyspaceInForce().operators().count() == 1) {
+          log.warn(
+              "This machine holds the only replica: what its disk loses is lost. wcn network add makes it three");
+        }
         return true;
       } catch (ChainException e) {
         String reason = String.valueOf(e.getMessage());

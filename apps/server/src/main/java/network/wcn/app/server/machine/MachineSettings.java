@@ -9,13 +9,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.wcn.app.backup.AccountCipher;
+import network.wcn.app.backup.ScheduleSettings;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.lifecycle.CommonSettings;
+import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.voter.VoterSettings;
+import network.wcn.gateway.GatewaySettings;
+import network.wcn.relay.RelaySettings;
 
 /**
  * The settings of a machine's servers.
@@ -27,6 +35,9 @@ public record MachineSettings(
     DatabaseSettings database,
     NodeSettings node,
     Optional<VoterSettings> voter,
+    Optional<RelaySettings> relay,
+    Optional<GatewaySettings> gateway,
+    Optional<ScheduleSettings> backup,
     Map<String, Environment> files) {
   private static final long MEBIBYTE = 1 << 20;
 
@@ -79,13 +90,42 @@ public record MachineSettings(
     if (ofDatabase.problems().isEmpty() && ofNode.problems().isEmpty()) {
       requireOwnDatabase(ofNode, node.database(), database.common());
     }
-    Optional<VoterSettings> voter = Optional.empty();
-    if (folder.has(MachineFolder.VOTER)) {
-      Environment ofVoter = folder.open(MachineFolder.VOTER, Map.of());
-      files.put(MachineFolder.VOTER, ofVoter);
-      voter = Optional.of(VoterSettings.read(ofVoter));
+    if (folder.has(MachineFolder.BACKUP) && node.chain().signerKey().isEmpty()) {
+      ofNode.problem(
+          "SMART_CONTRACT_SIGNER_PRIVATE_KEY",
+          "is not set",
+          "the key that wcn network wrote; it encrypts the backups of backup.env");
     }
-    return new MachineSettings(folder, database, node, voter, Collections.unmodifiableMap(files));
+    Stream.of(MachineFolder.VOTER, MachineFolder.RELAY, MachineFolder.GATEWAY, MachineFolder.BACKUP)
+        .filter(folder::has)
+        .forEach(file -> files.put(file, folder.open(file, Map.of())));
+    Function<String, Optional<Environment>> optional = file -> Optional.ofNullable(files.get(file));
+    return new MachineSettings(
+        folder,
+        database,
+        node,
+        optional.apply(MachineFolder.VOTER).map(VoterSettings::read),
+        optional.apply(MachineFolder.RELAY).map(RelaySettings::read),
+        optional.apply(MachineFolder.GATEWAY).map(GatewaySettings::read),
+        optional.apply(MachineFolder.BACKUP).map(in -> ScheduleSettings.read(in, folder.path())),
+        Collections.unmodifiableMap(files));
+  }
+
+  /** Returns whether a node has ever used the database. */
+  boolean hasDatabaseServed() {
+    return switch (new IdentityFile(database.storage().directory()).read()) {
+      case IdentityFile.Content.Absent() -> false;
+      case IdentityFile.Content.Damaged _ -> true;
+      case IdentityFile.Content.Intact intact -> intact.identity().owner().isPresent();
+    };
+  }
+
+  AccountCipher cipher() {
+    return new AccountCipher(
+        node.chain()
+            .signerKey()
+            .orElseThrow(
+                () -> new StartException("node.env has no SMART_CONTRACT_SIGNER_PRIVATE_KEY")));
   }
 
   private static void requireUsable(MachineFolder folder) {
@@ -96,7 +136,7 @@ public record MachineSettings(
               "--dir " + folder.path(),
               "has no db.env and node.env that %s can read"
                   .formatted(System.getProperty("user.name")),
-              "the folder of one machine, as wcn network init writes it"));
+              "the folder of one machine, as wcn network init writes it; or --single, for a new network of this machine alone"));
     }
     folder.environment().keySet().stream()
         .filter(name -> OF_ONE_SERVER.contains(name.toUpperCase(Locale.ROOT)))

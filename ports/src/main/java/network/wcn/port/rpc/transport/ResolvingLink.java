@@ -1,5 +1,6 @@
-package network.wcn.app.base.dns;
+package network.wcn.port.rpc.transport;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import network.wcn.app.base.input.Host;
+import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.port.rpc.CallOutcome;
@@ -33,7 +34,7 @@ final class ResolvingLink implements RpcLink {
   private static final Duration WAIT_STEP = Duration.ofMillis(20);
 
   private final LinkTarget target;
-  private final Host host;
+  private final Supplier<List<InetAddress>> addresses;
   private final Function<LinkTarget, RpcLink> dialer;
   private final Ticker ticker;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -41,9 +42,13 @@ final class ResolvingLink implements RpcLink {
   /** Changed under this object's lock. */
   private volatile Optional<RpcLink> current = Optional.empty();
 
-  ResolvingLink(LinkTarget target, Host host, Function<LinkTarget, RpcLink> dialer, Ticker ticker) {
+  ResolvingLink(
+      LinkTarget target,
+      Supplier<List<InetAddress>> addresses,
+      Function<LinkTarget, RpcLink> dialer,
+      Ticker ticker) {
     this.target = target;
-    this.host = host;
+    this.addresses = addresses;
     this.dialer = dialer;
     this.ticker = ticker;
   }
@@ -61,7 +66,9 @@ final class ResolvingLink implements RpcLink {
 
   private void check() {
     List<InetSocketAddress> others = new ArrayList<>();
-    host.lookUp().forEach(ip -> others.add(new InetSocketAddress(ip, target.address().getPort())));
+    addresses
+        .get()
+        .forEach(ip -> others.add(new InetSocketAddress(ip, target.address().getPort())));
     boolean isListed = current.map(link -> others.remove(link.target().address())).orElse(false);
     for (InetSocketAddress address : others) {
       if (isClosed() || (isListed && isOpen())) {
@@ -91,7 +98,9 @@ final class ResolvingLink implements RpcLink {
   }
 
   private LinkException unresolved() {
-    return new LinkException(LinkException.Kind.NOT_CONNECTED, "no address is found for " + host);
+    return new LinkException(
+        LinkException.Kind.NOT_CONNECTED,
+        "no address is found for " + target.address().getHostString());
   }
 
   @Override

@@ -1,12 +1,15 @@
-package network.wcn.app.base.dns;
+package network.wcn.port.rpc.transport;
 
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import network.wcn.app.base.input.Host;
+import java.util.stream.Stream;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
@@ -21,28 +24,38 @@ public final class ResolvingTransport implements RpcTransport {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final RpcTransport transport;
-  private final Function<String, Host> parser;
+  private final Function<String, List<InetAddress>> resolver;
   private final Duration checkInterval;
   private final Ticker ticker;
-
-  /** One for each name of the settings, so that a new link knows the last addresses, too. */
-  private final Map<String, Host> hosts = new ConcurrentHashMap<>();
-
   private final Set<ResolvingLink> links = ConcurrentHashMap.newKeySet();
 
-  public ResolvingTransport(RpcTransport transport, Ticker ticker) {
-    this(transport, Host::parse, CHECK_INTERVAL, ticker);
+  /** Uses a {@code resolver} that may block, and returns no address for an unknown name. */
+  public ResolvingTransport(
+      RpcTransport transport, Function<String, List<InetAddress>> resolver, Ticker ticker) {
+    this(transport, resolver, CHECK_INTERVAL, ticker);
   }
 
-  ResolvingTransport(
+  /** Does the same, and looks the name of each link up so often. */
+  public ResolvingTransport(
       RpcTransport transport,
-      Function<String, Host> parser,
+      Function<String, List<InetAddress>> resolver,
       Duration checkInterval,
       Ticker ticker) {
     this.transport = transport;
-    this.parser = parser;
+    this.resolver = resolver;
     this.checkInterval = checkInterval;
     this.ticker = ticker;
+  }
+
+  /** Asks the system's resolver, and returns the addresses of IPv4 before those of IPv6. */
+  public static List<InetAddress> lookUp(String name) {
+    try {
+      return Stream.of(InetAddress.getAllByName(name))
+          .sorted(Comparator.comparing(Inet6Address.class::isInstance))
+          .toList();
+    } catch (UnknownHostException _) {
+      return List.of();
+    }
   }
 
   @Override
@@ -64,8 +77,8 @@ public final class ResolvingTransport implements RpcTransport {
     if (!target.address().isUnresolved()) {
       return dialer.apply(target);
     }
-    Host host = hosts.computeIfAbsent(target.address().getHostString(), parser);
-    ResolvingLink link = new ResolvingLink(target, host, dialer, ticker);
+    String host = target.address().getHostString();
+    ResolvingLink link = new ResolvingLink(target, () -> resolver.apply(host), dialer, ticker);
     links.add(link);
     // A platform thread, because the resolver blocks in native code.
     Thread.ofPlatform()

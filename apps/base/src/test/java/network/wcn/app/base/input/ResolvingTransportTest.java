@@ -1,19 +1,20 @@
-package network.wcn.app.base.dns;
+package network.wcn.app.base.input;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
-import network.wcn.app.base.input.Host;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
@@ -23,29 +24,31 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.rpc.transport.ResolvingTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.rpc.RpcFixture;
 import network.wcn.tck.rpc.TestService;
 import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Dials a name over QUIC; its addresses are those of the loopback interface. */
 class ResolvingTransportTest extends RpcFixture {
   private static final Bytes ASK = Bytes.utf8("where are you");
 
-  private volatile List<Inet4Address> addresses = List.of();
+  private volatile List<InetAddress> addresses = List.of();
   private final Semaphore lookUps = new Semaphore(0);
 
   @Override
   protected RpcTransport newTransport(SecretKey identity) {
-    Host.Resolver resolver =
+    Function<String, List<InetAddress>> resolver =
         _ -> {
           lookUps.release();
           return addresses;
         };
     return new ResolvingTransport(
         QuicLibrary.chosen(Optional.empty()).open(QuicSettings.of(identity)),
-        name -> new Host(name, resolver),
+        resolver,
         Duration.ofMillis(10),
         Ticker.system());
   }
@@ -53,7 +56,7 @@ class ResolvingTransportTest extends RpcFixture {
   /** Starts a server that answers with its address, and returns its port. */
   private int serveAt(String address, int port) {
     RpcService service = TestService.database().serving(call -> call.answer(Bytes.utf8(address)));
-    ServerSettings settings = roomyServer(port).withAddress(Inet4Address.ofLiteral(address));
+    ServerSettings settings = roomyServer(port).withAddress(InetAddress.ofLiteral(address));
     return serverTransport().serve(settings, List.of(service)).port();
   }
 
@@ -65,7 +68,7 @@ class ResolvingTransportTest extends RpcFixture {
 
   /** Changes the answer, and returns when a link has acted on it. */
   private void resolveTo(String... texts) throws InterruptedException {
-    addresses = Stream.of(texts).map(Inet4Address::ofLiteral).toList();
+    addresses = Stream.of(texts).map(InetAddress::ofLiteral).toList();
     lookUps.drainPermits();
     lookUps.acquire(2);
   }
@@ -108,5 +111,15 @@ class ResolvingTransportTest extends RpcFixture {
     resolveTo("127.0.0.3", "127.0.0.2");
 
     assertEquals("127.0.0.2", whoAnswers(link));
+  }
+
+  @Test
+  void aNameMayLeadToIpv6() throws Exception {
+    Assumptions.assumeTrue(
+        NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null,
+        "this machine has no IPv6");
+    RpcLink link = dial(serveAt("::1", 0));
+    resolveTo("::1");
+    assertEquals("::1", whoAnswers(link));
   }
 }

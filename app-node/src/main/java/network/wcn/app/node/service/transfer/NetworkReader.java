@@ -1,0 +1,168 @@
+package network.wcn.app.node.service.transfer;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ClusterViewReader;
+import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.membership.ViewUpdate;
+import network.wcn.domain.transfer.BackupCopy;
+import network.wcn.domain.transfer.TransferSchedule;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.wire.storage.DataItem;
+
+/**
+ * Reads all records of a network for its backup, as {@link BackupCopy} says. Used once, by one
+ * thread.
+ */
+public final class NetworkReader implements AutoCloseable {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /**
+   * How long a shard may be without a majority. No node sends any in the first seconds of a
+   * migration.
+   */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
+
+  private final RpcTransport transport;
+  private final NodeAddresses addresses;
+  private final Supplier<ContractView> views;
+  private final ClusterViewReader reader;
+  private final Ticker ticker = Ticker.system();
+  private final TransferTimeouts watch = new TransferTimeouts(TransferTimeouts.OF_SHARDS, ticker);
+  private final Timer timer = new Timer();
+  private final Map<LinkTarget, RpcLink> links = new HashMap<>();
+  private final Map<Integer, String> failures = new TreeMap<>();
+
+  /**
+   * Makes a reader.
+   *
+   * @param transport with the identity of a node
+   * @param views returns the network's present view
+   */
+  public NetworkReader(
+      RpcTransport transport,
+      NodeAddresses addresses,
+      Supplier<ContractView> views,
+      ContractDataReader data) {
+    this.transport = transport;
+    this.addresses = addresses;
+    this.views = views;
+    this.reader = new ClusterViewReader(data);
+    timer.every(Duration.ofSeconds(1), watch::breakStalled);
+  }
+
+  /**
+   * Hands out every record at least once.
+   *
+   * @param progress is told the percentage that is done
+   * @throws TransferException if a shard has no majority
+   */
+  public void read(Consumer<DataItem.Frame> receiver, IntConsumer progress) {
+    List<ShardSet> parts = BackupCopy.parts();
+    ClusterView view = presentView();
+    for (int done = 0; done < parts.size(); done++) {
+      Deadline deadline = Deadline.after(ticker, PATIENCE);
+      while (!tryRead(view, parts.get(done), receiver)) {
+        if (deadline.hasPassed(ticker) || Thread.currentThread().isInterrupted()) {
+          throw new TransferException(
+              "too few replicas answer, so records would be missing: "
+                  + String.join("; ", failures.values()));
+        }
+        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+        failures.clear();
+        view = presentView();
+      }
+      progress.accept(100 * (done + 1) / parts.size());
+    }
+  }
+
+  private ClusterView presentView() {
+    ContractView contract = views.get();
+    if (!(reader.read(contract) instanceof ViewUpdate.Accepted accepted)) {
+      throw new TransferException("the network's view cannot be read");
+    }
+    addresses.follow(contract);
+    return accepted.view();
+  }
+
+  private boolean tryRead(ClusterView view, ShardSet shards, Consumer<DataItem.Frame> receiver) {
+    Optional<BackupCopy> copy;
+    do {
+      copy =
+          BackupCopy.of(
+              view.primary(), shards, failures.keySet(), WallClock.system().unixSeconds());
+    } while (copy.isPresent() && !tryCopy(view, copy.get(), receiver));
+    return copy.isPresent();
+  }
+
+  private boolean tryCopy(ClusterView view, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
+    for (Map.Entry<Integer, ShardSet> source : copy.sources().entrySet()) {
+      int slot = source.getKey();
+      try {
+        new ShardReader(
+                anyNodeOf(view, slot),
+                view.contract().keyspaceVersion(),
+                ShardReader.Scope.ALL,
+                watch,
+                ticker)
+            .read(
+                source.getValue(),
+                (frame, key, record) -> {
+                  if (copy.keeps(slot, key, record)) {
+                    receiver.accept(frame);
+                  }
+                });
+      } catch (ShardReader.MissedException e) {
+        String name =
+            view.operator(slot).orElse(null) instanceof NodeOperator named
+                ? named.name()
+                : "slot " + slot;
+        failures.put(slot, name + ": " + e.miss().why());
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private RpcLink anyNodeOf(ClusterView view, int slot) throws ShardReader.MissedException {
+    return view.nodes(slot).stream()
+        .map(node ->
+            links.computeIfAbsent(
+                addresses.secondary(node, Api.REPLICA),
+                target -> transport.dial(target, ClusterLinks.BULK)))
+        .filter(link -> link.awaitOpen(Deadline.after(ticker, CONNECT_TIMEOUT)))
+        .findFirst()
+        .orElseThrow(() ->
+            new ShardReader.MissedException(
+                "no answer at its second UDP port", TransferSchedule.Miss.FAILED));
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+    links.values().forEach(RpcLink::close);
+  }
+}

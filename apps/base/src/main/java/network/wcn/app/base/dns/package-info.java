@@ -1,5 +1,0 @@
-/** Links to servers that the settings know by a host name. */
-@NullMarked
-package network.wcn.app.base.dns;
-
-import org.jspecify.annotations.NullMarked;

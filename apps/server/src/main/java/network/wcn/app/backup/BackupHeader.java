@@ -1,0 +1,38 @@
+package network.wcn.app.backup;
+
+import java.time.Instant;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.wire.postcard.PostcardReader;
+import network.wcn.wire.postcard.PostcardWriter;
+
+/**
+ * The beginning of a network's backup. It is not encrypted, and holds only what every node tells
+ * anybody.
+ *
+ * @param view with the sealed plan, in which the owner finds the key of {@code maker}
+ * @param maker the account for whose key the records are encrypted
+ * @param begunAt the backup has every write that was acknowledged before
+ * @see "docs/backups.md#the-file"
+ */
+public record BackupHeader(ViewBackup view, OperatorId maker, Instant begunAt) {
+  static final Bytes MAGIC = Bytes.utf8("WCNNET");
+  static final int FORMAT = 1;
+
+  Bytes encode() {
+    return PostcardWriter.encode(out -> {
+      out.bytes(view.encode());
+      out.fixed(maker.address());
+      out.u64(begunAt.getEpochSecond());
+    });
+  }
+
+  static BackupHeader decode(Bytes bytes) {
+    PostcardReader in = new PostcardReader(bytes);
+    return new BackupHeader(
+        ViewBackup.decode(in.bytes()),
+        new OperatorId(in.fixed(OperatorId.SIZE_BYTES)),
+        Instant.ofEpochSecond(in.u64()));
+  }
+}

@@ -1,0 +1,174 @@
+package network.wcn.app.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.ServedPorts;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a network's backup whenever the newest one in the store is too old. The store is the only
+ * state, so machines that share it stand in for each other. One thread checks; any may ask.
+ */
+public final class BackupSchedule {
+  private static final Logger log = LoggerFactory.getLogger(BackupSchedule.class);
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
+
+  /** A backup that is dated further ahead was made by a wrong clock, and delays no other. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
+
+  private final ScheduleSettings settings;
+  private final OperatorId network;
+  private final Maker maker;
+  private final InstantSource clock;
+  private volatile Optional<Instant> newest = Optional.empty();
+  private volatile Optional<String> problem = Optional.empty();
+
+  /** Writes and verifies one backup. */
+  @FunctionalInterface
+  public interface Maker {
+    void make(BackupStore store, String name) throws IOException;
+  }
+
+  public BackupSchedule(
+      ScheduleSettings settings, OperatorId network, Maker maker, InstantSource clock) {
+    this.settings = settings;
+    this.network = network;
+    this.maker = maker;
+    this.clock = clock;
+  }
+
+  /** Starts the thread, and shows its metrics and the page {@code /status/backup}. */
+  public void start(Lifecycle lifecycle, ServedPorts ports) {
+    PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
+    metrics.gauge(
+        "wcn_network_backup_verified_timestamp_seconds",
+        () -> newest.map(Instant::getEpochSecond).orElse(0L));
+    metrics.gauge("wcn_network_backup_interval_seconds", () -> settings.interval().toSeconds());
+    ports.offerHttp(
+        Optional.empty(),
+        Map.of(
+            "/metrics",
+            () -> HttpReply.text(200, metrics.text()),
+            "/status/backup",
+            () -> HttpReply.json(200, status().toString())));
+    Thread.ofPlatform()
+        .name("network-backup")
+        .daemon()
+        .start(() -> {
+          do {
+            check();
+          } while (!lifecycle.awaitClosed(pause()));
+        });
+  }
+
+  /** Random, so that machines rarely begin at once. If they do, there are two backups. */
+  private Duration pause() {
+    long maxMillis = Math.min(MAX_PAUSE.toMillis(), settings.interval().toMillis() / 4);
+    return Duration.ofMillis(ThreadLocalRandom.current().nextLong(maxMillis / 4, maxMillis));
+  }
+
+  JsonNode status() {
+    ObjectNode page =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("interval_seconds", settings.interval().toSeconds());
+    newest.ifPresent(
+        time -> page.put("age_seconds", Math.max(0, time.until(clock.instant()).toSeconds())));
+    problem.ifPresent(text -> page.put("problem", text));
+    return page;
+  }
+
+  /** Makes a backup if one is due, and then deletes the oldest. */
+  void check() {
+    try (BackupStore store = settings.store().get()) {
+      newest = verified(store.names()).stream().findFirst().map(BackupName::begunAt);
+      if (newest
+          .filter(time -> time.plus(settings.interval()).isAfter(clock.instant()))
+          .isEmpty()) {
+        make(store);
+        prune(store);
+      }
+      problem = Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      problem =
+          Optional.of(
+              e instanceof IOException files ? InputException.describe(files) : e.toString());
+      log.error("The network's backup has failed, and is tried again", e);
+    }
+  }
+
+  private void make(BackupStore store) throws IOException {
+    BackupName name = new BackupName(network, clock.instant());
+    try {
+      maker.make(store, name.file());
+    } catch (IOException e) {
+      discard(store, name, e);
+      throw e;
+    }
+    store.write(name.marker(), out -> out.write(Bytes.utf8(clock.instant() + "\n").unsafeArray()));
+    newest = Optional.of(name.begunAt());
+    log.atInfo()
+        .addKeyValue("store", store.toString())
+        .addKeyValue("file", name.file())
+        .log("The network is backed up");
+  }
+
+  /** Otherwise every try could leave a file that cannot be read. */
+  private static void discard(BackupStore store, BackupName name, IOException cause) {
+    try {
+      store.delete(name.file());
+    } catch (IOException e) {
+      cause.addSuppressed(e);
+    }
+  }
+
+  private List<BackupName> verified(List<String> files) {
+    Instant latest = clock.instant().plus(CLOCK_TOLERANCE);
+    return BackupName.verifiedAmong(files).stream()
+        .filter(name -> name.network().equals(network) && name.begunAt().isBefore(latest))
+        .toList();
+  }
+
+  /**
+   * Backups that were made at nearly the same time count as one. What failures have left goes, too.
+   */
+  private void prune(BackupStore store) throws IOException {
+    List<String> files = store.names();
+    List<Instant> kept = new ArrayList<>();
+    for (BackupName name : verified(files)) {
+      if (kept.isEmpty()
+          || name.begunAt().plus(settings.interval().dividedBy(2)).isBefore(kept.getLast())) {
+        kept.add(name.begunAt());
+      }
+    }
+    if (kept.size() < settings.kept()) {
+      return;
+    }
+    Instant oldest = kept.get(settings.kept() - 1);
+    for (String file : files) {
+      if (BackupName.of(file)
+          .filter(name -> name.network().equals(network) && name.begunAt().isBefore(oldest))
+          .isPresent()) {
+        store.delete(file);
+      }
+    }
+  }
+}

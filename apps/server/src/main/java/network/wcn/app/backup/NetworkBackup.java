@@ -1,0 +1,66 @@
+package network.wcn.app.backup;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.node.service.transfer.NetworkReader;
+import network.wcn.app.node.service.transfer.TransferException;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.wire.onchain.PrivateSettings;
+
+/**
+ * Backs a running network up.
+ *
+ * @param transport with the identity of one of its nodes
+ * @param views returns its present view
+ */
+public record NetworkBackup(
+    RpcTransport transport,
+    NodeAddresses addresses,
+    ContractDataReader data,
+    OperatorId network,
+    Supplier<ContractView> views,
+    AccountCipher cipher) {
+  /**
+   * Writes the file, reads it back, and returns how many records it has.
+   *
+   * @param progress is told the percentage that has been copied
+   */
+  @CanIgnoreReturnValue
+  public long writeTo(BackupStore store, String name, IntConsumer progress) throws IOException {
+    try {
+      store.write(name, out -> write(out, progress));
+    } catch (TransferException | ChainException | LinkException | UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    try (InputStream in = store.read(name)) {
+      return new BackupReader(in).read(cipher, _ -> {});
+    }
+  }
+
+  private void write(OutputStream out, IntConsumer progress) throws IOException {
+    ContractView view = views.get();
+    if (!PrivateSettings.in(view).hasPlan()) {
+      throw new IOException(
+          "the network does not keep its keys yet; its owner runs wcn network pull once");
+    }
+    BackupWriter writer =
+        new BackupWriter(out, new ViewBackup(network, view), cipher, Instant.now());
+    try (NetworkReader reader = new NetworkReader(transport, addresses, views, data)) {
+      reader.read(writer::add, progress);
+    }
+    writer.finish();
+  }
+}

@@ -1,0 +1,57 @@
+package network.wcn.app.backup;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+
+/**
+ * A place in a bucket, and how to reach it.
+ *
+ * @param prefix empty, or with a slash at its end
+ * @param credentials if empty, the SDK finds them, for example those of the machine's role
+ */
+public record S3Settings(
+    String bucket,
+    String prefix,
+    String region,
+    Optional<URI> endpoint,
+    Optional<AwsCredentials> credentials) {
+  static final String SCHEME = "s3://";
+  private static final SettingType<String> SECRET =
+      new SettingType<>("a string", true, () -> "none", text -> text);
+
+  public static boolean isUrl(String text) {
+    return text.startsWith(SCHEME);
+  }
+
+  /** Reads the settings for {@code s3://BUCKET/PREFIX}; problems are noted in {@code in}. */
+  public static S3Settings read(String url, Environment in) {
+    String[] parts = (url.substring(SCHEME.length()).replaceAll("/+$", "") + "/").split("/", 2);
+    return new S3Settings(
+        parts[0],
+        parts[1],
+        in.optional("AWS_REGION", SettingType.TEXT, "us-east-1", "of the bucket"),
+        in.optional(
+            "AWS_ENDPOINT_URL",
+            SettingType.url(List.of("http", "https")),
+            "of a server other than Amazon's"),
+        in.optional("AWS_ACCESS_KEY_ID", SECRET, "without it, the machine's role is used")
+            .map(id -> credentials(id, in)));
+  }
+
+  private static AwsCredentials credentials(String id, Environment in) {
+    String secret = in.required("AWS_SECRET_ACCESS_KEY", SECRET, "belongs to `AWS_ACCESS_KEY_ID`");
+    return in.optional("AWS_SESSION_TOKEN", SECRET, "of temporary credentials")
+        .<AwsCredentials>map(token -> AwsSessionCredentials.create(id, secret, token))
+        .orElseGet(() -> AwsBasicCredentials.create(id, secret));
+  }
+
+  public BackupStore open() {
+    return new S3Store(this);
+  }
+}

@@ -1,0 +1,106 @@
+package network.wcn.app.network;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import network.wcn.app.backup.FolderStore;
+import network.wcn.app.backup.NetworkBackup;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.ProgressLine;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.cli.contract.Amounts;
+import network.wcn.client.wiring.QuicTransports;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.transport.ResolvingTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.OnChainData;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn network backup}: copies view, keys and records into one file. */
+@Command(
+    name = "backup",
+    description = {
+      "Writes one encrypted file with the view, all keys and all records, and reads it back.",
+      "To restore it you need owner/owner.key, and nothing else."
+    })
+final class BackupCommand implements Callable<Integer> {
+  @Mixin private DirectoryOptions options = new DirectoryOptions();
+
+  @Parameters(paramLabel = "FILE", description = "It must not exist.")
+  private Path file = Path.of("");
+
+  @Override
+  public Integer call() throws IOException {
+    if (Files.exists(file)) {
+      throw new CommandException(file + " exists already; name another file");
+    }
+    try (RunningNetwork network = options.connect()) {
+      if (!SealedPlan.open(network.view(), network.plan().owner())
+          .equals(Optional.of(network.plan()))) {
+        try (Closeable _ = options.directory().lock()) {
+          network.synchronize();
+        }
+      }
+      long records = write(network);
+      options.answer(
+          String.format(
+              Locale.ROOT,
+              "%s has %,d records in %s, and is verified. Keep a copy of %s in another place.",
+              file,
+              records,
+              Amounts.size(Files.size(file)),
+              options.directory().keyFile("owner")),
+          new JsonObject()
+              .put("result", "done")
+              .put("file", file)
+              .put("records", records)
+              .put("bytes", Files.size(file)));
+    }
+    return ExitStatus.DONE;
+  }
+
+  /** Only nodes may copy shards, so the owner calls as one of them. */
+  private long write(RunningNetwork network) {
+    NetworkPlan plan = network.plan();
+    SecretKey node =
+        Collections.min(plan.machines(), Comparator.comparing(Machine::stage)).keys().node();
+    AtomicInteger percent = new AtomicInteger();
+    try (RpcTransport transport =
+            new ResolvingTransport(
+                QuicTransports.open(node), ResolvingTransport::lookUp, Ticker.system());
+        ProgressLine.Ticking _ =
+            options
+                .progress()
+                .ticking(seconds ->
+                    seconds
+                        + " s: "
+                        + (percent.get() < 100 ? percent + " % copied" : "verifying"))) {
+      return new NetworkBackup(
+              transport,
+              new NodeAddresses(Optional.empty()),
+              new OnChainData(plan.clusterKey()),
+              plan.address(),
+              network::view,
+              plan.owner().cipher())
+          .writeTo(
+              new FolderStore(file.toAbsolutePath().resolveSibling("")),
+              file.getFileName().toString(),
+              percent::set);
+    } catch (IOException e) {
+      throw new CommandException("no backup was made: " + InputException.describe(e), e);
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.app.base.environment.BuildVersion;
+import network.wcn.domain.Bytes;
+import network.wcn.port.storage.engine.FileTree;
+
+/** Writes {@code kubernetes.yaml} for a network whose machines are the pods of one StatefulSet. */
+record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
+  private static final String NAMESPACE = "[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?";
+  private static final Pattern POD =
+      Pattern.compile("wcn-(0|[1-9]\\d{0,2})\\.wcn\\.(" + NAMESPACE + ")\\.svc");
+  private static final Pattern PLACEHOLDER = Pattern.compile("@(\\w+)@");
+
+  static boolean isPod(String host) {
+    return POD.matcher(host).matches();
+  }
+
+  static boolean runs(NetworkPlan plan) {
+    return plan.machines().stream().map(Machine::host).allMatch(Kubernetes::isPod);
+  }
+
+  /** Returns the names of the first pods, or throws {@link IllegalArgumentException}. */
+  static List<String> hosts(String namespace, int count) {
+    if (!namespace.matches(NAMESPACE)) {
+      throw new IllegalArgumentException(
+          "a namespace has up to 63 lower-case letters, digits and hyphens, got \""
+              + namespace
+              + "\"");
+    }
+    return IntStream.range(0, count)
+        .mapToObj(number -> "wcn-" + number + ".wcn." + namespace + ".svc")
+        .toList();
+  }
+
+  private static int number(Machine machine) {
+    return Integer.parseInt(POD.matcher(machine.host()).replaceFirst("$1"));
+  }
+
+  private String namespace() {
+    return POD.matcher(plan.machines().getFirst().host()).replaceFirst("$2");
+  }
+
+  private Path records(Machine machine) {
+    return directory.folder(machine).resolve(FolderWriter.RECORDS);
+  }
+
+  /**
+   * Restored records are too large for a Secret, so the pod waits until the owner has sent them.
+   */
+  private boolean awaitsRecords(Machine machine) {
+    return Files.exists(records(machine));
+  }
+
+  private String apply() {
+    return "  kubectl apply -f " + directory.path().resolve(NetworkDirectory.KUBERNETES);
+  }
+
+  List<String> start(List<Machine> machines) {
+    return Stream.concat(
+            Stream.of("Make the image wcn-server available to the cluster, and run:", apply()),
+            machines.stream()
+                .filter(this::awaitsRecords)
+                .map(machine ->
+                    "  kubectl -n %s exec -i wcn-%d -c settings -- sh -c 'busybox cat >sent && busybox mv sent records' <%s"
+                        .formatted(namespace(), number(machine), records(machine))))
+        .toList();
+  }
+
+  List<String> restart(List<Machine> machines) {
+    return Stream.concat(
+            Stream.of("Unless you have, run:", apply()),
+            machines.stream()
+                .map(machine ->
+                    "  kubectl -n " + namespace() + " delete pod wcn-" + number(machine)))
+        .toList();
+  }
+
+  String secretText() throws IOException {
+    Machine first = plan.machines().getFirst();
+    Map<String, Object> values =
+        Map.of(
+            "namespace",
+            namespace(),
+            "version",
+            BuildVersion.current().text(),
+            "pods",
+            plan.machines().stream().mapToInt(Kubernetes::number).max().orElseThrow() + 1,
+            "http",
+            first.nodePorts().metrics(),
+            "folders",
+            folders(),
+            "client",
+            base64(
+                Bytes.utf8(
+                    plan.configOf(NetworkDirectory.FIRST_CLIENT).orElseThrow().secretText())));
+    try (InputStream in =
+        Objects.requireNonNull(Kubernetes.class.getResourceAsStream(NetworkDirectory.KUBERNETES))) {
+      return PLACEHOLDER
+              .matcher(Bytes.wrap(in.readAllBytes()).toUtf8())
+              .replaceAll(found -> String.valueOf(values.get(found.group(1))))
+          + plan.services().stream()
+              .map(service -> service(service, first))
+              .collect(Collectors.joining());
+    }
+  }
+
+  private String folders() throws IOException {
+    Map<String, Bytes> files = new TreeMap<>();
+    for (Machine machine : plan.machines()) {
+      String prefix = "wcn-" + number(machine) + ".";
+      Path folder = directory.folder(machine);
+      for (String name : Files.exists(folder) ? FileTree.namesIn(folder) : List.<String>of()) {
+        if (name.equals(FolderWriter.RECORDS)) {
+          files.put(prefix + "awaits-records", Bytes.utf8("\n"));
+        } else if (Files.isRegularFile(folder.resolve(name)) && name.matches("\\w[\\w.-]*")) {
+          files.put(prefix + name, Bytes.wrap(Files.readAllBytes(folder.resolve(name))));
+        }
+      }
+    }
+    return files.entrySet().stream()
+        .map(file -> file.getKey() + ": " + base64(file.getValue()))
+        .collect(Collectors.joining("\n  "));
+  }
+
+  private static String base64(Bytes content) {
+    return '"' + Base64.getEncoder().encodeToString(content.unsafeArray()) + '"';
+  }
+
+  private String service(Service service, Machine any) {
+    return
+"""
+---
+apiVersion: v1
+kind: Service
+metadata: {name: wcn-%1$s, namespace: "%2$s"}
+spec:
+  selector: {app.kubernetes.io/name: wcn}
+  ports: [{name: %1$s, port: %3$d}]
+"""
+        .formatted(service.text(), namespace(), service.portAt(any));
+  }
+
+  /** Returns the name of the Service in front of a pod's relay or gateway. */
+  static String hostOf(Service service, String pod) {
+    return POD.matcher(pod).replaceFirst("wcn-" + service.text() + ".$2.svc");
+  }
+}

@@ -1,0 +1,147 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.network.Machine.Stage;
+import network.wcn.cli.contract.VoterTable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn network move}: gives machines other addresses or names. They keep their data. */
+@Command(
+    name = "move",
+    description = {
+      "Gives machines other addresses or names; they keep their data.",
+      "Name all that have moved in one command."
+    })
+final class MoveCommand implements Callable<Integer> {
+  @Mixin private ChangeOptions options = new ChangeOptions();
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "OLD=NEW",
+      description = "A machine as wcn network status names it, and its new IPv4 address or name.")
+  private Map<String, String> given = new LinkedHashMap<>();
+
+  private final Map<String, Site> moves = new LinkedHashMap<>();
+
+  @Override
+  public Integer call() throws IOException {
+    given.forEach(
+        (old, next) -> moves.put(hostOf(old), options.checked(() -> Site.of(hostOf(next)))));
+    moves.forEach((old, next) -> {
+      if (!next.host().equals(old) && moves.containsKey(next.host())) {
+        throw options.wrongUsage(
+            next.host() + " is both an old and a new address; give the machines names instead");
+      }
+    });
+    options.runLocked(() -> {
+      NetworkPlan local = options.directory().read();
+      return moves.size() == 1 && local.machines().size() > 1
+          ? options.connected(this::moveOne)
+          : moveMany(local);
+    });
+    return ExitStatus.DONE;
+  }
+
+  private String hostOf(String text) {
+    HostSpec spec = options.checked(() -> HostSpec.parse(text));
+    if (!spec.region().isEmpty()) {
+      throw options.wrongUsage("a machine keeps its region; for another, use add and remove");
+    }
+    return spec.host();
+  }
+
+  /**
+   * Running voters never change a member's address. So this one joins as a new member, and they
+   * need no restart.
+   */
+  private String moveOne(NetworkPlan before, RunningNetwork network) throws IOException {
+    NetworkPlan plan = moved(before, Machine.Keys::withNewVoter);
+    renameFolders(before);
+    return finish(
+        plan,
+        network,
+        new Instructions(options.directory()).restart(plan, plan.inStage(Stage.REPLACING)));
+  }
+
+  /** The voters may have no majority until they have restarted with each other's new addresses. */
+  private String moveMany(NetworkPlan local) throws IOException {
+    NetworkPlan plan = moved(local, UnaryOperator.identity());
+    renameFolders(local);
+    options.directory().save(plan);
+    options.instruct(new Instructions(options.directory()).restart(plan, plan.staying()));
+    options.await(() ->
+        VoterTable.ask(plan.voters()).hasMajority()
+            ? Optional.empty()
+            : Optional.of("the voters have no majority at their new addresses"));
+    return options.connected(
+        (present, network) -> finish(withSitesOf(plan, present), network, List.of()));
+  }
+
+  /**
+   * By account, since the directory may have been through a mistyped address that the network never
+   * knew.
+   */
+  private static NetworkPlan withSitesOf(NetworkPlan local, NetworkPlan present) {
+    NetworkPlan plan = present;
+    for (Machine moved : local.inStage(Stage.REPLACING)) {
+      Machine machine =
+          present
+              .ofAccount(moved.account().id())
+              .orElseThrow(() ->
+                  new CommandException(moved.host() + " has been removed; run wcn network pull"));
+      plan = plan.withChanged(machine, moved.site(), machine.keys());
+    }
+    return plan;
+  }
+
+  private NetworkPlan moved(NetworkPlan before, UnaryOperator<Machine.Keys> keys) {
+    NetworkPlan plan = before;
+    for (Map.Entry<String, Site> move : moves.entrySet()) {
+      Site site = move.getValue();
+      Machine machine =
+          before
+              .find(move.getKey())
+              .or(() -> before.find(site.host()))
+              .orElseGet(() -> before.machine(move.getKey()));
+      machine.requireSettled();
+      if (!machine.site().dialled().equals(site.dialled()) || !machine.host().equals(site.host())) {
+        plan = plan.withChanged(machine, site, keys.apply(machine.keys()));
+      }
+    }
+    NetworkPlan result = plan;
+    for (Site site : moves.values()) {
+      NetworkPlan _ = options.checked(() -> result.requireFit(site.host()));
+    }
+    return result;
+  }
+
+  private void renameFolders(NetworkPlan before) throws IOException {
+    for (Map.Entry<String, Site> move : moves.entrySet()) {
+      Optional<Machine> machine = before.find(move.getKey());
+      if (machine.isPresent()) {
+        options.directory().renameFolder(machine.get(), move.getValue().host());
+      }
+    }
+  }
+
+  private String finish(NetworkPlan plan, RunningNetwork network, List<String> instructions)
+      throws IOException {
+    network.saveMachines(plan);
+    new Rollout(plan, network, options)
+        .finishReplacing(plan.inStage(Stage.REPLACING), instructions);
+    return "The machines are "
+        + NetworkPlan.hosts(network.plan().machines())
+        + "."
+        + Instructions.HAND_OUT;
+  }
+}

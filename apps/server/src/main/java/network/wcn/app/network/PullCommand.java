@@ -1,0 +1,114 @@
+package network.wcn.app.network;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.network.Machine.Account;
+import network.wcn.cli.contract.VoterTable;
+import network.wcn.domain.membership.ContractView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code wcn network pull}: writes the owner's directory from what the network keeps. */
+@Command(
+    name = "pull",
+    description = {
+      "Brings the directory up to date with the network.",
+      "With --from and --key-file it rebuilds one that is lost."
+    })
+final class PullCommand implements Callable<Integer> {
+  private static final int USUAL_HTTP_PORT = 3012;
+
+  @Mixin private DirectoryOptions options = new DirectoryOptions();
+
+  @Option(
+      names = "--from",
+      paramLabel = "HOST[:PORT]",
+      description = "A machine that runs, with the port of its health and metrics (default 3012).")
+  private Optional<String> from = Optional.empty();
+
+  @Option(names = "--key-file", paramLabel = "FILE", description = "A copy of owner/owner.key.")
+  private Optional<Path> keyFile = Optional.empty();
+
+  @Override
+  public Integer call() throws IOException {
+    NetworkDirectory directory = options.directory();
+    if (!Files.exists(directory.planFile())) {
+      if (from.isEmpty() || keyFile.isEmpty()) {
+        throw options.wrongUsage(
+            "there is no " + directory.planFile() + "; give --from and --key-file to rebuild it");
+      }
+      NetworkPlan plan = fetch(votersAt(from.get()), Account.read(keyFile.get()));
+      directory.requireRoomFor(plan);
+      directory.save(plan);
+    }
+    try (Closeable _ = directory.lock();
+        RunningNetwork network = RunningNetwork.connect(directory, located(directory.read()))) {
+      network.synchronize();
+      Findings found = network.findings();
+      options.answer(
+          "%s is up to date. Machines: %s. Clients: %s."
+              .formatted(
+                  directory.path(),
+                  NetworkPlan.hosts(found.plan().machines()),
+                  String.join(", ", found.clientNames())),
+          new JsonObject()
+              .put("result", "done")
+              .put("machines", new Instructions(directory).json(found.plan().machines()))
+              .put("clients", found.clientNames()));
+    }
+    return ExitStatus.DONE;
+  }
+
+  /** Returns a plan with the key and the voters that the options lead to. */
+  private NetworkPlan located(NetworkPlan local) {
+    NetworkPlan keyed = keyFile.map(Account::read).map(local::withOwner).orElse(local);
+    if (from.isEmpty()) {
+      return keyed;
+    }
+    NetworkPlan fetched = fetch(votersAt(from.get()), keyed.owner());
+    if (!fetched.address().equals(local.address())) {
+      throw new CommandException(
+          from.get() + " belongs to another network than this directory; name an empty one");
+    }
+    return fetched;
+  }
+
+  private List<VoterAddress> votersAt(String machine) {
+    String address = machine.contains(":") ? machine : machine + ":" + USUAL_HTTP_PORT;
+    try {
+      return HttpPage.get(options.checked(() -> URI.create("http://" + address + "/status/voters")))
+          .parseJson()
+          .path("voters")
+          .valueStream()
+          .map(url -> VoterAddress.of(URI.create(url.asText())))
+          .toList();
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CommandException("no wcn server of 0.5.0 or later answers at TCP " + address, e);
+    }
+  }
+
+  private static NetworkPlan fetch(List<VoterAddress> voters, Account owner) {
+    ContractView view =
+        NetworkStatus.viewOf(VoterTable.ask(voters))
+            .orElseThrow(() -> new CommandException("no voter answers with a view: " + voters));
+    return SealedPlan.open(view, owner)
+        .orElseThrow(() ->
+            new CommandException(
+                view.owner().equals(owner.id())
+                    ? "the network does not keep its keys yet: that takes one wcn network pull in the owner's directory"
+                    : "this is the key of %s, and the owner is %s"
+                        .formatted(owner.id(), view.owner())));
+  }
+}

@@ -1,0 +1,147 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.backup.AccountCipher;
+import network.wcn.app.backup.BackupReader;
+import network.wcn.app.backup.BackupWriter;
+import network.wcn.cli.setup.SecretFolder;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.onchain.SettingsCodec;
+
+/**
+ * The network that takes the place of a lost one. It has a new address, so no old directory is
+ * taken for its own. Owner, clients and settings stay, and so do the keys of machines whose host
+ * stays.
+ */
+final class Restoration {
+  private final Findings lost;
+  private final NetworkPlan plan;
+  private final ViewBackup genesis;
+
+  /** {@code empty} has the new machines, with new keys. */
+  Restoration(Findings lost, NetworkPlan empty, int replicas, boolean renewsKeys) {
+    this.lost = lost;
+    NetworkPlan old = lost.plan();
+    this.plan =
+        new NetworkPlan(
+            empty.address(),
+            old.owner(),
+            old.clusterKey(),
+            renewsKeys ? empty.machines() : heirs(old, empty),
+            old.clients(),
+            List.of(),
+            old.services());
+    this.genesis =
+        ContractContent.genesis(
+            plan,
+            replicas,
+            SettingsCodec.decode(lost.view().settings()).withPlacements(Map.of()),
+            this::operatorOf);
+  }
+
+  /**
+   * Other hosts get the accounts that are left, since an operator's namespaces are named by its
+   * account.
+   */
+  private static List<Machine> heirs(NetworkPlan old, NetworkPlan empty) {
+    Iterator<Machine> left =
+        old.machines().stream().filter(machine -> empty.find(machine.host()).isEmpty()).iterator();
+    List<Machine> heirs = new ArrayList<>();
+    for (Machine machine : empty.machines()) {
+      Optional<Machine> same =
+          old.machines().stream().filter(other -> other.host().equals(machine.host())).findFirst();
+      Machine giver = same.orElseGet(() -> left.hasNext() ? left.next() : machine);
+      heirs.add(machine.withIdentity(giver.account(), same.orElse(machine).keys()));
+    }
+    return heirs;
+  }
+
+  private NodeOperator operatorOf(Machine machine) {
+    NodeOperator operator = ContractContent.operator(plan, machine);
+    return lost.operator(machine).map(old -> operator.withClients(old.clients())).orElse(operator);
+  }
+
+  NetworkPlan plan() {
+    return plan;
+  }
+
+  ViewBackup genesis() {
+    return genesis;
+  }
+
+  private Layout layout() {
+    return RunningNetwork.layout(genesis.view(), genesis.view().keyspaceInForce());
+  }
+
+  /** Returns which of the restored records no client can reach yet. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    lost.operators().stream()
+        .filter(old ->
+            plan.ofAccount(old.id()).isEmpty()
+                && old.clients().stream().anyMatch(client -> client.namespaceIndexes().size() > 0))
+        .forEach(old ->
+            warnings.add(
+                "no machine has the account "
+                    + old.id()
+                    + ", so nobody may use its namespaces until it is an operator again"));
+    if (SettingsCodec.decode(lost.view().settings()).allowsVerifiedNamespaces()
+        && layout().replicas() < NetworkPlan.LARGE) {
+      warnings.add("verified namespaces cannot be used until there are five replicas");
+    }
+    return warnings;
+  }
+
+  /**
+   * Writes each machine's records into its folder, and returns how many the backup has. After a
+   * failure no folder is left.
+   */
+  long shareOut(BackupReader backup, AccountCipher cipher, NetworkDirectory directory)
+      throws IOException {
+    List<OutputStream> files = new ArrayList<>();
+    try {
+      List<BackupWriter> bySlot = new ArrayList<>();
+      for (Machine machine : plan.machines()) {
+        SecretFolder.create(directory.folder(machine));
+        files.add(Files.newOutputStream(directory.folder(machine).resolve(FolderWriter.RECORDS)));
+        bySlot.add(
+            new BackupWriter(
+                files.getLast(), genesis, machine.account().cipher(), backup.header().begunAt()));
+      }
+      Keyspace keyspace = Keyspace.of(layout());
+      long count =
+          backup.read(
+              cipher,
+              record ->
+                  keyspace
+                      .replicas(ShardId.of(record.recordKey().key()))
+                      .slots()
+                      .forEach(slot -> bySlot.get(slot).add(record)));
+      for (BackupWriter writer : bySlot) {
+        writer.finish();
+      }
+      return count;
+    } catch (IOException | UncheckedIOException e) {
+      for (OutputStream file : files) {
+        file.close();
+      }
+      for (Machine machine : plan.machines()) {
+        FileTree.remove(directory.folder(machine));
+      }
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}

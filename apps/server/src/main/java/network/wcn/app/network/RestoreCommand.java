@@ -1,0 +1,129 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import network.wcn.app.backup.AccountCipher;
+import network.wcn.app.backup.BackupName;
+import network.wcn.app.backup.BackupReader;
+import network.wcn.app.backup.BackupStore;
+import network.wcn.app.backup.FolderStore;
+import network.wcn.app.backup.S3Settings;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.ProgressLine;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.input.UserPath;
+import network.wcn.app.network.Machine.Account;
+import network.wcn.domain.membership.ContractView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code wcn network restore}: writes the directory of a new network that has all of a backup. It
+ * calls no machine.
+ */
+@Command(
+    name = "restore",
+    description = {
+      "Brings a network back from a backup, on any machines.",
+      "As init does, it writes a folder for each machine; that holds the machine's share of the records."
+    })
+final class RestoreCommand implements Callable<Integer> {
+  @Mixin private NewNetworkOptions options = new NewNetworkOptions();
+
+  @Parameters(
+      paramLabel = "BACKUP",
+      description =
+          "A file; or the folder or s3://BUCKET/PREFIX of scheduled backups, for the newest.")
+  private String source = "";
+
+  @Option(
+      names = "--key-file",
+      required = true,
+      paramLabel = "FILE",
+      description = "A copy of owner/owner.key, from the time of the backup.")
+  private Path keyFile = Path.of("");
+
+  @Option(
+      names = "--new-keys",
+      description =
+          "Give new keys also to machines whose host stays. Clients then need their new files.")
+  private boolean renewsKeys;
+
+  @Override
+  public Integer call() {
+    Account owner = Account.read(keyFile);
+    NetworkPlan empty = options.plan();
+    try {
+      if (S3Settings.isUrl(source)) {
+        Environment in = new Environment(ProcessText.environment());
+        try (BackupStore bucket = in.finish(S3Settings.read(source, in)).open()) {
+          restore(newestIn(bucket), owner, empty);
+        }
+      } else {
+        Path path = UserPath.parse(source);
+        restore(
+            Files.isDirectory(path) ? newestIn(new FolderStore(path)) : Files.newInputStream(path),
+            owner,
+            empty);
+      }
+    } catch (IOException e) {
+      throw new CommandException(source + " was not restored: " + InputException.describe(e), e);
+    }
+    return ExitStatus.DONE;
+  }
+
+  private static InputStream newestIn(BackupStore store) throws IOException {
+    return store.read(
+        BackupName.verifiedAmong(store.names()).stream()
+            .findFirst()
+            .orElseThrow(() -> new IOException("it has no verified backup; name a file"))
+            .file());
+  }
+
+  private void restore(InputStream file, Account owner, NetworkPlan empty) throws IOException {
+    try (file) {
+      BackupReader backup = new BackupReader(file);
+      ContractView view = backup.header().view().view();
+      NetworkPlan sealed =
+          SealedPlan.open(view, owner)
+              .orElseThrow(() ->
+                  new IOException(
+                      "it needs the key of %s, and %s is that of %s"
+                          .formatted(view.owner(), keyFile, owner.id())));
+      Restoration restoration =
+          new Restoration(Findings.of(view, sealed), empty, options.replicas(), renewsKeys);
+      restoration.warnings().forEach(options::warn);
+      AccountCipher cipher =
+          sealed.ofAccount(backup.header().maker()).map(Machine::account).orElse(owner).cipher();
+      long records;
+      try (ProgressLine.Ticking _ =
+          options.progress().ticking(seconds -> seconds + " s: writing the machines' records")) {
+        records = restoration.shareOut(backup, cipher, options.directory());
+      }
+      options.create(
+          restoration.plan(),
+          restoration.genesis(),
+          List.of(
+              String.format(
+                  Locale.ROOT,
+                  "The folders have %,d records of %s. Copy them only to machines that are stopped and empty.",
+                  records,
+                  backup.header().begunAt()),
+              "Once all are ready, delete the files named records here, and restart the clients with their files from here."),
+          new JsonObject()
+              .put("records", records)
+              .put("backed_up_at", backup.header().begunAt().toString()));
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import network.wcn.adapter.raft.RaftClusterContract;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.network.Machine.Account;
+import network.wcn.app.network.Machine.Stage;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.cluster.CallReceipt;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn network rotate}: gives a machine or the owner new keys. */
+@Command(
+    name = "rotate",
+    description = {
+      "Gives a machine or the owner new keys, and makes the old ones invalid.",
+      "A machine keeps its data, and is out of the network until it restarts from its new folder."
+    })
+final class RotateCommand implements Callable<Integer> {
+  @Mixin private ChangeOptions options = new ChangeOptions();
+
+  @Parameters(
+      paramLabel = "HOST|owner",
+      description = "A machine as wcn network status names it, or the word owner.")
+  private String name = "";
+
+  @Override
+  public Integer call() throws IOException {
+    if (name.equals("owner")) {
+      options.runLocked(this::rotateOwner);
+    } else {
+      options.run(this::rotateMachine);
+    }
+    return ExitStatus.DONE;
+  }
+
+  private String rotateMachine(NetworkPlan before, RunningNetwork network) throws IOException {
+    Machine old = before.machine(options.checked(() -> HostSpec.parse(name)).host());
+    NetworkPlan plan = old.stage() == Stage.REPLACING ? before : renewed(before, old);
+    network.saveMachines(plan);
+    List<Machine> changed = List.of(plan.machine(old.host()));
+    new Rollout(plan, network, options)
+        .finishReplacing(changed, new Instructions(options.directory()).restart(plan, changed));
+    return old.host() + " runs with new keys." + Instructions.HAND_OUT;
+  }
+
+  private static NetworkPlan renewed(NetworkPlan plan, Machine old) {
+    old.requireSettled();
+    List<Machine> others = plan.staying().stream().filter(other -> !other.equals(old)).toList();
+    if (others.isEmpty()) {
+      throw new CommandException(
+          "a single machine gets new keys by wcn network backup, and restore --new-keys");
+    }
+    List<String> problems = MachineHealth.problems(MachineHealth.of(others));
+    if (!problems.isEmpty()) {
+      throw new CommandException(
+          "nothing was changed: all other machines have to be ready. " + problems.getFirst());
+    }
+    return plan.withChanged(old, old.site(), old.keys().renewed());
+  }
+
+  /** The new key is on disk before it counts, so an interrupted command can go on with it. */
+  private String rotateOwner() throws IOException {
+    NetworkDirectory directory = options.directory();
+    Path pending = directory.keyFile("next");
+    if (!Files.exists(pending)) {
+      try (RunningNetwork network = options.connect()) {
+        network.synchronize();
+      }
+      directory.writeKey("next", Account.random());
+    }
+    NetworkPlan old = directory.read();
+    Account next = Account.read(pending);
+    NetworkPlan plan = Findings.of(handOver(old, next), old).plan().withOwner(next);
+    try (RunningNetwork network = RunningNetwork.connect(directory, plan)) {
+      network.synchronize();
+    }
+    Files.delete(pending);
+    return "The owner is %s, with the key %s. Keep a copy. Earlier backups need the old key, which is beside it."
+        .formatted(next.id(), directory.keyFile("owner"));
+  }
+
+  private static ContractView handOver(NetworkPlan old, Account next) {
+    try (RaftClusterContract before = RunningNetwork.groupOf(old);
+        RaftClusterContract after = RunningNetwork.groupOf(old.withOwner(next))) {
+      if (!before.view().owner().equals(next.id())) {
+        CallReceipt _ = before.submit(new ContractCall.TransferOwnership(next.id()));
+        CallReceipt _ = after.submit(new ContractCall.AcceptOwnership());
+      }
+      return after.view();
+    }
+  }
+}

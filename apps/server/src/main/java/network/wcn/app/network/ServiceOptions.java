@@ -1,0 +1,39 @@
+package network.wcn.app.network;
+
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.wire.identity.SecretKey;
+import picocli.CommandLine.Option;
+
+/** Chooses what the machines of a new network run for applications. */
+final class ServiceOptions {
+  @Option(names = "--relay", description = "Each machine also runs a relay for WalletConnect.")
+  private boolean hasRelay;
+
+  @Option(
+      names = "--gateway",
+      description = "Each machine also serves the namespace of client.json to clients of Redis.")
+  private boolean hasGateway;
+
+  List<Service> chosen() {
+    return Stream.of(Service.values())
+        .filter(service -> service == Service.RELAY ? hasRelay : hasGateway)
+        .toList();
+  }
+
+  /** Gives a new network its first client, and those of the services. */
+  NetworkPlan addClientsTo(NetworkPlan machines) {
+    SecretKey namespace = SecretKey.random();
+    NetworkPlan plan =
+        machines
+            .withServices(chosen())
+            .withClient(NetworkDirectory.FIRST_CLIENT, Client.of(namespace));
+    for (Service service : chosen()) {
+      plan =
+          plan.withClient(
+              service.text(),
+              Client.of(service == Service.GATEWAY ? namespace : SecretKey.random()));
+    }
+    return plan;
+  }
+}

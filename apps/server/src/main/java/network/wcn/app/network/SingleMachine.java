@@ -1,0 +1,91 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.input.InputException;
+import network.wcn.port.storage.engine.FileTree;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code wcn server --single}: makes a network of one machine, whose folder is also the owner's
+ * directory. It takes an option, since an empty folder may be that of a machine that has lost its
+ * disk.
+ */
+public final class SingleMachine {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
+
+  @Option(
+      names = "--single",
+      arity = "0..1",
+      fallbackValue = "127.0.0.1",
+      paramLabel = "HOST",
+      description =
+          "If the folder is empty, first make a network of this machine alone, at this address or name (default 127.0.0.1).")
+  private Optional<String> host = Optional.empty();
+
+  @Option(
+      names = "--base-port",
+      paramLabel = "PORT",
+      description = "Of that network (default 3000).")
+  private Optional<Integer> basePort = Optional.empty();
+
+  @Mixin private ServiceOptions services = new ServiceOptions();
+
+  /** Writes the folder if that is wanted, and it has no settings yet. */
+  public void prepare(Path folder) {
+    Output output = Output.of(command.commandLine());
+    if (host.isEmpty()) {
+      if (basePort.isPresent() || !services.chosen().isEmpty()) {
+        throw output.wrongUsage(
+            "--relay, --gateway and --base-port need --single; otherwise the folder's files say what runs");
+      }
+    } else if (FolderWriter.isFolder(folder)) {
+      services.chosen().stream()
+          .map(Service::text)
+          .filter(name -> !Files.exists(folder.resolve(name + ".env")))
+          .forEach(name ->
+              output.warn(
+                  "--%1$s counts only at the first start; write %1$s.env, see docs/server.md"
+                      .formatted(name)));
+    } else {
+      create(new NetworkDirectory(folder), output);
+    }
+  }
+
+  private void create(NetworkDirectory directory, Output output) {
+    int port = basePort.orElse(Machine.DEFAULT_BASE_PORT);
+    output.requireRange("--base-port", port, 1, Machine.MAX_BASE_PORT);
+    NetworkPlan plan =
+        services.addClientsTo(
+            output.checked(() -> NetworkPlan.of(List.of(host.orElseThrow()), port)));
+    ViewBackup genesis = ContractContent.genesis(plan, 1);
+    try {
+      // A new file system has lost+found.
+      if (Files.exists(directory.path())
+          && !List.of("lost+found").containsAll(FileTree.namesIn(directory.path()))) {
+        throw new CommandException(
+            directory.path() + " is neither empty nor a machine's folder; give --dir another");
+      }
+      new FolderWriter(directory.path(), plan, plan.machines().getFirst())
+          .write(Optional.of(genesis), Optional.empty());
+      directory.create(plan, genesis);
+    } catch (IOException e) {
+      throw new CommandException(
+          "cannot write the folder that --dir names: " + InputException.describe(e), e);
+    }
+    new Instructions(directory).describe(plan).forEach(output::line);
+    output.line(
+        "Try: wcn client set greeting hello --config "
+            + directory.clientFile(NetworkDirectory.FIRST_CLIENT));
+  }
+}

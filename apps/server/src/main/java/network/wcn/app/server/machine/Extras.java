@@ -1,0 +1,126 @@
+package network.wcn.app.server.machine;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import network.wcn.app.backup.AccountCipher;
+import network.wcn.app.backup.BackupSchedule;
+import network.wcn.app.backup.NetworkBackup;
+import network.wcn.app.backup.ScheduleSettings;
+import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.gateway.GatewayServer;
+import network.wcn.relay.RelayServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs what a machine has on top of its node: relay, gateway and the network's backups. They wait
+ * for the network, and one that cannot start is tried again: the machine's replica never depends on
+ * them.
+ */
+final class Extras implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(Extras.class);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
+  private static final Duration READY_POLL = Duration.ofMillis(100);
+
+  private final Map<String, Part.Starter> starters = new TreeMap<>();
+  private final Map<String, Part> parts = new ConcurrentHashMap<>();
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  Extras(MachineSettings settings, NodeAdapters node) {
+    settings
+        .relay()
+        .ifPresent(relay ->
+            starters.put(
+                "relay",
+                (lifecycle, readiness, ports) ->
+                    RelayServer.start(relay, lifecycle, readiness, ports)));
+    settings
+        .gateway()
+        .ifPresent(gateway ->
+            starters.put(
+                "gateway",
+                (lifecycle, readiness, ports) ->
+                    GatewayServer.start(gateway, lifecycle, readiness, ports)));
+    settings
+        .backup()
+        .ifPresent(backup ->
+            starters.put(
+                "backup",
+                (lifecycle, _, ports) ->
+                    schedule(backup, settings.cipher(), node).start(lifecycle, ports)));
+    starters.keySet().forEach(name -> parts.put(name, new Part(name)));
+  }
+
+  private static BackupSchedule schedule(
+      ScheduleSettings settings, AccountCipher cipher, NodeAdapters node) {
+    NetworkBackup backup =
+        new NetworkBackup(
+            node.transports().get(),
+            new NodeAddresses(node.settings().addressCalledAtLoopback()),
+            node.onChainData(),
+            node.settings().chain().contract(),
+            node.contracts().get()::view,
+            cipher);
+    return new BackupSchedule(
+        settings,
+        backup.network(),
+        (store, name) -> backup.writeTo(store, name, _ -> {}),
+        InstantSource.system());
+  }
+
+  /** Returns them by their names in labels and paths. */
+  Map<String, Part> parts() {
+    return Map.copyOf(parts);
+  }
+
+  /** Starts each on a thread of its own, once {@code node} is ready. */
+  void startAfter(Part node) {
+    starters.forEach((name, starter) ->
+        Thread.ofPlatform()
+            .name("start-" + name)
+            .daemon()
+            .start(() -> {
+              Duration pause = Duration.ZERO;
+              while (!node.lifecycle.awaitClosed(pause)) {
+                boolean isReady = node.readiness.reasons().isEmpty();
+                if (isReady && tryStart(name, starter)) {
+                  return;
+                }
+                pause = isReady ? RETRY_PAUSE : READY_POLL;
+              }
+            }));
+  }
+
+  private boolean tryStart(String name, Part.Starter starter) {
+    Part part = new Part(name);
+    synchronized (this) {
+      if (isClosed) {
+        return false;
+      }
+      parts.put(name, part);
+    }
+    try {
+      part.start(starter);
+      return true;
+    } catch (RuntimeException e) {
+      log.atError()
+          .setCause(e)
+          .log("The {} does not start, and is tried again; node and database go on", name);
+      part.lifecycle.shutDown();
+      return false;
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    parts.values().forEach(part -> part.lifecycle.shutDown());
+  }
+}

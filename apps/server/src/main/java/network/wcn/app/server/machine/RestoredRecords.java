@@ -1,0 +1,84 @@
+package network.wcn.app.server.machine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import network.wcn.app.backup.AccountCipher;
+import network.wcn.app.backup.BackupReader;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.db.switching.CopyException;
+import network.wcn.app.db.switching.CopyTarget;
+import network.wcn.port.storage.Merge;
+import network.wcn.port.storage.StoreException;
+import network.wcn.wire.storage.DataItem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads the file that {@code wcn network restore} has put into a machine's folder. The database is
+ * then refilled like any restored one, so neither a missing file nor an outdated one hides a
+ * record.
+ */
+final class RestoredRecords {
+  private static final Logger log = LoggerFactory.getLogger(RestoredRecords.class);
+  private static final int BATCH_BYTES = 4 << 20;
+  private static final int RECORDS_PER_LOG_LINE = 1_000_000;
+
+  private final CopyTarget database;
+  private final List<Merge> batch = new ArrayList<>();
+  private int batchBytes;
+  private long count;
+
+  private RestoredRecords(CopyTarget database) {
+    this.database = database;
+  }
+
+  /** Deletes the file when all is stored; after a crash it is loaded again. */
+  static void load(MachineSettings settings, DatabaseServer server) {
+    Path file = settings.folder().path().resolve("records");
+    if (!Files.exists(file)) {
+      return;
+    }
+    if (settings.hasDatabaseServed()) {
+      log.atWarn()
+          .addKeyValue("file", file)
+          .log(
+              "Restored records are not loaded, since the database is in use. Delete the file, or move data away");
+      return;
+    }
+    log.atInfo().addKeyValue("file", file).log("Loading restored records");
+    server.fill(database -> new RestoredRecords(database).read(file, settings.cipher()));
+  }
+
+  private void read(Path file, AccountCipher cipher) {
+    try (InputStream in = Files.newInputStream(file)) {
+      long all = new BackupReader(in).read(cipher, this::add);
+      store();
+      Files.delete(file);
+      log.atInfo().addKeyValue("records", all).log("The restored records are loaded");
+    } catch (IOException | CopyException | StoreException e) {
+      throw new StartException("Failed to load " + file, e);
+    }
+  }
+
+  private void add(DataItem.Frame frame) {
+    frame.record().ifPresent(record -> batch.add(new Merge(frame.recordKey(), record)));
+    batchBytes += frame.key().size() + frame.value().size();
+    if (batchBytes >= BATCH_BYTES) {
+      store();
+    }
+    if (++count % RECORDS_PER_LOG_LINE == 0) {
+      log.atInfo().addKeyValue("records", count).log("Loading restored records");
+    }
+  }
+
+  private void store() {
+    database.write(List.copyOf(batch));
+    batch.clear();
+    batchBytes = 0;
+  }
+}

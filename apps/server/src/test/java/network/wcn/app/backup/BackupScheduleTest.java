@@ -1,0 +1,86 @@
+package network.wcn.app.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.port.storage.engine.FileTree;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupScheduleTest {
+  private static final OperatorId NETWORK = OperatorId.parse("0x" + "11".repeat(20));
+  private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+
+  @TempDir private Path folder;
+  private Instant now = START;
+  private boolean isReadable = true;
+
+  private BackupSchedule checkAt(int hour) {
+    now = START.plus(Duration.ofHours(hour));
+    BackupSchedule schedule =
+        new BackupSchedule(
+            new ScheduleSettings(() -> new FolderStore(folder), Duration.ofDays(1), 2),
+            NETWORK,
+            (store, name) -> {
+              store.write(name, out -> out.write(1));
+              if (!isReadable) {
+                throw new IOException("it is damaged");
+              }
+            },
+            () -> now);
+    schedule.check();
+    return schedule;
+  }
+
+  private List<Long> hoursAfterChecksAt(int... hours) throws IOException {
+    IntStream.of(hours).forEach(this::checkAt);
+    return BackupName.verifiedAmong(FileTree.namesIn(folder)).stream()
+        .map(name -> START.until(name.begunAt()).toHours())
+        .toList();
+  }
+
+  @Test
+  void machinesThatShareAStoreMakeOneBackupADayAndKeepTheNewest() throws IOException {
+    assertEquals(List.of(48L, 24L), hoursAfterChecksAt(0, 1, 23, 24, 30, 48));
+    assertEquals(7_200, checkAt(50).status().get("age_seconds").asInt());
+  }
+
+  @Test
+  void aBackupThatCannotBeReadNeitherCountsNorStays() throws IOException {
+    assertEquals(List.of(0L), hoursAfterChecksAt(0));
+    isReadable = false;
+    assertEquals(List.of(0L), hoursAfterChecksAt(24, 48));
+    assertEquals("it is damaged", checkAt(72).status().get("problem").asText());
+    assertThat(FileTree.namesIn(folder)).hasSize(2);
+  }
+
+  @Test
+  void aClockThatWasFarAheadStopsNoBackup() throws IOException {
+    assertEquals(List.of(9_000L, 24L, 0L), hoursAfterChecksAt(0, 9_000, 24));
+  }
+
+  @Test
+  void filesOfOthersStay() throws IOException {
+    List<String> others =
+        List.of("notes.txt", new BackupName(OperatorId.ZERO, Instant.EPOCH).file());
+    for (String name : others) {
+      Files.createFile(folder.resolve(name));
+    }
+    assertEquals(List.of(48L, 24L), hoursAfterChecksAt(0, 24, 48));
+    assertThat(FileTree.namesIn(folder)).containsAll(others);
+  }
+
+  @Test
+  void aFolderThatIsMissingIsNotCreated() throws IOException {
+    Files.delete(folder);
+    assertThat(checkAt(0).status().get("problem").asText()).contains("there is no folder");
+  }
+}

@@ -1,0 +1,85 @@
+package network.wcn.app.network;
+
+import static network.wcn.app.network.Commands.wcn;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import network.wcn.app.backup.BackupReader;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores a backup of format 1, of one machine at 127.0.0.1 with one record. */
+class RestoreCommandTest {
+  private static final Path FIXTURES = Path.of("src/test/resources/backup");
+  private static final Path BACKUP = FIXTURES.resolve("format-1.wcn");
+  private static final Path KEY = FIXTURES.resolve("owner.key");
+
+  @TempDir private Path root;
+
+  private Commands.Result restore(Path backup, Path key, String options) {
+    return wcn("network restore %s --key-file %s --out %s/%s", backup, key, root, options);
+  }
+
+  private NetworkPlan restored(String name, String options) {
+    String _ = restore(BACKUP, KEY, name + " " + options).done();
+    return new NetworkDirectory(root.resolve(name)).read();
+  }
+
+  @Test
+  void threeOfFourMachinesGetTheRecord() throws IOException {
+    List<String> keys = new ArrayList<>();
+    for (Machine machine :
+        restored("net", "--host 192.0.2.1,192.0.2.2,192.0.2.3,192.0.2.4").machines()) {
+      try (InputStream in = Files.newInputStream(root.resolve("net", machine.host(), "records"))) {
+        long _ =
+            new BackupReader(in)
+                .read(
+                    machine.account().cipher(),
+                    record -> keys.add(record.recordKey().key().toUtf8()));
+      }
+    }
+    assertEquals(List.of("greeting", "greeting", "greeting"), keys);
+  }
+
+  @Test
+  void aHostThatStaysKeepsItsKeysUnlessTheOwnerWantsNewOnes() {
+    NetworkPlan one = restored("one", "--host 127.0.0.1");
+    NetworkPlan renewed = restored("renewed", "--host 127.0.0.1 --new-keys");
+    assertEquals(one.machines(), restored("two", "--host 127.0.0.1").machines());
+    assertNotEquals(one.clientNodes(), renewed.clientNodes());
+    assertNotEquals(one.address(), renewed.address());
+    assertEquals(one.clients(), renewed.clients());
+  }
+
+  @Test
+  void aFileThatIsChangedOrCutOffAnywhereLeavesNoFolder() throws IOException {
+    byte[] whole = Files.readAllBytes(BACKUP);
+    for (int at = whole.length - 1; at >= 0; at -= 97) {
+      byte[] changed = whole.clone();
+      changed[at] ^= 1;
+      for (byte[] damaged : List.of(changed, Arrays.copyOf(whole, at))) {
+        assertThat(
+                restore(Files.write(root.resolve("damaged"), damaged), KEY, "net --host 192.0.2.1")
+                    .err())
+            .contains("was not restored: it is");
+        assertThat(root.resolve("net/192.0.2.1")).doesNotExist();
+      }
+    }
+  }
+
+  @Test
+  void anotherKeyIsToldFromDamage() throws IOException {
+    Path other =
+        Files.writeString(root.resolve("other.key"), Machine.Account.random().privateKey());
+    assertThat(restore(BACKUP, other, "net --host 192.0.2.1").err())
+        .contains("it needs the key of " + Machine.Account.read(KEY).id());
+  }
+}

@@ -1,0 +1,100 @@
+package network.wcn.app.network;
+
+import static network.wcn.app.network.Commands.wcn;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.tck.process.ChildProcess;
+import network.wcn.tck.process.TestPorts;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the README's first command as a process. */
+class SingleMachineIT {
+  private final int basePort = TestPorts.reserve(50);
+
+  @TempDir private Path folder;
+  @TempDir private Path backups;
+
+  private ChildProcess start() throws IOException, InterruptedException {
+    ChildProcess server =
+        ChildProcess.start(
+            ChildProcess.java(
+                network.wcn.app.server.Main.class,
+                "--single",
+                "--relay",
+                "--gateway",
+                "--dir=" + folder,
+                "--base-port=" + basePort));
+    var _ = server.awaitLine(Pattern.compile("holds the only replica"));
+    return server;
+  }
+
+  /** Returns the first two lines of the answer. */
+  private List<String> ask(int port, String request) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new BufferedReader(
+              new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+          .lines()
+          .limit(2)
+          .toList();
+    }
+  }
+
+  @Test
+  @Timeout(300)
+  void anEmptyFolderBecomesANetworkWithRelayGatewayAndBackups() throws Exception {
+    try (ChildProcess _ = start()) {
+      String _ = wcn("network status --wait --dir %s", folder).done();
+      String _ = wcn("client set greeting hello --config %s/client.json", folder).done();
+    }
+    Files.writeString(folder.resolve("backup.env"), "NETWORK_BACKUP_TO=" + backups);
+    try (ChildProcess server = start()) {
+      var _ = server.awaitLine(Pattern.compile("The network is backed up"));
+      assertThat(wcn("network status --wait --dir %s", folder).done())
+          .contains("The newest verified backup is");
+      assertEquals(
+          List.of("$5", "hello"), ask(basePort + 41, "*2\r\n$3\r\nGET\r\n$8\r\ngreeting\r\n"));
+      assertThat(ask(basePort + 40, "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n").getFirst())
+          .startsWith("HTTP/1.1");
+      assertThat(
+              HttpPage.ofLocalPort(basePort + 12, "/metrics", HttpPage.TIMEOUT)
+                  .orElseThrow()
+                  .body()
+                  .toUtf8())
+          .contains(
+              "wcn_relay_topics{server=\"relay\"}",
+              "wcn_network_backup_verified_timestamp_seconds{server=\"backup\"}");
+    }
+    assertEquals(
+        1,
+        wcn(
+                "network restore %1$s --key-file %2$s/owner/owner.key --host 192.0.2.1 --out %1$s/again --json",
+                backups, folder)
+            .json()
+            .get("records")
+            .asInt());
+  }
+
+  @Test
+  void aFolderWithOtherFilesIsLeftAlone() throws IOException {
+    Files.createDirectory(folder.resolve("data"));
+    assertThat(wcn("server --single --dir %s", folder).err())
+        .contains("neither empty nor a machine's folder");
+    assertEquals(List.of("data"), FileTree.namesIn(folder));
+  }
+}

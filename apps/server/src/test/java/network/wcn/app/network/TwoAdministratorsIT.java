@@ -1,0 +1,120 @@
+package network.wcn.app.network;
+
+import static network.wcn.app.network.Commands.wcn;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.cli.contract.VoterTable;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.tck.process.TestPorts;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes a network from directories of different ages, and changes its keys and addresses. */
+@Timeout(600)
+class TwoAdministratorsIT {
+  private final int basePort = TestPorts.reserve(TestPorts.MAX_COUNT);
+
+  @TempDir private Path first;
+  @TempDir private Path second;
+
+  private Commands.Result other(String words) {
+    return wcn("network %s --dir %s", words, second);
+  }
+
+  private Commands.Result pull() {
+    return other(
+        "pull --from 127.0.0.1:%d --key-file %s/owner/owner.key".formatted(basePort + 12, first));
+  }
+
+  private Findings findings() {
+    NetworkDirectory directory = new NetworkDirectory(first);
+    try (RunningNetwork network = RunningNetwork.connect(directory, directory.read())) {
+      return network.findings();
+    }
+  }
+
+  @Test
+  void eachCommandBeginsWithWhatTheNetworkIs() throws IOException {
+    try (LocalMachines machines = new LocalMachines(first, basePort)) {
+      machines.start(1, 2, 3);
+      String _ = machines.network("status --wait").done();
+      String _ = machines.network("grant shop").done();
+      String _ = machines.network("grant blog").done();
+      String _ = pull().done();
+      for (String file : List.of("clients/shop.json", "127.0.0.2/node.env", "127.0.0.2/db.env")) {
+        assertThat(second.resolve(file)).hasSameTextualContentAs(first.resolve(file));
+      }
+
+      String _ = machines.network("revoke blog").done();
+      String _ = other("add 127.0.0.4 --no-wait").done();
+      assertThat(machines.network("status").out()).contains("127.0.0.4", "clients: client, shop\n");
+      String _ = machines.network("revoke shop").done();
+      assertEquals(List.of("client"), findings().clientNames());
+      String _ = machines.network("remove 127.0.0.4").done();
+
+      grantAtOnce(machines);
+      changeTheOwnersKey(machines);
+      restartAfter(machines, "rotate 127.0.0.2", 2, 2);
+    }
+  }
+
+  private void grantAtOnce(LocalMachines machines) {
+    CompletableFuture<Commands.Result> theirs =
+        CompletableFuture.supplyAsync(() -> other("grant a"), PageReader.THREADS);
+    String _ = machines.network("grant b").done();
+    String _ = theirs.join().done();
+    assertThat(findings().clientNames()).containsExactlyInAnyOrder("client", "a", "b");
+    assertThat(findings().operators()).allMatch(operator -> operator.clients().size() == 3);
+  }
+
+  private void changeTheOwnersKey(LocalMachines machines) {
+    Machine.Account old = findings().plan().owner();
+    String _ = machines.network("rotate owner").done();
+    assertThat(SealedPlan.open(findings().view(), old)).isEmpty();
+    assertEquals(old, Machine.Account.read(first.resolve("owner/" + old.id() + ".key")));
+    assertThat(other("revoke a").err()).contains("the owner's key has been changed");
+    String _ = pull().done();
+    String _ = other("revoke a").done();
+  }
+
+  /** The machine keeps its directories, in which the voter's old key stands. */
+  private void restartAfter(LocalMachines machines, String command, int before, int after) {
+    PeerId voter = findings().plan().machine("127.0.0." + before).voter().peer();
+    machines.stop(before);
+    String _ = machines.network(command + " --no-wait").done();
+    machines.start(after);
+    String _ = machines.network(command).done();
+    assertThat(machines.network("status --wait").done()).contains("Nothing to do.");
+    assertThat(VoterAddress.peers(VoterTable.ask(findings().plan().voters()).members()))
+        .hasSize(3)
+        .doesNotContain(voter);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void machinesMoveAloneAndAllAtOnceWithTheirData() {
+    try (LocalMachines machines = new LocalMachines(first, basePort)) {
+      machines.start(1, 2, 3);
+      String _ = machines.network("status --wait").done();
+      String _ = machines.client("client.json", "set kept yes").done();
+      restartAfter(machines, "move 127.0.0.1=127.0.0.4", 1, 4);
+      restartAfter(machines, "replace 127.0.0.2 --with 127.0.0.2", 2, 2);
+
+      machines.stopAll();
+      String move = "move 127.0.0.4=127.0.0.14 127.0.0.2=127.0.0.12 127.0.0.3=127.0.0.13";
+      String _ = machines.network(move + " --no-wait").done();
+      machines.start(12, 13, 14);
+      String _ = machines.network(move).done();
+      restartAfter(machines, "rotate 127.0.0.13", 13, 13);
+      assertEquals("yes", machines.client("client.json", "get kept").done().strip());
+    }
+  }
+}

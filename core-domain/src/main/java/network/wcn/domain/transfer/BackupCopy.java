@@ -1,0 +1,97 @@
+package network.wcn.domain.transfer;
+
+import com.dynatrace.hash4j.hashing.Hashing;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * Decides what the backup of a whole network holds of some shards.
+ *
+ * <p>It reads every replica that answers, and needs a majority of each shard. So it has all writes
+ * that were acknowledged before. As in a {@link ShardCopy}, an old value that a majority lacks is
+ * left out. Of a record it keeps each state once; whoever restores them merges them.
+ *
+ * <p>Not safe for use by several threads at once.
+ */
+public final class BackupCopy {
+  private final SortedMap<Integer, ShardSet> sources = new TreeMap<>();
+  private final Map<ShardId, ShardCopy> copies = new HashMap<>();
+  private final Set<State> kept = new HashSet<>();
+
+  private record State(RecordKey key, RecordHeader header, long payloadHash) {}
+
+  private BackupCopy() {}
+
+  /** Returns all shards, in parts whose keys fit into memory. */
+  public static List<ShardSet> parts() {
+    return IntStream.iterate(
+            0, first -> first < ShardId.COUNT, first -> first + ShardTransfer.NEIGHBOURS)
+        .mapToObj(first ->
+            new ShardSet.Range(
+                new ShardId(first), new ShardId(first + ShardTransfer.NEIGHBOURS - 1)))
+        .map(range -> ShardSet.EMPTY.with(List.of(range)))
+        .toList();
+  }
+
+  /**
+   * Plans the copy; nothing if a shard has no majority without the slots that have {@code failed}.
+   */
+  public static Optional<BackupCopy> of(
+      Keyspace keyspace, ShardSet shards, Set<Integer> failed, long nowUnixSeconds) {
+    BackupCopy backup = new BackupCopy();
+    for (ShardId shard : shards.stream().toList()) {
+      ReplicaSet replicas = keyspace.replicas(shard);
+      List<Integer> asked =
+          replicas.slots().stream().filter(slot -> !failed.contains(slot)).toList();
+      if (asked.size() < replicas.majority()) {
+        return Optional.empty();
+      }
+      ShardTransfer transfer =
+          new ShardTransfer(
+              List.of(new ShardSet.Range(shard, shard)),
+              OptionalInt.empty(),
+              replicas.slots(),
+              ShardTransfer.Purpose.JOIN);
+      backup.copies.put(
+          shard, new ShardCopy(new TransferSchedule.Attempt(0, transfer, asked), nowUnixSeconds));
+      for (int slot : asked) {
+        backup.sources.computeIfAbsent(
+            slot, _ -> shards.filter(each -> keyspace.replicas(each).contains(slot)));
+      }
+    }
+    return Optional.of(backup);
+  }
+
+  /** Returns what to read from each slot. If one fails, the copy has to be planned anew. */
+  public SortedMap<Integer, ShardSet> sources() {
+    return Collections.unmodifiableSortedMap(sources);
+  }
+
+  /** Takes a record that {@code source} has sent, and returns whether it goes into the backup. */
+  public boolean keeps(int source, RecordKey key, StoredRecord record) {
+    ShardCopy copy = Objects.requireNonNull(copies.get(ShardId.of(key.key())));
+    return copy.toStore(new ShardCopy.Pass.Copy(source), key, record).isPresent()
+        && kept.add(
+            new State(
+                key,
+                record.header(),
+                Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray())));
+  }
+}

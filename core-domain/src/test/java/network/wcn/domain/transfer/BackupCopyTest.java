@@ -1,0 +1,84 @@
+package network.wcn.domain.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.Placements;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import org.junit.jupiter.api.Test;
+
+class BackupCopyTest {
+  private static final long NOW = 1_800_000_000;
+  private static final RecordKey KEY = new RecordKey.Single(Namespace.OF_NODES, Bytes.utf8("key"));
+  private static final ShardSet SHARD = ShardSet.ALL.filter(ShardId.of(KEY.key())::equals);
+  private static final Keyspace THREE =
+      Keyspace.of(Placements.unlabelled(3, List.of(0, 1, 2)), SHARD);
+
+  private static StoredRecord value(String text, int ageHours) {
+    return StoredRecord.value(
+        Bytes.utf8(text),
+        new Expiration(NOW + 60),
+        new RecordVersion((NOW - ageHours * 3_600L) * 1_000_000));
+  }
+
+  private static BackupCopy without(Integer... failed) {
+    return BackupCopy.of(THREE, SHARD, Set.of(failed), NOW).orElseThrow();
+  }
+
+  @Test
+  void eachStateOfARecordIsKeptOnce() {
+    BackupCopy copy = without();
+    assertTrue(copy.keeps(0, KEY, value("a", 1)));
+    assertFalse(copy.keeps(1, KEY, value("a", 1)));
+    assertTrue(copy.keeps(2, KEY, value("b", 1)));
+  }
+
+  @Test
+  void anOldValueNeedsAMajorityOfHolders() {
+    BackupCopy copy = without();
+    assertFalse(copy.keeps(0, KEY, value("a", 48)));
+    assertTrue(copy.keeps(2, KEY, value("a", 48)));
+  }
+
+  @Test
+  void aReplicaThatIsDownMayBeTheOtherHolder() {
+    BackupCopy copy = without(1);
+    assertEquals(Map.of(0, SHARD, 2, SHARD), copy.sources());
+    assertTrue(copy.keeps(0, KEY, value("a", 48)));
+  }
+
+  @Test
+  void thereIsNoBackupWithoutAMajority() {
+    assertEquals(Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), NOW));
+  }
+
+  @Test
+  void eachReplicaIsAskedForItsOwnShards() {
+    ShardSet part = BackupCopy.parts().getFirst();
+    Keyspace four = Keyspace.of(Placements.unlabelled(3, List.of(0, 1, 2, 3)), part);
+    Map<Integer, ShardSet> sources =
+        BackupCopy.of(four, part, Set.of(), NOW).orElseThrow().sources();
+    sources.forEach((slot, shards) -> assertTrue(four.holdsAll(slot, shards)));
+    assertEquals(3 * part.count(), sources.values().stream().mapToInt(ShardSet::count).sum());
+  }
+
+  @Test
+  void thePartsHaveEachShardOnce() {
+    assertEquals(
+        ShardSet.ALL.stream().toList(),
+        BackupCopy.parts().stream().flatMap(ShardSet::stream).toList());
+  }
+}
