@@ -15,6 +15,10 @@
   <name>apps/relay-gateway</name>
   <description>Servers that are clients of the network: the relay and the gateway.</description>
 
+  <properties>
+    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
