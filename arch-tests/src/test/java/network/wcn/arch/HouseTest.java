@@ -38,6 +38,7 @@ class HouseTest {
             "network.wcn.relay.delivery..",
             "network.wcn.relay.delivery..",
             "network.wcn.relay.rules..",
+            "network.wcn.domain",
             "network.wcn.port.time",
             "org.slf4j..")
         .check(HOUSE);

@@ -240,9 +240,9 @@ class ClusterViewTest {
   }
 
   @Test
-  void aClusterHasThreeTo256Slots() {
-    assertTrue(ViewRules.problem(withSlots(2)).isPresent());
-    assertEquals(Optional.empty(), ViewRules.problem(withSlots(3)));
+  void aClusterHasOneTo256Slots() {
+    assertTrue(ViewRules.problem(withSlots(0)).isPresent());
+    assertEquals(Optional.empty(), ViewRules.problem(withSlots(1)));
     assertEquals(Optional.empty(), ViewRules.problem(withSlots(256)));
     assertDoesNotThrow(() -> Ledger.restored(withSlots(256), OperatorId.ZERO, Map.of()));
     assertThrows(

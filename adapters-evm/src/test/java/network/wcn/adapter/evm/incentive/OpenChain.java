@@ -43,6 +43,9 @@ import network.wcn.port.incentive.OpenNetworkReader;
 
 /** An open network on a local chain. Each party has an owner and an operator. */
 final class OpenChain implements AutoCloseable {
+  /** What one transaction may use (EIP-7825). */
+  static final long MAX_STEP_GAS = 1 << 24;
+
   static final int FOUNDERS = 5;
   static final OperatorId GUARDIAN = account(0xa1);
   static final AdmissionRules RULES = AdmissionRules.DEFAULTS;
@@ -181,6 +184,7 @@ final class OpenChain implements AutoCloseable {
   void settle() {
     while (nextStep(network.roster()) instanceof Step.Settle) {
       assertThat(advance()).isEmpty();
+      assertThat(chain.lastGasUsed()).as("a step fits into a block").isLessThan(MAX_STEP_GAS);
     }
   }
 

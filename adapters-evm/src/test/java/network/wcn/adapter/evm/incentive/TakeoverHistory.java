@@ -79,6 +79,7 @@ final class TakeoverHistory {
     Step step = open.nextStep(roster);
     assertThat(open.advance())
         .isEqualTo(step instanceof Step.Wait(var reason) ? Optional.of(reason) : Optional.empty());
+    assertThat(open.chain.lastGasUsed()).isLessThan(OpenChain.MAX_STEP_GAS);
     open.complete(operator ->
         founders.contains(operator) ? !silent.contains(operator) : random.nextInt(8) != 0);
     open.settle();
