@@ -14,7 +14,9 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -58,7 +60,15 @@ final class S3Store implements BackupStore {
     try {
       return request.get();
     } catch (SdkException e) {
-      throw new IOException(e.getMessage(), e);
+      boolean isDenied =
+          e instanceof SdkServiceException answer
+              && answer.statusCode() == HttpStatusCode.FORBIDDEN;
+      throw new IOException(
+          (isDenied
+                  ? "the bucket refuses; check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and their rights: "
+                  : "")
+              + e.getMessage(),
+          e);
     }
   }
 

@@ -58,7 +58,7 @@ final class BackupCommand implements Callable<Integer> {
       options.answer(
           String.format(
               Locale.ROOT,
-              "%s has %,d records in %s, and is verified. Keep a copy of %s in another place.",
+              "%s is verified (records: %,d, size: %s). Keep a copy of %s in another place.",
               file,
               records,
               Amounts.size(Files.size(file)),

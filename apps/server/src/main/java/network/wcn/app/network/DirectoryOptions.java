@@ -17,6 +17,7 @@ class DirectoryOptions extends Output {
   }
 
   final RunningNetwork connect() {
-    return RunningNetwork.connect(directory(), directory().read());
+    return during(
+        "Asking the voters", () -> RunningNetwork.connect(directory(), directory().read()));
   }
 }

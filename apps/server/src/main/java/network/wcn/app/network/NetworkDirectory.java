@@ -70,6 +70,11 @@ record NetworkDirectory(Path path) {
     return FolderWriter.isFolderOf(path, machine) ? path : path.resolve(machine.host());
   }
 
+  /** Returns what may be deleted once a machine is removed; never the owner's keys. */
+  Path filesOf(Machine machine) {
+    return folder(machine).equals(path) ? path.resolve("data") : folder(machine);
+  }
+
   Path keyFile(String name) {
     return path.resolve(OWNER, name + ".key");
   }

@@ -137,7 +137,7 @@ record NetworkStatus(
         switch (machine.stage()) {
           case MEMBER -> Optional.empty();
           case ADDING -> Optional.of("add");
-          case REPLACING -> Optional.of("replace");
+          case REPLACING -> Optional.of("replace, move or rotate, whichever you began for");
           case REMOVING -> Optional.of("remove");
         };
     return command.map(

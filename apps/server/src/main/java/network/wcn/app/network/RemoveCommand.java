@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.network.Machine.Stage;
@@ -60,15 +61,20 @@ final class RemoveCommand implements Callable<Integer> {
     List<Machine> removed = plan.inStage(Stage.REMOVING);
     removed.forEach(network::remove);
     network.saveMachines(plan.withFinished(Stage.REMOVING));
-    return "The network has %s. Stop %s, and delete the files there and in %s."
-        .formatted(network.plan().shape(count), NetworkPlan.hosts(removed), directory.path());
+    return "The network has %s. Stop %s, delete the files there, and here %s."
+        .formatted(
+            network.plan().shape(count),
+            NetworkPlan.hosts(removed),
+            removed.stream()
+                .map(machine -> directory.filesOf(machine).toString())
+                .collect(Collectors.joining(", ")));
   }
 
   private void requireEnoughMachines(NetworkPlan plan, ContractView view) {
     List<Machine> unfinished = plan.inStage(Stage.ADDING);
     if (!unfinished.isEmpty()) {
       throw new CommandException(
-          "first finish wcn network add for %s, or name it here, too"
+          "wcn network add has not ended for %s. Finish it, or name all its machines here to take it back"
               .formatted(NetworkPlan.hosts(unfinished)));
     }
     Layout layout = RunningNetwork.layout(view, view.keyspaceInForce());

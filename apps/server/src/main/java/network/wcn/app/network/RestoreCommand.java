@@ -99,7 +99,7 @@ final class RestoreCommand implements Callable<Integer> {
           SealedPlan.open(view, owner)
               .orElseThrow(() ->
                   new IOException(
-                      "it needs the key of %s, and %s is that of %s"
+                      "it needs the key of %s, and %s is that of %s. A former key is kept as owner/%1$s.key"
                           .formatted(view.owner(), keyFile, owner.id())));
       Restoration restoration =
           new Restoration(Findings.of(view, sealed), empty, options.replicas(), renewsKeys);
@@ -117,7 +117,7 @@ final class RestoreCommand implements Callable<Integer> {
           List.of(
               String.format(
                   Locale.ROOT,
-                  "The folders have %,d records of %s. Copy them only to machines that are stopped and empty.",
+                  "The folders have the records of %2$s, %1$,d in all. Copy them only to machines that are stopped and empty.",
                   records,
                   backup.header().begunAt()),
               "Once all are ready, delete the files named records here, and restart the clients with their files from here."),

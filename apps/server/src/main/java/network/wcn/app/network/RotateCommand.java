@@ -84,8 +84,9 @@ final class RotateCommand implements Callable<Integer> {
       network.synchronize();
     }
     Files.delete(pending);
-    return "The owner is %s, with the key %s. Keep a copy. Earlier backups need the old key, which is beside it."
-        .formatted(next.id(), directory.keyFile("owner"));
+    return "The owner is %s, with the key %s. Keep a copy, and make a new backup: earlier ones need %s."
+        .formatted(
+            next.id(), directory.keyFile("owner"), directory.keyFile(old.owner().id().toString()));
   }
 
   private static ContractView handOver(NetworkPlan old, Account next) {

@@ -58,7 +58,8 @@ class TwoAdministratorsIT {
       assertThat(machines.network("status").out()).contains("127.0.0.4", "clients: client, shop\n");
       String _ = machines.network("revoke shop").done();
       assertEquals(List.of("client"), findings().clientNames());
-      String _ = machines.network("remove 127.0.0.4").done();
+      assertThat(machines.network("remove 127.0.0.4").done())
+          .contains("here " + first.resolve("127.0.0.4"));
 
       grantAtOnce(machines);
       changeTheOwnersKey(machines);
