@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
+import network.wcn.client.SkewedClients;
+import network.wcn.client.WcnClient;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -178,5 +180,32 @@ class DifferencesTest {
       assertEquals(":1", user.call("DEL h"));
       assertEquals(0, plain.hcard("h"));
     }
+  }
+
+  @Test
+  void theLongestLifetimeIsTakenAsPttlShowsIt() {
+    gateway.network.advance(
+        Duration.ofMillis(1_300 - gateway.network.now().toEpochMilli() % 1_000));
+    expect("SET s v EX 2592000 => +OK");
+    expect(
+        "PEXPIRE s " + client.call("PTTL s").substring(1) + " => :1",
+        "PEXPIREAT s " + client.call("PEXPIRETIME s").substring(1) + " => :1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEL s => :1, GET s => nil",
+    "EXPIRE s 9 => :1, TTL s => :9",
+    "HDEL h f => :1, HGET h f => nil",
+    "HSET h f w => :0, HGET h f => $w",
+    "HEXPIRE h 9 FIELDS 1 f => *[:1], HTTL h FIELDS 1 f => *[:9]"
+  })
+  void aCommandActsAfterWhatItHasReadFromAWriterWhoseClockIsAhead(String command, String effect) {
+    try (WcnClient writer = SkewedClients.ahead(gateway.network, Duration.ofMillis(300))) {
+      Records records = writer.namespace(gateway.app.records().async().namespace());
+      records.set("s", "v", Duration.ofHours(1));
+      records.hset("h", "f", "v", Duration.ofHours(1));
+    }
+    expect(command, effect);
   }
 }

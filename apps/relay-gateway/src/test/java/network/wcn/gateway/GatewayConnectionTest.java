@@ -52,7 +52,7 @@ class GatewayConnectionTest {
         "$1\r\na\r\n",
         "*1\r\n$1\r\nab\r\n",
         "*1\r\n$2000000\r\n",
-        "SET k \"a b\"\r\n"
+        "SET k \"a b\r\n"
       })
   void aBrokenRequestIsAnsweredAfterTheEarlierOnesAndEndsTheConnection(String broken)
       throws IOException {

@@ -36,7 +36,8 @@ final class FieldExpiryCommands {
       Bytes key = arguments.key();
       Reply done = store.timeToLive(lifetime).isPresent() ? CHANGED : DELETED;
       List<Optional<Reply>> found =
-          Store.inParallel(fields, field -> store.records().hgetExp(key, field).map(_ -> done));
+          Store.inParallel(
+              fields, field -> Optional.of(done).filter(_ -> store.findsToChange(key, field)));
       return expireFound(store, key, fields, found, lifetime, KeyCommands.MISSING);
     };
   }

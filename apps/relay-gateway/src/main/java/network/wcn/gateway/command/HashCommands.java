@@ -34,7 +34,7 @@ final class HashCommands {
   }
 
   static Reply hexists(Store store, Arguments arguments) {
-    return Reply.of(countPresent(store, arguments.key(), arguments.from(2)));
+    return Reply.of(store.records().hgetExp(arguments.key(), arguments.at(2)).isPresent());
   }
 
   static Reply hlen(Store store, Arguments arguments) {
@@ -62,9 +62,7 @@ final class HashCommands {
 
   private static int countPresent(Store store, Bytes key, Collection<Bytes> fields) {
     return Collections.frequency(
-        Store.inParallel(
-            List.copyOf(fields), field -> store.records().hgetExp(key, field).isPresent()),
-        true);
+        Store.inParallel(List.copyOf(fields), field -> store.findsToChange(key, field)), true);
   }
 
   static Reply hgetall(Store store, Arguments arguments) {

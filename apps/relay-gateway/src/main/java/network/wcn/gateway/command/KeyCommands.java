@@ -30,7 +30,7 @@ final class KeyCommands {
 
   /** Returns whether there was anything. */
   private static boolean delete(Store store, Bytes key) {
-    boolean wasString = hasString(store, key);
+    boolean wasString = store.findsToChange(key);
     // Also if there is none: a write that has failed could still take effect.
     store.records().del(key);
     return deleteHash(store.records(), key) || wasString;
@@ -83,7 +83,7 @@ final class KeyCommands {
   }
 
   private static boolean expire(Store store, Bytes key, Lifetime lifetime) {
-    if (!hasString(store, key)) {
+    if (!store.findsToChange(key)) {
       return store.forEachPage(key, page -> store.expire(key, fields(page), lifetime));
     }
     Optional<Duration> ttl = store.timeToLive(lifetime);

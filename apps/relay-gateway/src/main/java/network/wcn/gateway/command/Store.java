@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
+import network.wcn.wire.encryption.UnreadableValueException;
 
 /** One user's namespace, as commands use it. Its methods block. Safe for use by many threads. */
 public final class Store {
@@ -88,6 +90,27 @@ public final class Store {
 
   Optional<Bytes> get(Bytes key, Bytes field) {
     return records.hget(key, field).map(record -> kept(record.value()));
+  }
+
+  /**
+   * Returns whether there is a string, so that the next write replaces it even if its writer's
+   * clock is ahead. That takes its version, which only a read of the value tells.
+   */
+  boolean findsToChange(Bytes key) {
+    return isFound(() -> records.get(key));
+  }
+
+  /** Returns the same of a field. */
+  boolean findsToChange(Bytes key, Bytes field) {
+    return isFound(() -> records.hget(key, field));
+  }
+
+  private static boolean isFound(Supplier<Optional<?>> read) {
+    try {
+      return read.get().isPresent();
+    } catch (UnreadableValueException _) {
+      return true;
+    }
   }
 
   /** Writes a string; with a lifetime that is over, deletes it. */

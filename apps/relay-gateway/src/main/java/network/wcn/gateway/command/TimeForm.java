@@ -48,7 +48,8 @@ enum TimeForm {
       throw ErrorReplyException.invalidExpiry(arguments.name());
     }
     long millis = number * unitMillis;
-    if (startMillis + millis > nowUnixMillis + TimeToLive.MAX.toMillis()) {
+    // A record ends at a whole second, so what PTTL shows may be a little more than the limit.
+    if (startMillis + millis >= nowUnixMillis + TimeToLive.MAX.plusSeconds(1).toMillis()) {
       throw Unsupported.LIFETIME.refusalOf("this lifetime");
     }
     return isAbsolute ? new Lifetime.Until(millis) : new Lifetime.For(millis);

@@ -52,13 +52,15 @@ public final class GatewayProtocol implements TcpListener.Protocol {
     Session session = new Session(lastId.incrementAndGet(), accounts);
     BufferBudget.Share memory = budget.open(() -> evict(channel));
     channel.pipeline().addLast(new FlushConsolidationHandler(MAX_REPLIES_PER_FLUSH, true));
-    new RequestDecoder(
-            () ->
-                session.isAuthenticated()
-                    ? limits.maxMessageBytes()
-                    : MAX_REQUEST_BYTES_BEFORE_AUTH,
-            memory::reserve)
-        .addTo(channel.pipeline());
+    channel
+        .pipeline()
+        .addLast(
+            new RequestDecoder(
+                () ->
+                    session.isAuthenticated()
+                        ? limits.maxMessageBytes()
+                        : MAX_REQUEST_BYTES_BEFORE_AUTH,
+                memory::reserve));
     channel
         .pipeline()
         .addLast(new Connection(channel, session, memory, limits, workers, commandMetrics));

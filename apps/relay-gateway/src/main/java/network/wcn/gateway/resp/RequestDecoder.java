@@ -2,46 +2,35 @@ package network.wcn.gateway.resp;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelPipeline;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.DecoderException;
-import io.netty.handler.codec.redis.ArrayHeaderRedisMessage;
-import io.netty.handler.codec.redis.BulkStringHeaderRedisMessage;
-import io.netty.handler.codec.redis.BulkStringRedisContent;
-import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
-import io.netty.handler.codec.redis.InlineCommandRedisMessage;
-import io.netty.handler.codec.redis.LastBulkStringRedisContent;
-import io.netty.handler.codec.redis.RedisDecoder;
-import io.netty.handler.codec.redis.RedisMessage;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.CorruptedFrameException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLException;
 import network.wcn.domain.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link Request}s of the parts that Netty's decoder finds. Netty's aggregators would take
- * nested arrays, and cannot limit the size of a whole request.
+ * Makes {@link Request}s of a connection's bytes. Netty's decoder takes no line that ends in LF
+ * alone, and cannot limit the size of a whole request.
  */
-public final class RequestDecoder extends SimpleChannelInboundHandler<RedisMessage> {
+public final class RequestDecoder extends ByteToMessageDecoder {
   /** The memory of a word beside its bytes. */
   private static final int WORD_OVERHEAD_BYTES = 48;
 
   private static final int MAX_LINE_BYTES = 64 * 1024;
-  private static final Pattern SPACE = Pattern.compile("[ \t]+");
 
   private final LongSupplier maxRequestBytes;
   private final LongConsumer reserve;
   private List<Bytes> words = new ArrayList<>();
-  private long missingWords;
+  private int missingWords;
   private long sizeBytes;
   private byte @Nullable [] word;
   private int filledBytes;
-  private long bytesWithoutMessage;
   private boolean hasFailed;
 
   /**
@@ -55,132 +44,104 @@ public final class RequestDecoder extends SimpleChannelInboundHandler<RedisMessa
     this.reserve = reserve;
   }
 
-  /** Adds this handler and those that it needs before it. */
-  public void addTo(ChannelPipeline pipeline) {
-    pipeline.addLast(new LineLimit(), new RedisDecoder(/* decodeInlineCommands= */ true), this);
-  }
-
-  /** Keeps Netty's decoder from collecting a line without end, or anything after a failure. */
-  private final class LineLimit extends ChannelInboundHandlerAdapter {
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-      ByteBuf bytes = (ByteBuf) message;
+  /** Reads one line or one word, and is called again while it makes progress. */
+  @Override
+  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    try {
       if (hasFailed) {
-        bytes.release();
+        in.skipBytes(in.readableBytes());
         return;
       }
-      bytesWithoutMessage += bytes.readableBytes();
-      context.fireChannelRead(bytes);
-      if (bytesWithoutMessage > MAX_LINE_BYTES) {
-        fail(context.pipeline().context(RequestDecoder.this), "too big inline request");
+      if (word == null) {
+        readLine(in).ifPresent(this::takeLine);
+      } else {
+        continueWord(in, word);
       }
+      if (missingWords <= 0 && !words.isEmpty()) {
+        out.add(new Request.Words(words, sizeBytes));
+        words = new ArrayList<>();
+        sizeBytes = 0;
+      }
+    } catch (CorruptedFrameException e) {
+      hasFailed = true;
+      in.skipBytes(in.readableBytes());
+      out.add(new Request.Malformed(String.valueOf(e.getMessage())));
     }
   }
 
-  @Override
-  protected void channelRead0(ChannelHandlerContext context, RedisMessage message) {
-    bytesWithoutMessage = 0;
-    if (hasFailed) {
-      return;
+  private static Optional<String> readLine(ByteBuf in) {
+    int length = in.bytesBefore((byte) '\n');
+    if (length >= 0) {
+      return Optional.of(
+          in.readString(length + 1, StandardCharsets.ISO_8859_1).substring(0, length));
     }
+    if (in.readableBytes() > MAX_LINE_BYTES) {
+      throw new CorruptedFrameException("too big inline request");
+    }
+    return Optional.empty();
+  }
+
+  private void takeLine(String line) {
     if (missingWords > 0) {
-      continueRequest(context, message);
-      return;
-    }
-    switch (message) {
-      case ArrayHeaderRedisMessage header -> missingWords = header.length();
-      case InlineCommandRedisMessage line -> readInline(context, line.content());
-      default -> fail(context, "expected '*'");
-    }
-  }
-
-  private void continueRequest(ChannelHandlerContext context, RedisMessage message) {
-    switch (message) {
-      case FullBulkStringRedisMessage none when none.isNull() ->
-          fail(context, "invalid bulk length");
-      case FullBulkStringRedisMessage empty -> {
-        beginWord(context, empty.content().readableBytes());
-        continueWord(context, empty);
+      beginWord(line);
+    } else if (line.startsWith("*")) {
+      missingWords =
+          numberIn(line).orElseThrow(() -> new CorruptedFrameException("invalid multibulk length"));
+    } else if (line.startsWith("$")) {
+      // The client has miscounted its words: what follows is data, and must not run as a command.
+      throw new CorruptedFrameException("expected '*'");
+    } else {
+      for (Bytes each : InlineWords.of(line)) {
+        reserveWord(each.size());
+        words.add(each);
       }
-      case BulkStringHeaderRedisMessage header -> beginWord(context, header.bulkStringLength());
-      case BulkStringRedisContent part -> continueWord(context, part);
-      default -> fail(context, "expected '$'");
     }
   }
 
-  private void beginWord(ChannelHandlerContext context, int length) {
-    if (tryReserve(context, length)) {
-      word = new byte[length];
-      filledBytes = 0;
+  private static OptionalInt numberIn(String line) {
+    try {
+      return OptionalInt.of(Integer.parseInt(line.substring(1).stripTrailing()));
+    } catch (NumberFormatException _) {
+      return OptionalInt.empty();
     }
   }
 
-  private boolean tryReserve(ChannelHandlerContext context, int length) {
+  private void beginWord(String line) {
+    if (!line.startsWith("$")) {
+      throw new CorruptedFrameException("expected '$'");
+    }
+    int length = numberIn(line).orElse(-1);
+    if (length < 0) {
+      throw new CorruptedFrameException("invalid bulk length");
+    }
+    reserveWord(length);
+    word = new byte[length];
+    filledBytes = 0;
+  }
+
+  private void reserveWord(int length) {
     long needed = (long) length + WORD_OVERHEAD_BYTES;
     long max = maxRequestBytes.getAsLong();
     if (sizeBytes + needed > max) {
-      fail(context, "a request of this connection has at most " + max + " bytes");
-      return false;
+      throw new CorruptedFrameException(
+          "a request of this connection has at most " + max + " bytes");
     }
     sizeBytes += needed;
     reserve.accept(needed);
-    return true;
   }
 
-  private void continueWord(ChannelHandlerContext context, BulkStringRedisContent part) {
-    byte[] target = word;
-    if (target == null) {
-      return;
-    }
-    int length = part.content().readableBytes();
-    part.content().readBytes(target, filledBytes, length);
+  private void continueWord(ByteBuf in, byte[] target) {
+    int length = Math.min(in.readableBytes(), target.length - filledBytes);
+    in.readBytes(target, filledBytes, length);
     filledBytes += length;
-    if (part instanceof LastBulkStringRedisContent) {
-      words.add(Bytes.wrap(target));
-      word = null;
-      if (--missingWords == 0) {
-        endRequest(context);
-      }
-    }
-  }
-
-  private void readInline(ChannelHandlerContext context, String line) {
-    if (line.contains("\"") || line.contains("'") || line.contains("\uFFFD")) {
-      fail(context, "an inline command takes only UTF-8 without quotes");
+    if (in.readableBytes() < 2) {
       return;
     }
-    for (String text : SPACE.splitAsStream(line).filter(text -> !text.isEmpty()).toList()) {
-      Bytes bytes = Bytes.utf8(text);
-      if (!tryReserve(context, bytes.size())) {
-        return;
-      }
-      words.add(bytes);
+    if (in.readByte() != '\r' || in.readByte() != '\n') {
+      throw new CorruptedFrameException("a word is longer than its length says");
     }
-    if (!words.isEmpty()) {
-      endRequest(context);
-    }
-  }
-
-  private void endRequest(ChannelHandlerContext context) {
-    Request request = new Request.Words(words, sizeBytes);
-    words = new ArrayList<>();
-    sizeBytes = 0;
-    context.fireChannelRead(request);
-  }
-
-  private void fail(ChannelHandlerContext context, String reason) {
-    if (!hasFailed) {
-      hasFailed = true;
-      context.fireChannelRead(new Request.Malformed(reason));
-    }
-  }
-
-  @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof DecoderException && !(cause.getCause() instanceof SSLException)) {
-      fail(context, "a length is wrong, or a line does not end in CR LF");
-    } else {
-      context.fireExceptionCaught(cause);
-    }
+    words.add(Bytes.wrap(target));
+    word = null;
+    missingWords--;
   }
 }

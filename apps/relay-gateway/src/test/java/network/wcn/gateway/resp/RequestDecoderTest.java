@@ -29,8 +29,9 @@ class RequestDecoderTest {
 
   @BeforeEach
   void addDecoder() {
-    new RequestDecoder(() -> maxRequestBytes, bytes -> reservedBytes += bytes)
-        .addTo(channel.pipeline());
+    channel
+        .pipeline()
+        .addLast(new RequestDecoder(() -> maxRequestBytes, bytes -> reservedBytes += bytes));
   }
 
   private List<Request> receive(String bytes) {
@@ -69,19 +70,31 @@ class RequestDecoderTest {
     assertEquals(List.of(words("GET", "k"), words("PING")), receive("GET \t k | | PING|"));
   }
 
+  @Test
+  void anInlineCommandMayEndInLfAlone() {
+    assertEquals(List.of(words("SET", "a", "1"), words("PING")), receive("SET a 1\n\nPING\n"));
+  }
+
+  @Test
+  void doubleQuotesKnowEscapesAndSingleOnesOnlyTheirOwn() {
+    assertEquals(
+        List.of(words("a b", "", "A\n\"xZ", "it's \\n")),
+        receive("\"a b\" '' \"\\x41\\n\\\"\\xZ\" 'it\\'s \\n'|"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
       quoteCharacter = '`',
       value = {
-        ":1|;expected '*'",
+        "*x|;invalid multibulk length",
         "*1|:1|;expected '$'",
         "*1|*1|;expected '$'",
         "*1|$-1|;invalid bulk length",
-        "*1|$1|abc|;a length is wrong, or a line does not end in CR LF",
-        "GET \"k\"|;an inline command takes only UTF-8 without quotes",
-        "GET 'k'|;an inline command takes only UTF-8 without quotes",
-        "GET \377|;an inline command takes only UTF-8 without quotes"
+        "*1|$x|;invalid bulk length",
+        "*1|$1|abc|;a word is longer than its length says",
+        "GET \"k|;unbalanced quotes in request",
+        "GET 'k'x|;unbalanced quotes in request"
       })
   void nothingFollowsAMalformedRequest(String bytes, String reason) {
     assertEquals(List.of(new Request.Malformed(reason)), receive(bytes + "PING|"));
