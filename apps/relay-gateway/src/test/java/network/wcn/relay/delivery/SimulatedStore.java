@@ -83,10 +83,16 @@ final class SimulatedStore {
     return routes.computeIfAbsent(topic, _ -> new ArrayList<>());
   }
 
-  /** Returns the store of one process. Its writes still arrive after it has crashed. */
+  /**
+   * Returns the store of one process. After a crash it sends nothing, but what it has sent still
+   * arrives.
+   */
   TopicStore of(BooleanSupplier isAlive) {
     return new TopicStore() {
       private <T> CompletableFuture<T> run(Supplier<T> operation) {
+        if (!isAlive.getAsBoolean()) {
+          return new CompletableFuture<>();
+        }
         operationCount++;
         CompletableFuture<T> result = new CompletableFuture<>();
         Runnable fail =
