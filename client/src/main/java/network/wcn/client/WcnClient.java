@@ -29,6 +29,7 @@ import network.wcn.wire.identity.SecretKey;
 public final class WcnClient implements AutoCloseable {
   private final ClientSettings settings;
   private final RpcTransport transport;
+  private final boolean isInMemory;
   private final Ticker ticker = Ticker.system();
   private final LinkPool<ClientNode> links;
   private final PrivateNamespaces privateNamespaces;
@@ -47,14 +48,15 @@ public final class WcnClient implements AutoCloseable {
    */
   WcnClient(
       ClientSettings settings,
-      RpcTransport transport,
+      RpcTransport given,
       Optional<ContractDataReader> contractData,
       Optional<ClientConfig> config,
       Optional<ClusterKey> clusterKey,
       WallClock wallClock) {
     this.config = config;
     this.settings = settings;
-    this.transport = transport;
+    this.transport = Addresses.resolving(given);
+    this.isInMemory = given instanceof InMemoryNetwork.Transport;
     this.links = new LinkPool<>(transport, settings.linkSettings(), ClientNode::coordinator);
     this.time = new ClockSync(links, wallClock, ticker);
     this.clock = new WriteClock(time);
@@ -207,7 +209,7 @@ public final class WcnClient implements AutoCloseable {
 
   private Records verifiedNamespace(SecretKey key, RecordCipher cipher) {
     // An in-memory network has no replicas that could lie.
-    return transport instanceof InMemoryNetwork.Transport
+    return isInMemory
         ? records(Namespace.verifiedOfKey(key.publicKey()), Optional.empty(), Optional.of(cipher))
         : verified.open(key, cipher);
   }

@@ -278,7 +278,7 @@ public final class WcnClientBuilder {
                 observer,
                 maxConcurrentOperations,
                 directCalls),
-            Addresses.resolving(openTransport()),
+            openTransport(),
             contractData,
             config,
             clusterKey,
