@@ -131,7 +131,7 @@ class OpenCommandsIT {
             "admission --deadline 90m",
             "90 minutes for a migration",
             "voting --voting-period 3d --timelock-delay 1d",
-            "Votes last 3 days.\n  Accepted proposals wait 1 day.",
+            "WARNING: Votes last 3 days.\n  WARNING: Accepted proposals wait 1 day.",
             "settings --verified-namespaces true",
             "verified namespaces are allowed",
             "expel --operator " + address(12),
