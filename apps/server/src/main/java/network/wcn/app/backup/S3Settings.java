@@ -22,6 +22,8 @@ public record S3Settings(
     Optional<URI> endpoint,
     Optional<AwsCredentials> credentials) {
   static final String SCHEME = "s3://";
+  private static final String ID = "AWS_ACCESS_KEY_ID";
+  private static final String KEY = "AWS_SECRET_ACCESS_KEY";
   private static final SettingType<String> SECRET =
       new SettingType<>("a string", true, () -> "none", text -> text);
 
@@ -40,15 +42,23 @@ public record S3Settings(
             "AWS_ENDPOINT_URL",
             SettingType.url(List.of("http", "https")),
             "of a server other than Amazon's"),
-        in.optional("AWS_ACCESS_KEY_ID", SECRET, "without it, the machine's role is used")
-            .map(id -> credentials(id, in)));
+        credentials(in));
   }
 
-  private static AwsCredentials credentials(String id, Environment in) {
-    String secret = in.required("AWS_SECRET_ACCESS_KEY", SECRET, "belongs to `AWS_ACCESS_KEY_ID`");
-    return in.optional("AWS_SESSION_TOKEN", SECRET, "of temporary credentials")
-        .<AwsCredentials>map(token -> AwsSessionCredentials.create(id, secret, token))
-        .orElseGet(() -> AwsBasicCredentials.create(id, secret));
+  private static Optional<AwsCredentials> credentials(Environment in) {
+    Optional<String> id = in.optional(ID, SECRET, "without it, the machine's role is used");
+    Optional<String> secret = in.optional(KEY, SECRET, "belongs to that ID");
+    Optional<String> token = in.optional("AWS_SESSION_TOKEN", SECRET, "of temporary credentials");
+    if (id.isPresent() != secret.isPresent()) {
+      in.problem(id.isEmpty() ? ID : KEY, "is not set", "both the ID and its key, or neither");
+    }
+    if (id.isEmpty() || secret.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        token.isPresent()
+            ? AwsSessionCredentials.create(id.get(), secret.get(), token.get())
+            : AwsBasicCredentials.create(id.get(), secret.get()));
   }
 
   public BackupStore open() {
