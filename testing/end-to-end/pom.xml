@@ -15,10 +15,6 @@
   <name>testing/end-to-end</name>
   <description>Tests of whole networks and of servers as processes.</description>
 
-  <properties>
-    <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
