@@ -128,7 +128,8 @@ final class ServerCommand {
         "@" + ProjectDirectory.serverOptions(),
         "-Djava.library.path=" + classes.libraryPath(),
         "-XX:+UseSerialGC",
-        "-Xms16m",
+        // The objects of the CDS archive, about 12 MB, must fit into the first old generation.
+        "-Xms" + Math.min(32, heapMib) + "m",
         "-Xmx" + heapMib + "m",
         "-Xss512k",
         "-XX:MaxDirectMemorySize=" + directMib + "m",
