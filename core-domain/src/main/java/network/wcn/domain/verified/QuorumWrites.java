@@ -17,6 +17,7 @@ final class QuorumWrites {
   /** Records on their way at once; the others of a page wait. */
   private static final int MAX_IN_FLIGHT = 64;
 
+  private final NamespaceOwner owner;
   private final ReplicaTally replicas;
 
   /** The records that no quorum holds yet. */
@@ -25,7 +26,8 @@ final class QuorumWrites {
   private final Queue<HeldRecord> unsent = new ArrayDeque<>();
   private final Set<RecordKey> inFlight = new HashSet<>();
 
-  QuorumWrites(ReplicaTally replicas) {
+  QuorumWrites(NamespaceOwner owner, ReplicaTally replicas) {
+    this.owner = owner;
     this.replicas = replicas;
   }
 
@@ -67,9 +69,26 @@ final class QuorumWrites {
   private void onReply(HeldRecord held, int replica, ReplicaReply reply) {
     if (reply.equals(new ReplicaReply.Answered(SignatureCheck.STORED))) {
       addHolder(held, replica);
-    } else {
-      replicas.failed(replica, reply);
+      return;
     }
+    RecordKey key = held.record().key();
+    Optional<SignedRecord> merged =
+        SignedWrite.shownIn(reply).flatMap(shown -> merge(held.record(), shown));
+    if (merged.isEmpty()) {
+      replicas.failed(replica, reply);
+    } else if (unfinished.remove(key, held)) {
+      inFlight.remove(key);
+      add(new HeldRecord(merged.get()));
+    }
+  }
+
+  /** Returns what a replica takes that has {@code shown}, unless it should have taken ours. */
+  private Optional<SignedRecord> merge(SignedRecord ours, LiveRecord shown) {
+    return owner
+        .verify(ours.key(), shown)
+        .map(theirs ->
+            ours.compareWith(shown) > 0 ? owner.merge(ours, theirs) : owner.merge(theirs, ours))
+        .filter(merged -> !merged.toWrite().equals(ours.toWrite()));
   }
 
   private void addHolder(HeldRecord held, int replica) {

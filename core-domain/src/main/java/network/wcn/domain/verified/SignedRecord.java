@@ -141,11 +141,19 @@ public final class SignedRecord {
    * Nothing is verified.
    */
   boolean mayLackChangeOf(LiveRecord shown) {
-    int at = shown.value().size() - SIGNATURE_SIZE_BYTES - 2 * Long.BYTES;
-    return content.value().isPresent()
-        && at >= HEAD_SIZE_BYTES
-        && new RecordVersion(ByteBuffer.wrap(shown.value().unsafeArray()).getLong(at))
-            .isAfter(content.changed());
+    return lacksChange(envelope, shown.value());
+  }
+
+  /** Returns the same of two envelopes. */
+  static boolean lacksChange(Bytes kept, Bytes other) {
+    return Math.min(kept.size(), other.size()) >= OVERHEAD_BYTES
+        && kept.at(1 + PUBLIC_KEY_SIZE_BYTES) == VALUE
+        && changedOf(other).isAfter(changedOf(kept));
+  }
+
+  private static RecordVersion changedOf(Bytes envelope) {
+    int at = envelope.size() - SIGNATURE_SIZE_BYTES - 2 * Long.BYTES;
+    return new RecordVersion(ByteBuffer.wrap(envelope.unsafeArray()).getLong(at));
   }
 
   /** Returns until when replicas keep a record of {@code version}. */

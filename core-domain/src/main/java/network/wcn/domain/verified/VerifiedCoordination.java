@@ -83,7 +83,7 @@ public final class VerifiedCoordination {
     this.owner = owner;
     this.view = view;
     this.replicas = new ReplicaTally(view, operation, nowUnixNanos);
-    this.writes = new QuorumWrites(replicas);
+    this.writes = new QuorumWrites(owner, replicas);
     this.result = new ReadResult(operation, nowUnixSeconds);
     this.read = new QuorumRead(result.firstRequest(), owner, replicas, writes, nowUnixSeconds);
   }

@@ -34,6 +34,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -79,15 +80,23 @@ class VerifiedCoordinationTest {
   }
 
   private void store(SignedRecord record, int... replicas) {
-    IntStream.of(replicas).forEach(replica -> serve(replica, record.toWrite()));
+    StoredRecord stored = record.toWrite().incoming().orElseThrow();
+    IntStream.of(replicas)
+        .forEach(
+            replica -> stores.get(replica).merge(name(record.key()), stored, StoredRecord::merge));
   }
 
   private ReplicaReply serve(int replica, Operation operation) {
     NavigableMap<Bytes, StoredRecord> store = stores.get(replica);
     return switch (operation) {
       case Operation.Set set -> {
-        store.merge(name(set.recordKey()), set.incoming().orElseThrow(), StoredRecord::merge);
-        yield new ReplicaReply.Answered(SignatureCheck.STORED);
+        GuardedWrite.Result result =
+            new SignedWrite(set.recordKey(), set.incoming().orElseThrow())
+                .decide(key -> Optional.ofNullable(store.get(name(key))));
+        result
+            .incoming()
+            .ifPresent(record -> store.merge(name(set.recordKey()), record, StoredRecord::merge));
+        yield new ReplicaReply.Answered(result.response());
       }
       case Operation.Get get ->
           reply(
@@ -522,5 +531,52 @@ class VerifiedCoordinationTest {
       assertEquals(
           StorageResponse.of(new Answer.Found(Optional.of(kept))), run(new Operation.Get(KEY)));
     }
+  }
+
+  private void assertExtended(String value) {
+    var kept = new LiveRecord(Bytes.utf8(value), new Expiration(NOW + DAY), secondsAgo(1));
+    assertEquals(
+        StorageResponse.of(new Answer.Found(Optional.of(kept))), run(new Operation.Get(KEY)));
+  }
+
+  private void pushToAll(Operation.Set withheld) {
+    IntStream.range(0, 5).forEach(replica -> serve(replica, OWNER.sign(withheld).toWrite()));
+  }
+
+  @Test
+  void aFailedWriteThatTheLiarSendsToAllUndoesNoAcknowledgedExpiration() {
+    run(set(KEY, "first", 9, 60));
+    run(new Operation.SetExp(KEY, new Expiration(NOW + DAY), secondsAgo(1)));
+
+    pushToAll(set(KEY, "second", 5, 1));
+
+    assertExtended("first");
+  }
+
+  @Test
+  void aSlowWriteOfTheOwnerIsStoredWithTheLaterExpiration() {
+    run(set(KEY, "first", 9, 60));
+    run(new Operation.SetExp(KEY, new Expiration(NOW + DAY), secondsAgo(1)));
+
+    assertEquals(StorageResponse.of(Answer.Done.INSTANCE), run(set(KEY, "second", 5, 1)));
+
+    assertExtended("second");
+  }
+
+  @Test
+  void aWriteThatComesBetweenTheStepsOfSetExpGetsItsExpiration() {
+    run(set(KEY, "first", 9, 60));
+    faulty.put(
+        LIAR,
+        operation -> {
+          if (operation instanceof Operation.Set) {
+            pushToAll(set(KEY, "second", 5, 1));
+          }
+          return serve(LIAR, operation);
+        });
+
+    run(new Operation.SetExp(KEY, new Expiration(NOW + DAY), secondsAgo(1)));
+
+    assertExtended("second");
   }
 }

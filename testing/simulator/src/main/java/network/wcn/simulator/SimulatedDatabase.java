@@ -24,6 +24,7 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -34,6 +35,7 @@ import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.transfer.Completeness;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.verified.SignatureCheck;
+import network.wcn.domain.verified.SignedWrite;
 
 /**
  * Simulates one operator's database: merges records, answers writes once they are synced, and
@@ -222,15 +224,20 @@ final class SimulatedDatabase {
           answer.accept(StorageResponse.of(SignatureCheck.NOT_SIGNED));
           return;
         }
+        if (write.namespace().isVerified() && incoming.isPresent()) {
+          serve(new SignedWrite(write.recordKey(), incoming.get()), answer);
+          return;
+        }
         incoming.ifPresent(record -> store.write(write.recordKey(), record));
-        StorageResponse done =
-            write.namespace().isVerified()
-                ? SignatureCheck.STORED
-                : StorageResponse.of(Answer.Done.INSTANCE);
-        waitingForSync.add(() -> answer.accept(done));
+        waitingForSync.add(() -> answer.accept(StorageResponse.of(Answer.Done.INSTANCE)));
         scheduleSync();
       }
     }
+  }
+
+  private void serve(GuardedWrite write, Consumer<StorageResponse> answer) {
+    waitingForSync.add(() -> answer.accept(store.apply(write)));
+    scheduleSync();
   }
 
   /** Tells what this database holds of a part of a shard. */

@@ -16,6 +16,8 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.StorageResponse;
 
 /** The disk of a simulated database: only synced records survive a crash. */
 final class SimulatedStore implements RecordReader {
@@ -30,6 +32,15 @@ final class SimulatedStore implements RecordReader {
   /** Queues a merge for the next sync. */
   void write(RecordKey key, StoredRecord incoming) {
     unsynced.add(() -> put(key, merge.apply(Optional.ofNullable(synced.get(key)), incoming)));
+  }
+
+  /** Decides a write and syncs its result, in one step. */
+  StorageResponse apply(GuardedWrite write) {
+    GuardedWrite.Result result = write.decide(this::read);
+    result
+        .incoming()
+        .ifPresent(incoming -> put(write.key(), merge.apply(read(write.key()), incoming)));
+    return result.response();
   }
 
   private void put(RecordKey key, Optional<StoredRecord> record) {

@@ -20,6 +20,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
+import network.wcn.domain.verified.SignedWrite;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
@@ -220,10 +221,10 @@ final class DatabaseService implements RpcService {
     if (!router.serve(request, call)) {
       listener.requested(request.keyspaceVersion());
       committer.submit(
-          merge,
+          new SignedWrite(merge.key(), merge.incoming()),
           call.deadline(),
-          failure ->
-              failure.ifPresentOrElse(call::refuse, () -> call.answer(SignatureCheck.STORED)));
+          call::answer,
+          call::refuse);
     }
   }
 

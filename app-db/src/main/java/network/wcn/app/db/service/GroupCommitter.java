@@ -4,12 +4,18 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
@@ -17,6 +23,7 @@ import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,9 +63,16 @@ final class GroupCommitter implements AutoCloseable {
 
   record Bounds(int calls, long bytes) {}
 
-  /** Waiting merges; {@code outcome} is called once, with the reason if one of them failed. */
+  private record Guarded(GuardedWrite write, Consumer<StorageResponse> answer) {}
+
+  /**
+   * Waiting merges; {@code outcome} is called once, with the reason if one of them failed.
+   *
+   * @param guarded has yet to be decided, and then gives the merges
+   */
   private record Pending(
       List<Merge> merges,
+      @Nullable Guarded guarded,
       long bytes,
       boolean isBulk,
       Deadline deadline,
@@ -105,7 +119,24 @@ final class GroupCommitter implements AutoCloseable {
    * once: with nothing if the merge is on stable storage, else with the reason.
    */
   void submit(Merge merge, Deadline deadline, Consumer<Optional<Refusal>> outcome) {
-    Pending pending = new Pending(List.of(merge), sizeOf(merge), false, deadline, outcome);
+    Pending pending = new Pending(List.of(merge), null, sizeOf(merge), false, deadline, outcome);
+    offer(pending).ifPresent(pending::refuse);
+  }
+
+  /** Queues a write that depends on what is stored, as a merge is queued. */
+  void submit(
+      GuardedWrite write,
+      Deadline deadline,
+      Consumer<StorageResponse> answer,
+      Consumer<Refusal> refuse) {
+    Pending pending =
+        new Pending(
+            List.of(),
+            new Guarded(write, answer),
+            write.sizeBytes(),
+            false,
+            deadline,
+            failure -> failure.ifPresent(refuse));
     offer(pending).ifPresent(pending::refuse);
   }
 
@@ -145,7 +176,7 @@ final class GroupCommitter implements AutoCloseable {
     }
     long bytes = merges.stream().mapToLong(GroupCommitter::sizeOf).sum();
     Deadline never = Deadline.after(ticker, Duration.ofDays(365));
-    Pending pending = new Pending(List.copyOf(merges), bytes, true, never, done::complete);
+    Pending pending = new Pending(List.copyOf(merges), null, bytes, true, never, done::complete);
     if (!addWhenThereIsRoom(pending)) {
       pending.refuse(CLOSING);
     }
@@ -198,7 +229,7 @@ final class GroupCommitter implements AutoCloseable {
     int merges = 0;
     long bytes = 0;
     for (Pending next = waiting.peek(); next != null; next = waiting.peek()) {
-      merges += next.merges.size();
+      merges += Math.max(1, next.merges.size());
       bytes += next.bytes;
       if (!batch.isEmpty() && (merges > BATCH_MERGES || bytes > BATCH_BYTES)) {
         break;
@@ -225,18 +256,57 @@ final class GroupCommitter implements AutoCloseable {
   private void commit(List<Pending> batch) {
     List<Pending> inTime = new ArrayList<>(batch.size());
     List<Merge> merges = new ArrayList<>(batch.size());
+    Map<RecordKey, Optional<StoredRecord>> decided = new HashMap<>();
     for (Pending pending : batch) {
       if (pending.deadline.hasPassed(ticker)) {
         pending.refuse(Refusal.network("the deadline passed before the write began"));
-      } else {
+      } else if (pending.guarded == null) {
         inTime.add(pending);
-        merges.addAll(pending.merges);
+      } else {
+        decide(pending, pending.guarded, decided).ifPresent(inTime::add);
       }
     }
-    if (!merges.isEmpty()) {
+    inTime.forEach(pending -> merges.addAll(pending.merges));
+    if (merges.isEmpty()) {
+      inTime.forEach(pending -> pending.answer(Optional.empty()));
+    } else {
       batchSizes.observe(merges.size());
       apply(merges, inTime);
     }
+  }
+
+  /**
+   * Returns a guarded write as plain merges, or refuses it.
+   *
+   * @param decided the records as the guarded writes of this batch have left them so far
+   */
+  private Optional<Pending> decide(
+      Pending pending, Guarded guarded, Map<RecordKey, Optional<StoredRecord>> decided) {
+    RecordKey key = guarded.write.key();
+    GuardedWrite.Result result;
+    try {
+      Optional<StoredRecord> before = decided.computeIfAbsent(key, store::read);
+      result = guarded.write.decide(wanted -> wanted.equals(key) ? before : store.read(wanted));
+      result
+          .incoming()
+          .ifPresent(incoming ->
+              decided.put(key, Optional.of(before.map(incoming::merge).orElse(incoming))));
+    } catch (RuntimeException failure) {
+      pending.refuse(StoreRefusals.log("A read", failure));
+      return Optional.empty();
+    }
+    List<Merge> merges =
+        result.incoming().map(incoming -> List.of(new Merge(key, incoming))).orElse(List.of());
+    return Optional.of(
+        new Pending(
+            merges,
+            null,
+            pending.bytes,
+            false,
+            pending.deadline,
+            failure ->
+                failure.ifPresentOrElse(
+                    pending::refuse, () -> guarded.answer.accept(result.response()))));
   }
 
   private void apply(List<Merge> merges, List<Pending> callers) {

@@ -1,0 +1,24 @@
+package network.wcn.domain.replication;
+
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * A write that depends on what a database has stored. The database decides such writes one after
+ * another, each with the results of those before, and answers when the result is on its disk.
+ */
+public interface GuardedWrite {
+  /** Returns the record that it may change. */
+  RecordKey key();
+
+  /** Returns how many bytes it stores at most. */
+  long sizeBytes();
+
+  /** Decides by {@code stored}, which returns records dead or alive. */
+  Result decide(Function<RecordKey, Optional<StoredRecord>> stored);
+
+  /** What to merge into the record, if anything, and what to answer then. */
+  record Result(Optional<StoredRecord> incoming, StorageResponse response) {}
+}

@@ -1,0 +1,52 @@
+package network.wcn.domain.verified;
+
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+
+/**
+ * Stores a record that has passed the {@link SignatureCheck}, unless the merge would undo a later
+ * change of the expiration. Only the owner can sign both as one, so the database then shows its own
+ * record instead.
+ */
+public record SignedWrite(RecordKey key, StoredRecord incoming) implements GuardedWrite {
+  @Override
+  public long sizeBytes() {
+    return (long) key.sizeBytes() + incoming.payload().size();
+  }
+
+  @Override
+  public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
+    Optional<StoredRecord> own = stored.apply(key).filter(this::losesChange);
+    if (own.isEmpty()) {
+      return new Result(Optional.of(incoming), SignatureCheck.STORED);
+    }
+    ReplicaMetadata shown =
+        new ReplicaMetadata.OfRecord(own.map(StoredRecord::header), own.map(StoredRecord::payload));
+    return new Result(
+        Optional.empty(), new StorageResponse.Succeeded(Answer.Done.INSTANCE, Optional.of(shown)));
+  }
+
+  private boolean losesChange(StoredRecord own) {
+    Bytes kept = own.merge(incoming).payload();
+    return SignedRecord.lacksChange(kept, own.payload())
+        || SignedRecord.lacksChange(kept, incoming.payload());
+  }
+
+  /** Returns the record that a database has shown instead of storing one. Nothing is verified. */
+  static Optional<LiveRecord> shownIn(ReplicaReply reply) {
+    return reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(_, var metadata))
+            && metadata.orElse(null) instanceof ReplicaMetadata.OfRecord(var header, var envelope)
+        ? header.flatMap(
+            own -> envelope.map(bytes -> new LiveRecord(bytes, own.expiration(), own.version())))
+        : Optional.empty();
+  }
+}
