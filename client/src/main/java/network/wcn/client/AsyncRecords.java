@@ -34,6 +34,11 @@ public final class AsyncRecords {
     return operations.namespace();
   }
 
+  /** Begins {@link Records#listKeys}. */
+  public CompletableFuture<KeyPage> listKeys(Bytes prefix, int count, int cursor) {
+    return handOver(operations.listKeys(prefix, count, cursor));
+  }
+
   /** Begins {@link Records#get(Bytes)}. */
   public CompletableFuture<Optional<LiveRecord>> get(Bytes key) {
     return handOver(operations.get(operations.single(key)));

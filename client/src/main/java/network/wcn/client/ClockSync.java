@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.client.CorrectedClock;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.time.Deadline;
@@ -53,6 +54,7 @@ final class ClockSync implements NetworkTime {
   private volatile Deadline nextRefresh;
   private volatile boolean needsSync;
   private volatile boolean hasHeard;
+  private volatile Duration maxTtl = TimeToLive.MAX;
 
   ClockSync(LinkPool<ClientNode> links, WallClock wall, Ticker ticker) {
     this.links = links;
@@ -90,6 +92,14 @@ final class ClockSync implements NetworkTime {
       var _ = askAll();
     }
     return unixMicros();
+  }
+
+  @Override
+  public Duration maxTtl() {
+    if (nextRefresh.hasPassed(ticker)) {
+      var _ = askAll();
+    }
+    return maxTtl;
   }
 
   private synchronized boolean mustSynchronize() {
@@ -193,8 +203,10 @@ final class ClockSync implements NetworkTime {
       // The node has just left, or the program's own transport does not know this call.
       answer.completeExceptionally(e);
     }
-    return answer.thenAccept(
-        response -> TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos)));
+    return answer.thenAccept(response -> {
+      maxTtl = TimeCodec.decodeMaxTtl(response);
+      TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos));
+    });
   }
 
   private synchronized void onTime(ClientNode node, long unixMicros, long sentNanos) {

@@ -31,7 +31,6 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.identity.SecretKey;
-import network.wcn.wire.storage.StorageCodec;
 
 /**
  * Runs a client's operations: sends requests to nodes, repeats failed ones, and returns answers.
@@ -54,6 +53,7 @@ final class Dispatcher implements AutoCloseable {
   private final WriteClock clock;
   private final Ticker ticker;
   private final ClientListeners listeners;
+  private final UpdateQueues updates;
   private final Object lock = new Object();
 
   @GuardedBy("lock")
@@ -82,6 +82,9 @@ final class Dispatcher implements AutoCloseable {
     this.direct = direct;
     this.clock = clock;
     this.ticker = ticker;
+    this.updates =
+        new UpdateQueues(
+            settings.maxConcurrentOperations(), settings.retryPolicy().operationTimeout(), ticker);
     this.listeners = new ClientListeners(ticker);
     this.timer = Thread.ofPlatform().name("wcn-client-timer").daemon().unstarted(this::runTimer);
   }
@@ -148,7 +151,9 @@ final class Dispatcher implements AutoCloseable {
    */
   OperationRunner runnerOf(Optional<SecretKey> namespaceKey) {
     return new OperationRunner(
-        operation -> submit(operation, namespaceKey), settings.maxConcurrentOperations());
+        operation -> submit(operation, namespaceKey),
+        settings.maxConcurrentOperations(),
+        Optional.of(updates));
   }
 
   private CompletableFuture<Answer> begin(Operation operation, Optional<SecretKey> namespaceKey) {
@@ -254,11 +259,19 @@ final class Dispatcher implements AutoCloseable {
         pending.outcome().complete(answer);
       }
       case ClientResult.GivenUp(AttemptFailure last, int attempts) ->
-          pending.outcome().completeExceptionally(explain(last, attempts));
+          pending.outcome().completeExceptionally(explain(pending, last, attempts));
     }
   }
 
-  private OperationException explain(AttemptFailure last, int attempts) {
+  private OperationException explain(PendingOperation pending, AttemptFailure last, int attempts) {
+    if (pending.operation() instanceof Operation.Conditional
+        && pending.call().hasUnknownOutcome()) {
+      return OperationException.unknownOutcome(last.toString(), attempts);
+    }
+    if (last.equals(new AttemptFailure.Refused(PendingOperation.NOT_KNOWN))) {
+      return OperationException.of(
+          Kind.INVALID, PendingOperation.NOT_KNOWN.message().orElseThrow());
+    }
     return last instanceof AttemptFailure.NobodyReachable
         ? OperationException.noNode(last.toString(), attempts, nodeFailures())
         : OperationException.of(last, attempts);
@@ -334,7 +347,7 @@ final class Dispatcher implements AutoCloseable {
     public void answered(Bytes response) {
       StorageResponse decoded;
       try {
-        decoded = StorageCodec.decodeResponse(pending.method(), response);
+        decoded = pending.decode(response);
       } catch (MalformedMessageException e) {
         fail(new AttemptFailure.Unreadable(String.valueOf(e.getMessage())));
         return;

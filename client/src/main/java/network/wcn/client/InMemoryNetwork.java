@@ -16,8 +16,10 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
@@ -53,6 +55,7 @@ import network.wcn.wire.storage.TimeCodec;
 public final class InMemoryNetwork {
   private static final String STAGED = "staged by the test";
 
+  private final Duration maxTtl;
   private final InMemoryStore store = new InMemoryStore();
 
   /** Only a name: nothing is sent there. */
@@ -72,7 +75,17 @@ public final class InMemoryNetwork {
   private record Staged(Consumer<CallOutcome> failure, boolean appliesWrite) {}
 
   /** Makes an empty network, whose clock starts at the present time. */
-  public InMemoryNetwork() {}
+  public InMemoryNetwork() {
+    this(TimeToLive.MAX);
+  }
+
+  /**
+   * Makes one whose records live for up to {@code maxTtl} instead of 30 days, such as {@link
+   * Records#UNLIMITED}.
+   */
+  public InMemoryNetwork(Duration maxTtl) {
+    this.maxTtl = NetworkSettings.DEFAULTS.withMaxTtl(maxTtl).maxTtl();
+  }
 
   /** Returns a client with a random identity and default settings. */
   public WcnClient connect() {
@@ -129,7 +142,7 @@ public final class InMemoryNetwork {
 
   /**
    * Lets the next write take effect and fail all the same, as when its answer is lost. Reads before
-   * it succeed.
+   * it succeed. A conditional write fails with {@code UNKNOWN_OUTCOME}.
    *
    * @param kind as for {@link #failNext}
    */
@@ -146,7 +159,10 @@ public final class InMemoryNetwork {
   private Optional<Staged> takeStaged(Operation operation) {
     synchronized (staged) {
       return Optional.ofNullable(staged.peek())
-          .filter(next -> !next.appliesWrite || operation instanceof Operation.Write)
+          .filter(next ->
+              !next.appliesWrite
+                  || operation instanceof Operation.Write
+                  || operation instanceof Operation.Conditional)
           .map(_ -> staged.remove());
     }
   }
@@ -160,7 +176,7 @@ public final class InMemoryNetwork {
       case KEYSPACE_VERSION_MISMATCH -> refusal(Refusal.keyspaceVersionMismatch());
       case CONNECTION -> call -> call.failed(new LinkException(LinkException.Kind.IO, STAGED));
       case TIMEOUT -> call -> call.failed(new LinkException(LinkException.Kind.TIMEOUT, STAGED));
-      case NO_NODE, OVERLOADED, CLOSED, THROTTLED ->
+      case NO_NODE, OVERLOADED, CLOSED, THROTTLED, UNKNOWN_OUTCOME ->
           throw new IllegalArgumentException(
               kind + " cannot be staged: it is no node's answer to an operation");
     };
@@ -178,13 +194,17 @@ public final class InMemoryNetwork {
     }
     if (failure.get().appliesWrite) {
       StorageResponse _ = answer(operation);
+      if (operation instanceof Operation.Conditional) {
+        refusal(Refusal.internal(STAGED).withUnknownOutcome()).accept(outcome);
+        return;
+      }
     }
     failure.get().failure.accept(outcome);
   }
 
   private StorageResponse answer(Operation operation) {
     return isAvailable
-        ? store.apply(operation, now().getEpochSecond())
+        ? store.apply(operation, maxTtl, now().getEpochSecond())
         : StorageResponse.of(Refusal.network("the in-memory network was made unavailable"));
   }
 
@@ -229,7 +249,7 @@ public final class InMemoryNetwork {
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
       if (method.equals(StorageMethod.GET_TIME)) {
         // Clients have the network's own clock, so there is nothing to correct.
-        outcome.answered(TimeCodec.encode(OptionalLong.empty()));
+        outcome.answered(TimeCodec.encode(OptionalLong.empty(), maxTtl));
         return;
       }
       serve(StorageCodec.decodeRequest(method, request).operation(), outcome);

@@ -1,9 +1,11 @@
 package network.wcn.client;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
@@ -15,10 +17,13 @@ import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
+import network.wcn.domain.replication.conditional.DecisionLog;
+import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 
@@ -26,18 +31,23 @@ import network.wcn.domain.replication.reads.StorageReads;
 final class InMemoryStore {
   private final Map<RecordKey, StoredRecord> singles = new HashMap<>();
   private final Map<MapKey, NavigableMap<Bytes, StoredRecord>> maps = new HashMap<>();
+  private final Map<RecordKey, DecisionLog> logs = new HashMap<>();
   private final Reader reader = new Reader();
   private final StorageReads reads =
       new StorageReads(reader, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false);
 
-  synchronized StorageResponse apply(Operation operation, long nowUnixSeconds) {
+  synchronized StorageResponse apply(Operation operation, Duration maxTtl, long nowUnixSeconds) {
     Optional<Refusal> refusal =
-        CoordinatorAdmission.refusal(operation, /* isClockWrong= */ false, nowUnixSeconds);
+        CoordinatorAdmission.refusal(operation, /* isClockWrong= */ false, maxTtl, nowUnixSeconds);
     if (refusal.isPresent()) {
       return StorageResponse.of(refusal.get());
     }
     return switch (operation) {
       case Operation.Read read -> reads.answer(read, Optional.empty(), nowUnixSeconds);
+      case Operation.Conditional conditional ->
+          StorageResponse.of(decide(conditional, nowUnixSeconds));
+      case Operation.ListKeys list ->
+          KeyScan.answer(list, KeyScan.Records.of(inOrder()), reads.missing(), nowUnixSeconds);
       case Operation.Write write -> {
         if (!(write instanceof Operation.SetExp) || isLive(write.recordKey(), nowUnixSeconds)) {
           write.incoming().ifPresent(incoming -> merge(write.recordKey(), incoming));
@@ -45,6 +55,24 @@ final class InMemoryStore {
         yield StorageResponse.of(Answer.Done.INSTANCE);
       }
     };
+  }
+
+  private Answer decide(Operation.Conditional request, long nowUnixSeconds) {
+    RecordKey key = request.recordKey();
+    DecisionLog.Proposal chosen =
+        logs.getOrDefault(key, DecisionLog.EMPTY)
+            .decide(request, reader.read(key).map(DecisionLog::digestOf), nowUnixSeconds);
+    logs.put(key, chosen.log());
+    chosen.log().write().ifPresent(write -> merge(key, write));
+    return chosen.answer();
+  }
+
+  private SortedMap<RecordKey, StoredRecord> inOrder() {
+    SortedMap<RecordKey, StoredRecord> all = new TreeMap<>(RecordOrder.INSTANCE);
+    all.putAll(singles);
+    maps.forEach(
+        (map, fields) -> fields.forEach((field, record) -> all.put(map.field(field), record)));
+    return all;
   }
 
   private boolean isLive(RecordKey key, long nowUnixSeconds) {

@@ -94,6 +94,9 @@ public final class MicrometerMetrics implements MeterBinder {
           case Operation.Del _ -> "del";
           case Operation.HCard _ -> "hcard";
           case Operation.HScan _ -> "hscan";
+          case Operation.Conditional conditional ->
+              conditional.write() instanceof Operation.Set ? "setIf" : "delIf";
+          case Operation.ListKeys _ -> "listKeys";
         };
     boolean isField =
         operation instanceof Operation.OfRecord one && one.recordKey() instanceof RecordKey.Field;

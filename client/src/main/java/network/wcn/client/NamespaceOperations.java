@@ -3,6 +3,7 @@ package network.wcn.client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,9 @@ import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
@@ -24,6 +27,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
@@ -68,6 +72,10 @@ final class NamespaceOperations {
     return namespace;
   }
 
+  WriteClock clock() {
+    return clock;
+  }
+
   RecordKey single(Bytes key) {
     return new RecordKey.Single(namespace, key);
   }
@@ -81,7 +89,7 @@ final class NamespaceOperations {
   }
 
   CompletableFuture<Void> set(RecordKey key, Bytes value, Duration ttl) {
-    return run(() -> newSet(key, value, ttl)).thenAccept(_ -> {});
+    return run(() -> newSet(key, value, clock.expiration(ttl))).thenAccept(_ -> {});
   }
 
   CompletableFuture<Void> del(RecordKey key) {
@@ -96,6 +104,46 @@ final class NamespaceOperations {
   CompletableFuture<Void> setExp(RecordKey key, Duration ttl) {
     return run(() -> new Operation.SetExp(key, clock.expiration(ttl), clock.nextVersion(key)))
         .thenAccept(_ -> {});
+  }
+
+  CompletableFuture<Updated> update(RecordKey key, UpdateQueues.Step step) {
+    return runner
+        .updates()
+        .map(queues -> queues.submit(this, key, step))
+        .orElseGet(() -> CompletableFuture.failedFuture(notVerifiable()));
+  }
+
+  private static OperationException notVerifiable() {
+    return OperationException.of(
+        new AttemptFailure.Refused(CoordinatorAdmission.NOT_VERIFIABLE), 0);
+  }
+
+  CompletableFuture<KeyPage> listKeys(Bytes prefix, int count, int cursor) {
+    if (count < 1 || cursor < 0 || cursor >= ShardId.COUNT) {
+      return CompletableFuture.failedFuture(
+          OperationException.of(
+              OperationException.Kind.INVALID,
+              "a page has 1 key or more and a cursor of 0 to 65535, got %d and %d"
+                  .formatted(count, cursor)));
+    }
+    return run(() -> new Operation.ListKeys(namespace, prefix, new ShardId(cursor), count))
+        .thenCompose(answer -> withoutDeadKeys((Answer.Keys) answer));
+  }
+
+  /** Reads the keys on which the replicas did not agree. */
+  private CompletableFuture<KeyPage> withoutDeadKeys(Answer.Keys page) {
+    List<ListedKey> unsure = page.keys().stream().filter(key -> !key.isSure()).toList();
+    return runAll(unsure, key -> key.check(namespace))
+        .thenApply(answers -> {
+          Iterator<Answer> checked = answers.iterator();
+          List<KeyPage.Entry> live = new ArrayList<>();
+          for (ListedKey key : page.keys()) {
+            if (key.isSure() || ListedKey.lives(checked.next())) {
+              live.add(new KeyPage.Entry(key.key(), key.isMap()));
+            }
+          }
+          return new KeyPage(live, page.endShard() % ShardId.COUNT);
+        });
   }
 
   CompletableFuture<Long> hcard(Bytes key) {
@@ -176,7 +224,7 @@ final class NamespaceOperations {
       Map<Bytes, Bytes> values, Function<Bytes, RecordKey> keyOf, Duration ttl) {
     return runAll(
             List.copyOf(values.entrySet()),
-            entry -> newSet(keyOf.apply(entry.getKey()), entry.getValue(), ttl))
+            entry -> newSet(keyOf.apply(entry.getKey()), entry.getValue(), clock.expiration(ttl)))
         .thenAccept(_ -> {});
   }
 
@@ -184,9 +232,9 @@ final class NamespaceOperations {
     return runAll(names, name -> newDel(keyOf.apply(name))).thenAccept(_ -> {});
   }
 
-  private Operation newSet(RecordKey key, Bytes value, Duration ttl) {
+  Operation.Set newSet(RecordKey key, Bytes value, Expiration expiration) {
     Bytes stored = cipher.map(present -> present.seal(key, value)).orElse(value);
-    return new Operation.Set(key, stored, clock.expiration(ttl), clock.nextVersion(key));
+    return new Operation.Set(key, stored, expiration, clock.nextVersion(key));
   }
 
   private Operation newDel(RecordKey key) {
@@ -209,7 +257,7 @@ final class NamespaceOperations {
     }
   }
 
-  private LiveRecord decrypt(RecordKey key, LiveRecord stored) {
+  LiveRecord decrypt(RecordKey key, LiveRecord stored) {
     return cipher
         .map(present ->
             new LiveRecord(
@@ -221,7 +269,7 @@ final class NamespaceOperations {
     return runner.begin().apply(operation);
   }
 
-  private CompletableFuture<Answer> run(Supplier<Operation> operation) {
+  CompletableFuture<Answer> run(Supplier<Operation> operation) {
     try {
       return submit(checked(operation.get()));
     } catch (OperationException invalid) {
@@ -242,7 +290,10 @@ final class NamespaceOperations {
     }
   }
 
-  private static Operation checked(Operation operation) {
+  static Operation checked(Operation operation) {
+    if (operation instanceof Operation.Extension && operation.namespace().isVerified()) {
+      throw notVerifiable();
+    }
     Optional<Refusal> tooLarge = RequestLimits.checkSize(operation);
     if (tooLarge.isPresent()) {
       throw OperationException.of(new AttemptFailure.Refused(tooLarge.get()), 0);

@@ -1,5 +1,8 @@
 package network.wcn.client;
 
+import java.time.Duration;
+import network.wcn.domain.record.TimeToLive;
+
 /** The machine's clock, corrected by the time that nodes tell. */
 interface NetworkTime {
   /** Returns microseconds since the Unix epoch. Never blocks. */
@@ -10,4 +13,9 @@ interface NetworkTime {
 
   /** Notes that a node has refused a write, perhaps for its time: nodes are asked again. */
   void askAgain();
+
+  /** Returns the longest lifetime, as nodes have told with their time. Never blocks. */
+  default Duration maxTtl() {
+    return TimeToLive.MAX;
+  }
 }

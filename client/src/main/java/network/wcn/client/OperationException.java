@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the client gives up an operation, and says why. A write may have taken effect all the
- * same, since answers can get lost. Repeating it is safe.
+ * same, since answers can get lost. Repeating it is safe, unless it is {@linkplain RecordHandle
+ * conditional}.
  */
 @SuppressWarnings("deprecation") // Programs may catch it by its former name.
 public abstract sealed class OperationException extends RuntimeException permits OperationFailed {
@@ -37,7 +38,9 @@ public abstract sealed class OperationException extends RuntimeException permits
     /** This client was closed. */
     CLOSED("Closed"),
     /** Nodes give no token for a private namespace, as this client's key has asked for too many. */
-    THROTTLED("Throttled");
+    THROTTLED("Throttled"),
+    /** A conditional write may have been applied, or still be; the message has the cause. */
+    UNKNOWN_OUTCOME("UnknownOutcome");
 
     private final String label;
 
@@ -72,6 +75,14 @@ public abstract sealed class OperationException extends RuntimeException permits
   static OperationException of(AttemptFailure last, int attempts) {
     String message = last + (attempts > 1 ? ", after " + attempts + " attempts" : "");
     return new OperationFailed(kindOf(last), message, attempts, List.of());
+  }
+
+  static OperationException unknownOutcome(String cause, int attempts) {
+    return new OperationFailed(
+        Kind.UNKNOWN_OUTCOME,
+        "it is unknown whether the write is applied: " + cause,
+        attempts,
+        List.of());
   }
 
   static OperationException noNode(String summary, int attempts, List<NodeFailure> failures) {

@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import network.wcn.domain.operation.Answer;
@@ -10,5 +11,9 @@ import network.wcn.domain.operation.Operation;
  *
  * @param begin starts one; its future fails with {@link OperationException}
  * @param maxInFlight how many may run at once
+ * @param updates absent where there are no conditional writes
  */
-record OperationRunner(Function<Operation, CompletableFuture<Answer>> begin, int maxInFlight) {}
+record OperationRunner(
+    Function<Operation, CompletableFuture<Answer>> begin,
+    int maxInFlight,
+    Optional<UpdateQueues> updates) {}

@@ -8,7 +8,9 @@ import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.client.ClientCall;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.StorageCodec;
 
@@ -27,6 +29,11 @@ record PendingOperation(
     ClientCall<ClientNode> call,
     CompletableFuture<Answer> outcome,
     AtomicLong wakeAtNanos) {
+  /** Another node may know them, so this is retried. */
+  static final Refusal NOT_KNOWN =
+      Refusal.internal(
+          "conditional writes and listing need nodes of 0.5.0 or later; these run the reference or an earlier release");
+
   static PendingOperation of(
       Operation operation, Optional<SecretKey> namespaceKey, ClientCall<ClientNode> call) {
     return new PendingOperation(
@@ -37,6 +44,17 @@ record PendingOperation(
         call,
         new CompletableFuture<>(),
         new AtomicLong(call.deadlineNanos()));
+  }
+
+  /**
+   * Reads a node's response. One that does not know an extension answers the read that carries it.
+   */
+  StorageResponse decode(Bytes response) {
+    StorageResponse decoded = StorageCodec.decodeResponse(method, response);
+    return operation instanceof Operation.Extension
+            && decoded instanceof StorageResponse.Succeeded(Answer.Expires _, _)
+        ? StorageResponse.of(NOT_KNOWN)
+        : decoded;
   }
 
   boolean isDue(long nowNanos) {

@@ -6,20 +6,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.encryption.UnreadableValueException;
 
 /**
  * Reads and writes the records of one namespace. Safe for use by many threads.
  *
  * <p>A namespace holds single records, each under a key, and maps of fields, each map under a key
- * of its own kind. Every record has a time to live of 1 second to 30 days, and its end is rounded
- * up to a whole second. Of two writes the one with the greater version wins, whatever the order of
- * arrival, and a successful read sees every write acknowledged before it began.
+ * of its own kind. Every record has a time to live of 1 second to {@link #maxTtl}, and its end is
+ * rounded up to a whole second. Of two writes the one with the greater version wins, whatever the
+ * order of arrival, and a successful read sees every write acknowledged before it began.
  *
  * <p>Keys, fields and values are {@link Bytes}, strings or arrays. Strings are stored as UTF-8; one
  * with half of a surrogate pair is an {@link IllegalArgumentException}. Arrays are copied.
@@ -34,6 +36,11 @@ import network.wcn.wire.encryption.UnreadableValueException;
  * interrupt flag set) when interrupted.
  */
 public final class Records {
+  /** The time to live of a record that never expires, where {@link #maxTtl} allows that. */
+  public static final Duration UNLIMITED = TimeToLive.UNLIMITED;
+
+  private static final int KEYS_PER_PAGE = 1_000;
+
   private final NamespaceOperations operations;
   private final AsyncRecords async;
 
@@ -55,6 +62,65 @@ public final class Records {
    */
   public Records skippingUnreadable(Consumer<? super UnreadableValueException> listener) {
     return new Records(operations.skippingUnreadable(listener));
+  }
+
+  /**
+   * Returns the longest time to live here: 30 days, or what the network's owner has set. A change
+   * shows within about a minute.
+   */
+  public Duration maxTtl() {
+    return operations.clock().maxTtl();
+  }
+
+  /** Returns the conditional writes of a single record. */
+  public RecordHandle at(Bytes key) {
+    return new RecordHandle(operations, operations.single(key));
+  }
+
+  /** As {@link #at(Bytes)}, with a string. */
+  public RecordHandle at(String key) {
+    return at(Utf8.encode(key));
+  }
+
+  /** Returns the conditional writes of a field of a map. */
+  public RecordHandle at(Bytes key, Bytes field) {
+    return new RecordHandle(operations, operations.field(key, field));
+  }
+
+  /** As {@link #at(Bytes, Bytes)}, with strings. */
+  public RecordHandle at(String key, String field) {
+    return at(Utf8.encode(key), Utf8.encode(field));
+  }
+
+  /**
+   * Returns a page of the keys that begin with {@code prefix}, in no useful order. A key that lives
+   * during the whole listing is on exactly one page, and one that was deleted before is on none.
+   *
+   * @param count about how many keys at most
+   * @param cursor 0, or that of the page before
+   * @see "docs/consistency.md#listing"
+   */
+  public KeyPage listKeys(Bytes prefix, int count, int cursor) {
+    return Futures.await(operations.listKeys(prefix, count, cursor));
+  }
+
+  /**
+   * Returns all keys of {@link #listKeys}, read page by page. That passes every record of the
+   * network.
+   */
+  public Stream<KeyPage.Entry> keys(Bytes prefix) {
+    return Stream.iterate(
+            Optional.of(listKeys(prefix, KEYS_PER_PAGE, 0)),
+            Optional::isPresent,
+            page ->
+                page.filter(KeyPage::hasNext)
+                    .map(last -> listKeys(prefix, KEYS_PER_PAGE, last.cursor())))
+        .flatMap(page -> page.orElseThrow().keys().stream());
+  }
+
+  /** As {@link #keys(Bytes)}, with a string. */
+  public Stream<KeyPage.Entry> keys(String prefix) {
+    return keys(Utf8.encode(prefix));
   }
 
   /** Returns the single record under {@code key}, if it is alive. */

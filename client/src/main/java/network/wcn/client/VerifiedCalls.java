@@ -78,7 +78,8 @@ final class VerifiedCalls implements AutoCloseable {
   OperationRunner runnerOf(NamespaceOwner owner) {
     return new OperationRunner(
         operation -> dispatcher.listeners().observed(operation, () -> begin(operation, owner)),
-        settings.maxConcurrentOperations());
+        settings.maxConcurrentOperations(),
+        Optional.empty());
   }
 
   private CompletableFuture<Answer> begin(Operation operation, NamespaceOwner owner) {

@@ -39,10 +39,14 @@ final class WriteClock {
    */
   Expiration expiration(Duration ttl) {
     try {
-      return new TimeToLive(ttl).expirationFrom(time.unixMicrosForWrite());
+      return new TimeToLive(ttl, maxTtl()).expirationFrom(time.unixMicrosForWrite());
     } catch (IllegalArgumentException e) {
       throw OperationException.of(OperationException.Kind.INVALID, String.valueOf(e.getMessage()));
     }
+  }
+
+  Duration maxTtl() {
+    return time.maxTtl();
   }
 
   /** Notes the versions in an answer. */
@@ -52,7 +56,8 @@ final class WriteClock {
 
   /** Notes that a node has refused an operation for good, which its time may have caused. */
   void refused(Operation asked, Refusal refusal) {
-    if (asked instanceof Operation.Write && refusal.isInvalid()) {
+    if ((asked instanceof Operation.Write || asked instanceof Operation.Conditional)
+        && refusal.isInvalid()) {
       time.askAgain();
     }
   }

@@ -11,6 +11,7 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
@@ -89,7 +90,8 @@ final class TestNode implements RpcService, AutoCloseable {
       return;
     }
     Operation operation = StorageCodec.decodeRequest(call.method(), call.request()).operation();
-    StorageResponse response = store.apply(operation, WallClock.system().unixSeconds());
+    StorageResponse response =
+        store.apply(operation, TimeToLive.MAX, WallClock.system().unixSeconds());
     var _ = gate.thenRun(() -> call.answer(StorageCodec.encodeResponse(response)));
   }
 

@@ -68,6 +68,6 @@ public final class GatewayServer {
   }
 
   private Store store(Records records) {
-    return new Store(records, clock, settings.defaultTtl());
+    return new Store(records, clock, settings.store());
   }
 }

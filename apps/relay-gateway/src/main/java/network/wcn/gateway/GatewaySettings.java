@@ -14,16 +14,16 @@ import network.wcn.clientapp.ClientAppSettings;
 import network.wcn.clientapp.ListenerSettings;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Store;
 import network.wcn.gateway.connection.ConnectionLimits;
 
 /**
  * The settings of a gateway.
  *
  * @param users without any, everybody who can connect gets the namespace of {@code app}
- * @param defaultTtl of what is written without a lifetime
  */
 public record GatewaySettings(
-    ClientAppSettings app, List<User> users, Duration defaultTtl, ConnectionLimits limits) {
+    ClientAppSettings app, List<User> users, Store.Options store, ConnectionLimits limits) {
   private static final ListenerSettings.Defaults PORT =
       new ListenerSettings.Defaults("GATEWAY", 6379, 10_000);
   private static final String PASSWORD = "GATEWAY_PASSWORD";
@@ -43,13 +43,24 @@ public record GatewaySettings(
   public static GatewaySettings read(Environment in) {
     ClientAppSettings app = ClientAppSettings.read(in, PORT);
     List<User> users = users(in, app);
-    int maxTtlSeconds = Math.toIntExact(TimeToLive.MAX.toSeconds());
-    int ttlSeconds =
-        in.optional(
-            "GATEWAY_DEFAULT_TTL_SECS",
-            SettingType.integer(1, maxTtlSeconds),
-            String.valueOf(maxTtlSeconds),
-            "lifetime of what is written without one");
+    Store.Options store =
+        new Store.Options(
+            in.optional(
+                    "GATEWAY_DEFAULT_TTL_SECS",
+                    SettingType.integer(1, Integer.MAX_VALUE),
+                    "lifetime of what is written without one, if shorter than the network's longest")
+                .map(Duration::ofSeconds)
+                .orElse(TimeToLive.UNLIMITED),
+            in.optional(
+                "GATEWAY_SHORTEN_TTL",
+                SettingType.FLAG,
+                "false",
+                "shortens a lifetime that the network does not allow, instead of refusing it"),
+            in.optional(
+                "GATEWAY_ALLOW_NON_ATOMIC",
+                SettingType.FLAG,
+                "false",
+                "runs `RENAME`, and transactions on hashes or several keys, step by step"));
     int maxParallel =
         in.optional(
             "GATEWAY_MAX_PARALLEL_COMMANDS",
@@ -63,10 +74,7 @@ public record GatewaySettings(
             String.valueOf(128 << 20),
             "memory of all requests and replies; one of them may have a quarter");
     return new GatewaySettings(
-        app,
-        users,
-        Duration.ofSeconds(ttlSeconds),
-        new ConnectionLimits(maxParallel, maxBufferBytes));
+        app, users, store, new ConnectionLimits(maxParallel, maxBufferBytes));
   }
 
   private static List<User> users(Environment in, ClientAppSettings app) {

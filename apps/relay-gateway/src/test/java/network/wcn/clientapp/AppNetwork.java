@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.TestPorts;
@@ -20,7 +22,12 @@ public final class AppNetwork implements AutoCloseable {
 
   /** Starts {@code running} of five operators; three are a quorum. */
   public AppNetwork(Path directory, int running) throws IOException {
-    this.network = new LocalNetwork(directory, running, WallClock.system());
+    this.network =
+        new LocalNetwork(
+            directory,
+            running,
+            WallClock.system(),
+            NetworkSettings.DEFAULTS.withMaxTtl(TimeToLive.UNLIMITED));
     this.running = running;
   }
 

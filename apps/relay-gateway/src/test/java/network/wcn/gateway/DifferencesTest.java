@@ -1,5 +1,6 @@
 package network.wcn.gateway;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.SkewedClients;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows what the page names as different from Redis, and what recorded replies cannot: time. */
 class DifferencesTest {
@@ -65,7 +68,7 @@ class DifferencesTest {
         "EXPIRETIME s => :" + end,
         "PEXPIREAT s " + end + "001 => :1",
         "EXPIRETIME s => :" + (end + 1),
-        "SET s v PX 1 => +OK",
+        "SET s v PX 100 => +OK",
         "GET s => $v");
     advance(2);
     expect("GET s => nil", "EXPIRE s 100 => :0", "GET s => nil");
@@ -75,15 +78,40 @@ class DifferencesTest {
   void thirtyDaysAreTheLongestLifetime() {
     expect(
         "SET s v EX 2592000 => +OK",
-        "SET s w EX 2592001 => -ERR this lifetime is not supported: a record lives for at most 30 days",
+        "SET s w EX 2592001 => -ERR this lifetime is not supported: a record lives for at most 30 days here; GATEWAY_SHORTEN_TTL=true shortens it instead",
         "GET s => $v");
   }
 
   @Test
-  void theLifetimeOfAHashIsThatOfTheFieldsThatItHasNow() {
-    expect("HSET h a 1 => :1", "EXPIRE h 10 => :1", "HSET h b 2 => :1", "TTL h => :500");
-    advance(11);
-    expect("HGETALL h => *[$b $2]");
+  void theLifetimeOfAHashHoldsForLaterFieldsUntilItIsEmpty() {
+    expect(
+        "HSET h a 1 => :1",
+        "EXPIRE h 60 => :1",
+        "HSET h a 1 b 2 => :1",
+        "HINCRBY h c 1 => :1",
+        "TTL h => :60");
+    expect(
+        "HSET g a 1 => :1",
+        "EXPIRE g 60 => :1",
+        "HDEL g a => :1",
+        "HSET g b 2 => :1",
+        "TTL g => :500");
+    advance(61);
+    expect("HLEN h => :0", "HLEN g => :1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SET s 1 EX 1", "SET s 1 NX PX 1000;INCR s", "INCR s;EXPIRE s 1"})
+  void aShortLifetimeEndsAtItsMillisecondForEveryClient(String requests) {
+    gateway.network.advance(
+        Duration.ofMillis(1_300 - gateway.network.now().toEpochMilli() % 1_000));
+    var _ = client.pipeline(List.of(requests.split(";", -1)));
+
+    gateway.network.advance(Duration.ofMillis(990));
+    expect("EXISTS s => :1");
+    gateway.network.advance(Duration.ofMillis(20));
+    expect("GET s => nil");
+    LocalNetwork.await(() -> gateway.app.records().get("s").isEmpty());
   }
 
   @Test
@@ -100,17 +128,13 @@ class DifferencesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "SET s 2 NX, SET NX, compare-and-set",
-    "SET s 2 EX 9 XX, SET XX, compare-and-set",
-    "SET s 2 GET, SET GET, compare-and-set",
-    "SET s 2 KEEPTTL, SET KEEPTTL, one step",
-    "EXPIRE s 0 LT, EXPIRE LT, compare-and-set",
-    "GETEX s PERSIST, GETEX PERSIST, 30 days",
-    "HEXPIRE h 0 NX FIELDS 1 f, HEXPIRE NX, compare-and-set",
-    "HSETEX h FXX FIELDS 1 f 2, HSETEX FXX, compare-and-set",
-    "incr s, INCR, one step",
-    "GETDEL s, GETDEL, compare-and-set",
-    "KEYS *, KEYS, list keys",
+    "GETEX s PERSIST, this lifetime, GATEWAY_SHORTEN_TTL",
+    "PERSIST s, this lifetime, 30 days",
+    "HEXPIRE h 0 NX FIELDS 1 f, NX or XX of a lifetime, every record has one",
+    "HSETEX h FXX FIELDS 2 f 2 g 2, this condition, one record",
+    "RENAME s t, RENAME, GATEWAY_ALLOW_NON_ATOMIC",
+    "WATCH h, WATCH of a hash, one record",
+    "EVAL return 0, EVAL, no scripts",
     "CLIENT TRACKING ON, CLIENT TRACKING, notify"
   })
   void whatCannotBePromisedIsRefusedAndChangesNothing(String request, String name, String reason) {
@@ -122,13 +146,84 @@ class DifferencesTest {
   }
 
   @Test
-  void noCommandOfATransactionRuns() {
-    String reason = "the network has no transactions; use a pipeline without MULTI";
+  void aTransactionOnSeveralRecordsRunsNothingAndNamesItsSetting() {
+    for (String second : List.of("SET t v", "HSET s f v", "DBSIZE")) {
+      assertThat(client.pipeline(List.of("MULTI", "SET s v", second, "EXEC")).getLast())
+          .startsWith("-EXECABORT")
+          .contains("GATEWAY_ALLOW_NON_ATOMIC");
+      expect("DBSIZE => :0");
+    }
+  }
+
+  @Test
+  void aTransactionOnOneStringRunsUnlessAnotherClientHasWrittenIt() {
     expect(
+        "SET s 1 => +OK",
+        "WATCH s => +OK",
         "MULTI => +OK",
-        "SET s v => -ERR MULTI is not supported: " + reason,
-        "EXEC => -EXECABORT Transaction discarded because of: " + reason,
-        "GET s => nil");
+        "INCR s => +QUEUED",
+        "EXPIRE s 99 => +QUEUED",
+        "EXEC => *[:2 :1]",
+        "WATCH s => +OK");
+    gateway.app.records().set("s", "2", Duration.ofDays(1));
+    expect("MULTI => +OK", "DEL s => +QUEUED", "EXEC => *[]", "GET s => $2");
+  }
+
+  @Test
+  void aLifetimeBeyondTheLimitCanBeShortened() throws IOException {
+    try (TestGateway shortening = new TestGateway(Map.of("GATEWAY_SHORTEN_TTL", "true"));
+        RespClient user = shortening.connect()) {
+      assertEquals(
+          List.of("+OK", ":2592000"), user.pipeline(List.of("SET s v EX 2678400", "TTL s")));
+    }
+  }
+
+  @Test
+  void aCounterWhoseAnswerIsLostSaysSoAndInvitesNoRetry() {
+    gateway.network.failNextWriteAfterApplying(OperationException.Kind.TIMEOUT);
+    assertThat(client.call("INCR s")).startsWith("-ERR it is unknown whether the write is applied");
+    expect("GET s => $1");
+  }
+
+  @Test
+  void aScriptThatIsOneIncrbyCountsAsThat() {
+    String incr = "return%20redis.call('INCRBY',KEYS[1],ARGV[1])";
+    String ifPresent =
+        "local%20n=redis.call('EXISTS',KEYS[1])if(n==1)then%20"
+            + incr
+            + "else%20return%20false%20end";
+    expect(
+        "EVAL " + ifPresent + " 1 s 2 => nil",
+        "EVAL " + incr + " 1 s 2 => :2",
+        "EVAL " + ifPresent + " 1 s 3 => :5");
+  }
+
+  @Test
+  void aScanShowsEachKeyOfItsOwnDatabaseOnce() {
+    List<String> keys = IntStream.range(0, 300).mapToObj(i -> "$k" + i).toList();
+    keys.forEach(key -> expect("SET " + key.substring(1) + " v => +OK"));
+    expect(
+        "HSET k1 f v => :1",
+        "SET other v => +OK",
+        "SELECT 1 => +OK",
+        "SET k999 v => +OK",
+        "SELECT 0 => +OK");
+
+    List<String> scanned = new ArrayList<>();
+    String cursor = "0";
+    do {
+      List<String> words =
+          List.of(client.call("SCAN " + cursor + " MATCH k*").split("[ *\\[\\]]+", -1));
+      cursor = words.get(1).substring(1);
+      scanned.addAll(words.subList(2, words.size() - 1));
+    } while (!cursor.equals("0"));
+
+    assertThat(scanned).containsExactlyInAnyOrderElementsOf(keys);
+    expect(
+        "FLUSHDB => +OK",
+        "DBSIZE => :0",
+        "SELECT 1 => +OK",
+        "SCAN 0 TYPE string => *[$0 *[$k999]]");
   }
 
   @Test

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -118,5 +122,32 @@ class GatewayConnectionTest {
     assertEquals("$me", client.call("CLIENT GETNAME"));
     assertEquals("=txt:#%20Cluster%0d%0acluster_enabled:0%0d%0a", client.call("INFO cluster"));
     assertTrue(client.call("COMMAND INFO mset").startsWith("*[*[$mset :-3 *[+write] :1 :-1 :2 "));
+  }
+
+  @Test
+  void clientsThatReadPromptlyGetFarMoreThanTheBuffersHold() {
+    String value = "v".repeat(400_000);
+    List<String> requests = new ArrayList<>(List.of("SET k " + value));
+    requests.addAll(Collections.nCopies(12, "GET k"));
+
+    List<Long> whole =
+        IntStream.range(0, 14)
+            .boxed()
+            .gather(
+                Gatherers.mapConcurrent(
+                    14,
+                    _ -> {
+                      try (RespClient prompt = gateway.connect()) {
+                        return prompt.pipeline(requests).stream()
+                            .filter(("$" + value)::equals)
+                            .count();
+                      } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                      }
+                    }))
+            .toList();
+
+    assertEquals(Collections.nCopies(14, 12L), whole);
+    assertTrue(hasMetric("wcn_gateway_evicted_connections_total 0"));
   }
 }

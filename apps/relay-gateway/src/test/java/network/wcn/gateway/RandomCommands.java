@@ -23,11 +23,15 @@ final class RandomCommands {
   List<String> draw(int count) {
     List<String> requests = new ArrayList<>();
     while (requests.size() < count) {
-      switch (random.nextInt(20)) {
+      switch (random.nextInt(28)) {
         case 0 -> requests.addAll(wholeHash());
         case 1 -> requests.add(ofConnection());
         case 2, 3, 4 -> requests.add(wrong());
         case 5, 6 -> requests.add(ofAnyKey());
+        case 20, 21, 22, 23 -> requests.add(conditional(string()));
+        case 24, 25 -> requests.add(conditionalOfField());
+        case 26 -> requests.addAll(transaction(string()));
+        case 27 -> requests.add(ofDatabase());
         case 7, 8, 9, 10, 11 -> requests.add(ofString());
         default -> requests.add(ofHash());
       }
@@ -49,6 +53,56 @@ final class RandomCommands {
         "GETEX " + key + any("", " " + lifetimeOption()),
         expiry(key, true),
         lifetimeQuery() + " " + key);
+  }
+
+  private String conditional(String key) {
+    return any(
+        "SET "
+            + key
+            + " "
+            + value()
+            + any(" NX", " XX", " IFEQ " + value())
+            + any("", " GET")
+            + any("", " KEEPTTL", " " + lifetimeOption()),
+        any("SETNX ", "GETSET ", "DELIFEQ ", "APPEND ") + key + " " + value(),
+        any("GETDEL ", "INCR ", "DECR ", "PERSIST ") + key,
+        any("INCRBY ", "DECRBY ") + key + " " + amount(),
+        "INCRBYFLOAT float " + any("0.5", "-2", "1e2", "x", "inf"),
+        "GETEX " + key + " PERSIST",
+        "EXPIRE " + key + " " + seconds() + any(" NX", " XX", " NX GT", " GT LT"));
+  }
+
+  private String conditionalOfField() {
+    return any(
+        "HSETNX " + hash() + " " + field() + " " + value(),
+        "HINCRBY " + hash() + " " + field() + " " + amount(),
+        "HPERSIST " + hash() + " FIELDS 1 " + field(),
+        "HSETEX " + hash() + any(" FNX", " FXX", " KEEPTTL") + " FIELDS 1 " + field() + " 1",
+        "HEXPIRE " + hash() + " " + seconds() + any(" NX", " XX") + " FIELDS 1 " + field());
+  }
+
+  private List<String> transaction(String key) {
+    return List.of(
+        any("WATCH " + key, "UNWATCH"),
+        any("SET " + key + " 1", "PING"),
+        "MULTI",
+        conditional(key),
+        any("GET " + key, "DEL " + key, expiry(key, true), "PING", "GET"),
+        any("EXEC", "EXEC", "DISCARD"));
+  }
+
+  private String ofDatabase() {
+    return any(
+        "SELECT " + any("0", "1", "16"),
+        "DBSIZE",
+        "KEYS " + any("*", "s*", "h?"),
+        any("FLUSHDB", "FLUSHDB x"),
+        "RENAME " + string() + " " + string(),
+        "RENAME " + hash() + " " + hash());
+  }
+
+  private String amount() {
+    return any("1", "-7", "x", "9223372036854775807", "-9223372036854775808");
   }
 
   private String ofHash() {
@@ -73,7 +127,11 @@ final class RandomCommands {
   private List<String> wholeHash() {
     return List.of(
         any("HSET whole " + field() + " " + value(), "HGETALL whole"),
-        expiry("whole", true),
+        any(
+            expiry("whole", true),
+            "PERSIST whole",
+            "HSET whole " + field() + " 1",
+            "HDEL whole a b ab ba"),
         lifetimeQuery() + " whole");
   }
 
@@ -87,7 +145,6 @@ final class RandomCommands {
         "PING",
         "PING " + value(),
         "ECHO " + value(),
-        "SELECT 0",
         "CLIENT GETNAME",
         "CLIENT SETNAME " + value(),
         "CLIENT SETINFO " + any("lib-name", "LIB-VER", "other") + " " + value(),

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,7 +24,7 @@ class RecordedRepliesTest {
     List<String> requests =
         recorded.stream().map(line -> line.substring(0, line.indexOf(" => "))).toList();
     assertTrue(requests.size() > 100);
-    try (TestGateway gateway = new TestGateway(Map.of());
+    try (TestGateway gateway = TestGateway.likeRedis();
         RespClient client = gateway.connect()) {
       String _ = client.call("HELLO " + protocol);
       assertIterableEquals(recorded, Replies.of(client, gateway.network::now, requests));

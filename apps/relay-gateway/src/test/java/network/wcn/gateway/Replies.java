@@ -1,6 +1,5 @@
 package network.wcn.gateway;
 
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +12,11 @@ import java.util.stream.Gatherers;
  * Gets a server's replies in a form that depends neither on the time nor on the order of fields.
  *
  * <p>In a request, {@code @5000} is the Unix time 5,000 s from now, and {@code @5000ms} the same in
- * milliseconds. In a reply, a time becomes the number of {@linkplain #STEP_SECONDS steps} from now,
- * and the default lifetime becomes -1, which is "none".
+ * milliseconds. In a reply, a time becomes the number of {@linkplain #STEP_SECONDS steps} from now.
  */
 final class Replies {
   static final long STEP_SECONDS = 1000;
 
-  private static final long DEFAULT_STEPS = Duration.ofDays(30).toSeconds() / STEP_SECONDS;
   private static final int PIPELINE_LENGTH = 25;
   private static final Pattern FROM_NOW = Pattern.compile("@(\\d+)(ms)?");
   private static final Pattern LIFETIME_QUERY = Pattern.compile("h?(p?)(ttl|expiretime)");
@@ -60,7 +57,7 @@ final class Replies {
           .replaceAll(time -> steps(Long.parseLong(time.group()) / perSecond - origin));
     }
     return switch (command) {
-      case "hkeys", "hvals" -> sorted(reply, 1);
+      case "keys", "hkeys", "hvals" -> sorted(reply, 1);
       case "hgetall" -> sorted(reply, 2);
       case "hscan" -> sorted(reply, request.contains("NOVALUES") ? 1 : 2);
       default -> reply;
@@ -68,8 +65,7 @@ final class Replies {
   }
 
   private static String steps(long seconds) {
-    long steps = Math.round((double) seconds / STEP_SECONDS);
-    return String.valueOf(steps == DEFAULT_STEPS ? -1 : steps);
+    return String.valueOf(Math.round((double) seconds / STEP_SECONDS));
   }
 
   private static String sorted(String reply, int wordsPerField) {

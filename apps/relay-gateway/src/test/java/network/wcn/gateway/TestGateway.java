@@ -1,23 +1,32 @@
 package network.wcn.gateway;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.clientapp.AppNetwork;
 import network.wcn.clientapp.ClientApp;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.port.time.Ticker;
 
 /** A gateway on a free port, on a network in memory whose clock the test moves. */
 final class TestGateway implements AutoCloseable {
-  final InMemoryNetwork network = new InMemoryNetwork();
+  static final Map<String, String> NON_ATOMIC = Map.of("GATEWAY_ALLOW_NON_ATOMIC", "true");
+
+  final InMemoryNetwork network;
   final ClientApp app;
   final int port;
 
   private final Lifecycle lifecycle;
 
   TestGateway(Map<String, String> more) {
+    this(more, TimeToLive.MAX);
+  }
+
+  TestGateway(Map<String, String> more, Duration maxTtl) {
+    this.network = new InMemoryNetwork(maxTtl);
     Map<String, String> variables = AppNetwork.offlineVariables();
     variables.put("GATEWAY_PORT", "0");
     if (more.containsKey("WCN_PRIVATE_NAMESPACE_KEY")) {
@@ -29,6 +38,11 @@ final class TestGateway implements AutoCloseable {
     this.lifecycle = new Lifecycle(readiness, Ticker.system());
     this.app = new ClientApp(settings.app(), network::connect, lifecycle, readiness);
     this.port = new GatewayServer(settings, app, network::now).listen().port();
+  }
+
+  /** Returns one that refuses as little as possible. */
+  static TestGateway likeRedis() {
+    return new TestGateway(NON_ATOMIC, TimeToLive.UNLIMITED);
   }
 
   RespClient connect() throws IOException {

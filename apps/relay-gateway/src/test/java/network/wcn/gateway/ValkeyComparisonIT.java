@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterEach;
@@ -89,7 +88,7 @@ class ValkeyComparisonIT {
   @Test
   void randomCommandsGetTheRepliesOfValkey() throws IOException {
     for (int i = 0; i < SEEDS; i++) {
-      try (TestGateway gateway = new TestGateway(Map.of());
+      try (TestGateway gateway = TestGateway.likeRedis();
           RespClient client = gateway.connect()) {
         compare(firstSeed + i, COMMANDS, client, gateway.network::now);
       }
@@ -98,7 +97,7 @@ class ValkeyComparisonIT {
 
   @Test
   void theyDoSoOnRealNodesAndDatabases(@TempDir Path directory) throws IOException {
-    try (RealGateway gateway = new RealGateway(directory, Map.of());
+    try (RealGateway gateway = new RealGateway(directory, TestGateway.NON_ATOMIC);
         RespClient client = new RespClient(gateway.port)) {
       compare(firstSeed, COMMANDS, client, InstantSource.system());
     }

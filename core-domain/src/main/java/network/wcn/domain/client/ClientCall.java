@@ -78,6 +78,10 @@ public final class ClientCall<N> {
   private long directSlowNanos;
   private int rounds;
   private int refusals;
+
+  /** Attempts of which a node has said that they changed nothing. */
+  private int harmlessAttempts;
+
   private boolean pausing;
   private long pauseEndNanos;
   private boolean settled;
@@ -125,7 +129,9 @@ public final class ClientCall<N> {
     requestBytes = RequestLimits.sizeBytes(operation);
     isTimed =
         requestBytes <= MAX_TIMED_REQUEST_BYTES
-            && !(operation instanceof Operation.MapRead || operation instanceof Operation.SetExp);
+            && !(operation instanceof Operation.MapRead
+                || operation instanceof Operation.SetExp
+                || operation instanceof Operation.Extension);
   }
 
   /** Starts a call whose size does not matter. */
@@ -181,9 +187,15 @@ public final class ClientCall<N> {
     return settle(new ClientResult.Answered(answer));
   }
 
+  /** Returns whether a conditional write that was given up may take effect all the same. */
+  public boolean hasUnknownOutcome() {
+    return harmlessAttempts < attempts;
+  }
+
   public List<ClientEffect<N>> refused(int attempt, Refusal refusal, long nowNanos) {
     Attempt<N> over = inFlight.get(attempt);
     if (over != null) {
+      harmlessAttempts += refusal.hasUnknownOutcome() || settled ? 0 : 1;
       choice.onAnswer(over.node, nowNanos);
     }
     return failed(attempt, new Refused(refusal), nowNanos);

@@ -62,6 +62,9 @@ public final class HybridLogicalClock {
   public void observe(Operation asked, Answer answer, long wallMicros) {
     if (asked instanceof Operation.Get(var key) && answer instanceof Answer.Found(var found)) {
       found.ifPresent(record -> observe(key, record.version(), wallMicros));
+    } else if (asked instanceof Operation.Conditional write
+        && answer instanceof Answer.Decided decided) {
+      observe(write.recordKey(), decided.version(), wallMicros);
     } else if (asked instanceof Operation.HScan scan && answer instanceof Answer.Page(var page)) {
       page.entries()
           .forEach(entry ->

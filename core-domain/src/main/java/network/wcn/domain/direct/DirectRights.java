@@ -1,5 +1,6 @@
 package network.wcn.domain.direct;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -79,7 +80,9 @@ public final class DirectRights {
     }
     long nowUnixSeconds = nowUnixNanos / NANOS_PER_SECOND;
     return switch (operation) {
-      case Operation.Write write -> checkWrite(slot.getAsInt(), write, request, nowUnixSeconds);
+      case Operation.Write write ->
+          checkWrite(slot.getAsInt(), write, request, view.settings().maxTtl(), nowUnixSeconds);
+      case Operation.Extension _ -> new Verdict.Refuse(DirectRefusal.SCOPE);
       case Operation.Read read -> checkRead(slot.getAsInt(), read, request, nowUnixSeconds);
     };
   }
@@ -98,7 +101,11 @@ public final class DirectRights {
   }
 
   private static Verdict checkWrite(
-      int slot, Operation.Write write, StorageRequest request, long nowUnixSeconds) {
+      int slot,
+      Operation.Write write,
+      StorageRequest request,
+      Duration maxTtl,
+      long nowUnixSeconds) {
     boolean isRepair = request.trailer().orElse(null) instanceof RequestTrailer.Repair;
     if (write instanceof Operation.SetExp) {
       return new Verdict.Refuse(isRepair ? DirectRefusal.REPAIR : DirectRefusal.SET_EXP);
@@ -106,7 +113,7 @@ public final class DirectRights {
     RequestLimits limits =
         write.namespace().isVerified()
             ? RequestLimits.OF_VERIFIED_NAMESPACE
-            : RequestLimits.DEFAULT;
+            : RequestLimits.DEFAULT.withMaxTtl(maxTtl);
     if (limits.check(write, nowUnixSeconds).isPresent()) {
       return new Verdict.Refuse(isRepair ? DirectRefusal.REPAIR : DirectRefusal.LIMITS);
     }
@@ -114,7 +121,9 @@ public final class DirectRights {
       return new Verdict.Refuse(DirectRefusal.REPAIR);
     }
     return new Verdict.Serve(
-        slot, new StorageRequest(write, request.keyspaceVersion(), Optional.empty()));
+        slot,
+        new StorageRequest(
+            write, request.keyspaceVersion(), RequestLimits.trailerFor(write, nowUnixSeconds)));
   }
 
   private static Verdict checkRead(

@@ -83,7 +83,10 @@ public final class DirectRouting {
   public Optional<CoordinationContext> plan(
       ClusterView view, Operation operation, Replicas<?> replicas, long nowNanos) {
     OptionalLong time = clock.unixNanos(nowNanos);
-    if (time.isEmpty() || isPaused(nowNanos) || operation instanceof Operation.SetExp) {
+    if (time.isEmpty()
+        || isPaused(nowNanos)
+        || operation instanceof Operation.SetExp
+        || operation instanceof Operation.Extension) {
       return Optional.empty();
     }
     long unixNanos = time.getAsLong();
@@ -100,7 +103,10 @@ public final class DirectRouting {
       }
     }
     if (!quorum.isReachedBy(ready)
-        || RequestLimits.DEFAULT.check(operation, unixSeconds).isPresent()) {
+        || RequestLimits.DEFAULT
+            .withMaxTtl(view.settings().maxTtl())
+            .check(operation, unixSeconds)
+            .isPresent()) {
       return Optional.empty();
     }
     return Optional.of(

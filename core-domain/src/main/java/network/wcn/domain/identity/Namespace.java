@@ -34,6 +34,9 @@ public record Namespace(OperatorId operator, int index) {
   /** Where nodes keep records of their own, in their operator's database: no client may use it. */
   public static final Namespace OF_NODES = new Namespace(OperatorId.ZERO, 255);
 
+  /** Where replicas keep the promises and logs of conditional writes: no client may use it. */
+  public static final Namespace OF_BALLOTS = new Namespace(OperatorId.ZERO, 253);
+
   private static final Pattern FORM = Pattern.compile("([^/]*)/\\+?0*([0-9]{1,3})");
 
   /**

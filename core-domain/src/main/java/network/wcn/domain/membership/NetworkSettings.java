@@ -9,6 +9,7 @@ import network.wcn.domain.Checks;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.record.TimeToLive;
 
 /**
  * The settings that the network's owner makes for all nodes, such as how fast they copy shards.
@@ -24,6 +25,7 @@ import network.wcn.domain.keyspace.UniformLayout;
  *     bits; 0 means no limit
  * @param placements by the numbers with which keyspaces name them
  * @param allowsVerifiedNamespaces whether nodes serve them, and protect their records in migrations
+ * @param maxTtl the longest lifetime of a record: 30 days or more, or {@link TimeToLive#UNLIMITED}
  * @see "docs/contract.md#settings"
  */
 public record NetworkSettings(
@@ -35,7 +37,8 @@ public record NetworkSettings(
     long migrationTxBytesPerSecond,
     long migrationRxBytesPerSecond,
     Map<Integer, Placement> placements,
-    boolean allowsVerifiedNamespaces) {
+    boolean allowsVerifiedNamespaces,
+    Duration maxTtl) {
   private static final long MAX_U32 = 0xffff_ffffL;
 
   /** The settings of a network whose contract has none. */
@@ -56,6 +59,10 @@ public record NetworkSettings(
     Checks.range("migrationConcurrency", migrationConcurrency, 65_535);
     Checks.range("migrationTxBytesPerSecond", migrationTxBytesPerSecond, MAX_U32);
     Checks.range("migrationRxBytesPerSecond", migrationRxBytesPerSecond, MAX_U32);
+    if (maxTtl.compareTo(TimeToLive.MAX) < 0) {
+      throw new IllegalArgumentException(
+          "the longest lifetime is at least 30 days, on which clients and relays rely");
+    }
     placements = Collections.unmodifiableMap(new TreeMap<>(placements));
   }
 
@@ -77,7 +84,8 @@ public record NetworkSettings(
         migrationTxBytesPerSecond,
         migrationRxBytesPerSecond,
         Map.of(),
-        false);
+        false,
+        TimeToLive.MAX);
   }
 
   public NetworkSettings withPlacements(Map<Integer, Placement> next) {
@@ -90,7 +98,8 @@ public record NetworkSettings(
         migrationTxBytesPerSecond,
         migrationRxBytesPerSecond,
         next,
-        allowsVerifiedNamespaces);
+        allowsVerifiedNamespaces,
+        maxTtl);
   }
 
   public NetworkSettings withVerifiedNamespaces(boolean allowed) {
@@ -103,7 +112,29 @@ public record NetworkSettings(
         migrationTxBytesPerSecond,
         migrationRxBytesPerSecond,
         placements,
-        allowed);
+        allowed,
+        maxTtl);
+  }
+
+  public NetworkSettings withMaxTtl(Duration next) {
+    return new NetworkSettings(
+        maxOperatorDataBytes,
+        minOperators,
+        eventPropagationLatency,
+        clockSkew,
+        migrationConcurrency,
+        migrationTxBytesPerSecond,
+        migrationRxBytesPerSecond,
+        placements,
+        allowsVerifiedNamespaces,
+        next);
+  }
+
+  /**
+   * Returns whether records may live longer than the reference and releases before 0.5.0 keep them.
+   */
+  public boolean allowsLongLifetimes() {
+    return maxTtl.compareTo(TimeToLive.MAX) > 0;
   }
 
   /**

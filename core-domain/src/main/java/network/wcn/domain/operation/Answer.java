@@ -1,7 +1,9 @@
 package network.wcn.domain.operation;
 
+import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
 
 /** The answer to an operation that succeeded. */
 public sealed interface Answer {
@@ -21,4 +23,34 @@ public sealed interface Answer {
 
   /** Answers {@code hscan}. */
   record Page(MapPage page) implements Answer {}
+
+  /**
+   * Answers a conditional write.
+   *
+   * @param version of the write, if it was applied. If that is unknown, the time of the latest
+   *     request that was decided
+   */
+  record Decided(Outcome outcome, RecordVersion version) implements Answer {
+    /** The answer to a write whose condition does not hold. */
+    public static final Decided CONFLICT = new Decided(Outcome.CONFLICT, RecordVersion.NONE);
+
+    /** What became of the write. */
+    public enum Outcome {
+      APPLIED,
+      CONFLICT,
+      /** So many later requests were decided that the replicas cannot tell. */
+      UNKNOWN
+    }
+  }
+
+  /**
+   * Answers a listing.
+   *
+   * @param endShard the index of the first shard that is not listed; 65,536 at the end
+   */
+  record Keys(List<ListedKey> keys, int endShard) implements Answer {
+    public Keys {
+      keys = List.copyOf(keys);
+    }
+  }
 }

@@ -3,6 +3,7 @@ package network.wcn.domain.operation;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
@@ -14,7 +15,8 @@ import network.wcn.domain.record.StoredRecord;
  * read a map. Reads and writes have different types.
  *
  * <p>The protocol has twelve operations: those on single records come again for fields of maps.
- * Here the {@link RecordKey} tells which of the two is meant.
+ * Here the {@link RecordKey} tells which of the two is meant. Our nodes add two {@linkplain
+ * Extension more}.
  *
  * @see "docs/protocol.md#storage-api"
  */
@@ -143,6 +145,43 @@ public sealed interface Operation {
     /** Names a map by its namespace and key. */
     public HScan(Namespace namespace, Bytes key, int count, Optional<Bytes> cursor) {
       this(new MapKey(namespace, key), count, cursor);
+    }
+  }
+
+  /** An operation that only coordinators and databases of 0.5.0 or later know. */
+  sealed interface Extension extends Operation {}
+
+  /**
+   * Stores or deletes a record if a condition holds.
+   *
+   * @param write a {@link Set} or {@link Del}. Its version is the time of the request; the
+   *     coordinator chooses the record's
+   * @param id random, and the same in every attempt
+   * @see "docs/conditional-writes.md"
+   */
+  record Conditional(Write write, Condition condition, long id) implements Extension, OfRecord {
+    public Conditional {
+      if (write instanceof SetExp || write.version().isNone()) {
+        throw new IllegalArgumentException("a conditional write is a set or del with a version");
+      }
+    }
+
+    @Override
+    public RecordKey recordKey() {
+      return write.recordKey();
+    }
+  }
+
+  /**
+   * Asks for a page of the keys of a namespace, in the order of their shards.
+   *
+   * @param count about how many keys; a page has whole shards
+   */
+  record ListKeys(Namespace namespace, Bytes prefix, ShardId from, int count) implements Extension {
+    /** Returns the prefix; a listing concerns all shards. */
+    @Override
+    public Bytes key() {
+      return prefix;
     }
   }
 }

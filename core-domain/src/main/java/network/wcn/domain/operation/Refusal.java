@@ -10,6 +10,7 @@ import java.util.Optional;
  */
 public record Refusal(Code code, Optional<String> message) {
   private static final String NETWORK_PREFIX = "NETWORK: ";
+  private static final String UNKNOWN_PREFIX = "UNKNOWN: ";
   private static final String INVALID_PREFIX = "INVALID: ";
 
   /** Kinds of refusals the storage API knows. */
@@ -78,6 +79,16 @@ public record Refusal(Code code, Optional<String> message) {
   /** Returns whether this is an {@link #invalid} refusal. */
   public boolean isInvalid() {
     return begins(INVALID_PREFIX);
+  }
+
+  /** Returns this refusal of a conditional write that may take effect all the same. */
+  public Refusal withUnknownOutcome() {
+    return internal(UNKNOWN_PREFIX + message.orElse(code.name()));
+  }
+
+  /** Returns whether this refusal was made {@link #withUnknownOutcome}. */
+  public boolean hasUnknownOutcome() {
+    return begins(UNKNOWN_PREFIX);
   }
 
   private boolean begins(String prefix) {

@@ -8,7 +8,11 @@ public enum OperationCost {
   /** A read of one record, or a small write. */
   CHEAP(16, 256),
   /** A page or count of a map, or a large write: about ten times the work, or more. */
-  COSTLY(4, 32);
+  COSTLY(4, 32),
+  /** A conditional write, whose time depends on its rivals, too. */
+  CONDITIONAL(64, 256),
+  /** A page of a listing, which every operator works on. */
+  LISTING(2, 2);
 
   private static final long MAX_CHEAP_BYTES = 64 * 1024;
 
@@ -25,9 +29,13 @@ public enum OperationCost {
 
   /** Returns the class of {@code operation}. */
   public static OperationCost of(Operation operation) {
-    return operation instanceof Operation.MapRead
-            || RequestLimits.sizeBytes(operation) > MAX_CHEAP_BYTES
-        ? COSTLY
-        : CHEAP;
+    if (operation instanceof Operation.ListKeys) {
+      return LISTING;
+    }
+    if (operation instanceof Operation.MapRead
+        || RequestLimits.sizeBytes(operation) > MAX_CHEAP_BYTES) {
+      return COSTLY;
+    }
+    return operation instanceof Operation.Conditional ? CONDITIONAL : CHEAP;
   }
 }

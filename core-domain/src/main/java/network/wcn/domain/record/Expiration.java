@@ -7,6 +7,9 @@ package network.wcn.domain.record;
  *     second on
  */
 public record Expiration(long unixSeconds) implements Comparable<Expiration> {
+  /** Of a record without a lifetime: the last second of the year 9999. None is later. */
+  public static final Expiration NEVER = new Expiration(253_402_300_799L);
+
   /** Returns whether a record with this expiration is dead at {@code nowUnixSeconds}. */
   public boolean isPast(long nowUnixSeconds) {
     return Long.compareUnsigned(unixSeconds, nowUnixSeconds) <= 0;

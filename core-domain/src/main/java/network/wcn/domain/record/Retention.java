@@ -60,8 +60,10 @@ public record Retention(long maxTtlSeconds) {
   /** The same for a clock that is itself behind by the leeway. */
   private static final long MAX_AHEAD_SECONDS = 2 * LEEWAY_SECONDS;
 
-  /** The network's rule: values live for 30 days at most. */
-  public static final Retention STANDARD = new Retention(TimeToLive.MAX.toSeconds());
+  /**
+   * A database's rule. It keeps values of any lifetime, since only nodes know the network's limit.
+   */
+  public static final Retention STANDARD = new Retention(Expiration.NEVER.unixSeconds());
 
   /** A time at which nothing is forgotten. */
   public static final long FORGET_NOTHING = -1;

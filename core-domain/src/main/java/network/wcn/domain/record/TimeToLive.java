@@ -4,36 +4,61 @@ import java.math.BigDecimal;
 import java.time.Duration;
 
 /**
- * How long a client wants a record to live, counted from its write: 1 second to 30 days.
+ * How long a client wants a record to live, counted from its write.
  *
  * <p>The network keeps expirations in whole seconds. They are rounded up, so a record lives at
  * least as long as was asked, and less than a second longer.
  *
- * @param duration {@link #MIN} to {@link #MAX}, inclusive; fractions of a second count
+ * @param duration {@link #MIN} to {@code max}, inclusive; fractions of a second count
+ * @param max what the network allows
  */
-public record TimeToLive(Duration duration) {
+public record TimeToLive(Duration duration, Duration max) {
   /** The shortest time to live. */
   public static final Duration MIN = Duration.ofSeconds(1);
 
-  /** The longest time to live. */
+  /** The longest time to live that every network allows. */
   public static final Duration MAX = Duration.ofDays(30);
+
+  /** That of a record which never expires. */
+  public static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE);
 
   /**
    * Checks the range.
    *
-   * @throws IllegalArgumentException if {@code duration} is below {@link #MIN} or above {@link
-   *     #MAX}
+   * @throws IllegalArgumentException if {@code duration} is outside of it
    */
   public TimeToLive {
-    if (duration.compareTo(MIN) < 0 || duration.compareTo(MAX) > 0) {
+    if (duration.compareTo(MIN) < 0 || duration.compareTo(max) > 0) {
       throw new IllegalArgumentException(
-          "a time to live is 1 second to 30 days, got " + inSeconds(duration) + " s");
+          "a time to live is 1 second to %s, got %s%s"
+              .formatted(
+                  describe(max),
+                  duration.equals(UNLIMITED) ? "unlimited" : inSeconds(duration) + " s",
+                  duration.compareTo(MIN) < 0
+                      ? ""
+                      : "; that is the limit of this network or namespace"));
     }
+  }
+
+  /** Makes one that every network allows. */
+  public TimeToLive(Duration duration) {
+    this(duration, MAX);
+  }
+
+  /** Returns a network's limit for people. */
+  public static String describe(Duration max) {
+    return max.equals(UNLIMITED) ? "unlimited" : max.toDays() + " days";
   }
 
   /** Returns the expiration of a record that is written at {@code nowUnixMicros}, rounded up. */
   public Expiration expirationFrom(long nowUnixMicros) {
-    long endMicros = nowUnixMicros + Math.ceilDiv(duration.toNanos(), 1_000);
+    if (duration.toSeconds() >= Expiration.NEVER.unixSeconds() - nowUnixMicros / 1_000_000 - 1) {
+      return Expiration.NEVER;
+    }
+    long endMicros =
+        nowUnixMicros
+            + duration.toSeconds() * 1_000_000
+            + Math.ceilDiv(duration.toNanosPart(), 1_000);
     return new Expiration(Math.ceilDiv(endMicros, 1_000_000));
   }
 

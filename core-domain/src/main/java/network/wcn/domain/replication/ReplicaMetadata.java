@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 
 /**
  * Extra data that our replicas append to an answer, so that a coordinator can compare them:
@@ -79,4 +81,19 @@ public sealed interface ReplicaMetadata {
    * @param hiddenPayload as in {@link OfRecord}
    */
   record FieldHeader(Bytes field, RecordHeader header, Optional<Bytes> hiddenPayload) {}
+
+  /**
+   * The answer to a {@link RequestTrailer.Ballot}.
+   *
+   * @param outbidBy the ballot for which it is refused; {@link RecordVersion#NONE} if it is granted
+   * @param isComplete false if the replica may have lost promises or records of the shard
+   * @param accepted with a promise: the log that was accepted last, under its ballot
+   * @param digest with a promise: the record, with the {@link #hash} of its value as the payload
+   */
+  record Vote(
+      RecordVersion outbidBy,
+      boolean isComplete,
+      Optional<StoredRecord> accepted,
+      Optional<StoredRecord> digest)
+      implements ReplicaMetadata {}
 }

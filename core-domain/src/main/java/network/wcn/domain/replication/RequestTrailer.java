@@ -1,6 +1,9 @@
 package network.wcn.domain.replication;
 
+import java.util.Optional;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.reads.PageLimits;
 
 /**
@@ -27,6 +30,22 @@ public sealed interface RequestTrailer {
    * only one version. The payload is the operation's value.
    */
   record Repair(RecordHeader header) implements RequestTrailer {}
+
+  /**
+   * Asks for a vote on a conditional write of the record that is read.
+   *
+   * @param log to accept; without one, the replica is asked to promise
+   */
+  record Ballot(RecordVersion number, Optional<Bytes> log) implements RequestTrailer {
+    public Ballot {
+      if (number.isNone()) {
+        throw new IllegalArgumentException("a ballot is above 0");
+      }
+    }
+  }
+
+  /** Says that the network's settings allow this write's lifetime of more than 30 days. */
+  record LongLifetime() implements RequestTrailer {}
 
   /** How much of an answer is wanted. */
   enum Detail {

@@ -36,6 +36,12 @@ public record StorageRequest(
         : Optional.empty();
   }
 
+  /** Returns whether this is an {@link Operation.Extension}, or a step of one. */
+  public boolean isExtension() {
+    return operation instanceof Operation.Extension
+        || trailer.orElse(null) instanceof RequestTrailer.Ballot;
+  }
+
   private StoredRecord withRepair(StoredRecord told) {
     return trailer.orElse(null) instanceof RequestTrailer.Repair(RecordHeader header)
             && agree(told.header(), header)

@@ -23,6 +23,10 @@ public final class ReadPlanner {
    */
   public static ReadPlan plan(
       Operation operation, List<Integer> replicas, Routes<?> routes, IntSupplier nextTurn) {
+    if (operation instanceof Operation.Conditional conditional) {
+      // Ballots ask the same majority each time, and never all at once.
+      return plan(new Operation.GetExp(conditional.recordKey()), replicas, routes, () -> 1);
+    }
     if (!(operation instanceof Operation.Read read)) {
       return ReadPlan.ofAll(replicas);
     }

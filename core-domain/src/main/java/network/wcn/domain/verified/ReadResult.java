@@ -40,6 +40,7 @@ final class ReadResult {
       // One more shows whether a live field follows.
       case Operation.HScan scan ->
           new Operation.HScan(scan.mapKey(), maxEntries(scan) + 1, scan.cursor());
+      case Operation.Extension other -> new Operation.Get(other.namespace(), other.key());
     };
   }
 
@@ -83,6 +84,7 @@ final class ReadResult {
       case Operation.HCard _ -> new Answer.Cardinality(liveCount);
       case Operation.HScan _ -> new Answer.Page(new MapPage(entries, hasNext));
       case Operation.Write _ -> Answer.Done.INSTANCE;
+      case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     };
   }
 }

@@ -12,6 +12,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 
@@ -117,6 +118,7 @@ public final class VerifiedCoordination {
     switch (operation) {
       case Operation.Set set -> write(owner.sign(set));
       case Operation.Del del -> write(owner.sign(del));
+      case Operation.Extension _ -> refuse(CoordinatorAdmission.NOT_VERIFIABLE);
       case Operation.SetExp _, Operation.Read _ -> {}
     }
   }

@@ -16,6 +16,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
+import network.wcn.domain.record.TimeToLive;
 
 /**
  * Makes clusters for tests. The operator of slot i has the ID of 20 bytes i + 1; its data is one
@@ -171,7 +172,8 @@ public final class ViewFixture {
           0,
           0,
           placements,
-          millis.length > 2);
+          millis.length > 2,
+          TimeToLive.MAX);
     }
   }
 }

@@ -3,11 +3,14 @@ package network.wcn.bench;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.devnet.ProjectDirectory;
+import network.wcn.simulator.ConditionalSimulation;
 import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.SeededBugs;
 import network.wcn.simulator.Simulation;
@@ -75,13 +78,19 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       description = "Simulate networks that are off as a whole, and come back with any disks.")
   private boolean hasOutages;
 
+  @Option(
+      names = "--conditional",
+      description = "Simulate clients that race with conditional writes, and list keys.")
+  private boolean isConditional;
+
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
       throw new ParameterException(spec.commandLine(), "--seeds must be 1 or more, got " + seeds);
     }
-    if (hasLiar && hasOutages) {
-      throw new ParameterException(spec.commandLine(), "give either --liar or --outages");
+    if (Collections.frequency(List.of(hasLiar, hasOutages, isConditional), true) > 1) {
+      throw new ParameterException(
+          spec.commandLine(), "give either --liar or --outages or --conditional");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());
@@ -89,6 +98,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       output.warnUnused("--from", "with --bugs");
       output.warnUnused("--liar", "with --bugs");
       output.warnUnused("--outages", "with --bugs");
+      output.warnUnused("--conditional", "with --bugs");
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
@@ -97,6 +107,9 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
   }
 
   private SimulationReport simulate(long seed) {
+    if (isConditional) {
+      return ConditionalSimulation.run(seed, SimulationSettings.DEFAULT);
+    }
     if (hasOutages) {
       return OutageSimulation.run(seed, OutageSimulation.SETTINGS);
     }
@@ -124,6 +137,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
         out.println(
             "  replay: ./wcn simulate --seeds 1 --from "
                 + seed
+                + (isConditional ? " --conditional" : "")
                 + (hasLiar ? " --liar" : "")
                 + (hasOutages ? " --outages" : ""));
       }

@@ -28,6 +28,7 @@ final class ExpectedAnswer {
         }
       }
       case Operation.Write write -> record = history.known(write.recordKey());
+      case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     }
   }
 
@@ -67,6 +68,7 @@ final class ExpectedAnswer {
           require(false, answer);
         }
       }
+      case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     }
   }
 

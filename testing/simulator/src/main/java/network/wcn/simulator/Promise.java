@@ -9,6 +9,8 @@ enum Promise {
   DELETED_STAYS_DELETED("nothing deleted or expired comes back"),
   READS_GO_FORWARD("no read answers less than an earlier one"),
   ANSWERS_ARE_TRUE("every answer is one that the writes allow"),
+  CONDITIONS_HOLD(
+      "a conditional write is applied once, to the record that it expects, or not at all"),
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),
   ANSWERS_COME_IN_TIME("every request is answered once, by its deadline"),
   MAJORITY_SERVES("a majority with intact disks serves without help"),

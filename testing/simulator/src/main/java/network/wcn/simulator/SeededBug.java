@@ -58,6 +58,7 @@ record SeededBug(
   SimulationReport runWithoutIt(long seed) {
     return switch (kind) {
       case PLAIN -> Simulation.run(seed, settings);
+      case CONDITIONAL -> ConditionalSimulation.run(seed, settings);
       case WITH_LIAR -> VerifiedSimulation.run(seed, settings);
       case WITH_OUTAGES -> OutageSimulation.run(seed, settings);
     };

@@ -518,5 +518,7 @@ public final class SeededBugs {
           bug("repairsNeverEnd", 0, "DelayedMapRepair", "context.budget().end();", ""));
 
   static final List<SeededBug> ALL =
-      Stream.of(WITHOUT_LIAR, VerifiedBugs.ALL, OutageBugs.ALL).flatMap(List::stream).toList();
+      Stream.of(WITHOUT_LIAR, VerifiedBugs.ALL, OutageBugs.ALL, ConditionalBugs.ALL)
+          .flatMap(List::stream)
+          .toList();
 }

@@ -39,6 +39,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.record.TimeToLive;
 
 /**
  * Simulates the cluster's smart contract, whose events reach nodes late, or not at all. Now and
@@ -225,7 +226,8 @@ final class SimulatedChain {
           0,
           0,
           placements.get(settings.extra().at(0)),
-          allowsVerifiedNamespaces);
+          allowsVerifiedNamespaces,
+          TimeToLive.UNLIMITED);
     }
   }
 }

@@ -30,6 +30,8 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.comparison.ShardPage;
+import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.transfer.Completeness;
@@ -47,6 +49,7 @@ import network.wcn.domain.verified.SignedWrite;
 final class SimulatedDatabase {
   private static final PageLimits SMALL_PAGES = new PageLimits(4, 1 << 16);
 
+  private static final Refusal FULL = Refusal.internal("the database's disk is full");
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
 
   private final World world;
@@ -200,7 +203,28 @@ final class SimulatedDatabase {
   }
 
   void serve(StorageRequest request, Consumer<StorageResponse> answer) {
+    if (request.isExtension() && isOfReference) {
+      answer.accept(StorageResponse.of(new Answer.Expires(Optional.empty())));
+      return;
+    }
     switch (request.operation()) {
+      case Operation.RecordRead read
+          when request.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot -> {
+        Acceptor acceptor = reads.acceptor(read, ballot);
+        (isFull ? Optional.of(FULL) : acceptor.refusal(clock.unixSeconds()))
+            .map(StorageResponse::of)
+            .ifPresentOrElse(answer, () -> serve(acceptor, answer));
+      }
+      case Operation.ListKeys list
+          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
+          answer.accept(
+              KeyScan.answer(
+                  list,
+                  KeyScan.Records.of(store.content()),
+                  reads.missing(),
+                  asked.nowUnixSeconds()));
+      case Operation.Extension other ->
+          throw new IllegalStateException(other + " is for a coordinator");
       case Operation.Read read -> {
         Optional<RequestTrailer.Read> asked =
             isOfReference
@@ -209,10 +233,9 @@ final class SimulatedDatabase {
         StorageResponse response = reads.answer(read, asked, clock.unixSeconds());
         answer.accept(response);
       }
-      case Operation.Write _ when isFull ->
-          answer.accept(StorageResponse.of(Refusal.internal("the database's disk is full")));
+      case Operation.Write _ when isFull -> answer.accept(StorageResponse.of(FULL));
       case Operation.Write write -> {
-        Optional<Refusal> refusal = RequestLimits.OF_DATABASE.check(write, clock.unixSeconds());
+        Optional<Refusal> refusal = RequestLimits.checkAtDatabase(request, clock.unixSeconds());
         if (refusal.isPresent() && !isOfReference) {
           answer.accept(StorageResponse.of(refusal.get()));
           return;

@@ -358,7 +358,8 @@ final class SimulatedNode {
       return;
     }
     Optional<Refusal> refusal =
-        CoordinatorAdmission.refusal(operation, isClockWrong(), clock.unixSeconds());
+        CoordinatorAdmission.refusal(
+            operation, isClockWrong(), view.settings().maxTtl(), clock.unixSeconds());
     if (refusal.isPresent()) {
       answer.accept(StorageResponse.of(refusal.get()));
       return;
@@ -369,7 +370,7 @@ final class SimulatedNode {
         (replica, request, whenEnded) -> call(replica, request, deadlineNanos, whenEnded);
     SimulatedCoordination running =
         new SimulatedCoordination(
-            world, Coordination.of(operation, context), caller, () -> isAlive(born), answer);
+            world, Coordination.of(operation, context, view), caller, () -> isAlive(born), answer);
     running.begin();
     world.after(DEADLINE_NANOS, running::deadlinePassed);
     world.after(DEADLINE_NANOS + World.MILLI, () -> running.checkAnswered(operation));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -21,7 +22,7 @@ import network.wcn.domain.replication.StorageResponse;
 
 /** The disk of a simulated database: only synced records survive a crash. */
 final class SimulatedStore implements RecordReader {
-  private final Map<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
+  private final SortedMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
   private final List<Runnable> unsynced = new ArrayList<>();
   private final BiFunction<Optional<StoredRecord>, StoredRecord, Optional<StoredRecord>> merge;
 
@@ -56,7 +57,7 @@ final class SimulatedStore implements RecordReader {
     unsynced.clear();
   }
 
-  Map<RecordKey, StoredRecord> content() {
+  SortedMap<RecordKey, StoredRecord> content() {
     return synced;
   }
 

@@ -48,7 +48,8 @@ final class World {
   enum Kind {
     PLAIN(Simulation.class),
     WITH_LIAR(VerifiedSimulation.class),
-    WITH_OUTAGES(OutageSimulation.class);
+    WITH_OUTAGES(OutageSimulation.class),
+    CONDITIONAL(ConditionalSimulation.class);
 
     final Class<?> simulation;
 
@@ -70,7 +71,7 @@ final class World {
     Scenario drawn = Scenario.draw(random.split(), settings);
     this.traits =
         switch (kind) {
-          case PLAIN -> drawn;
+          case PLAIN, CONDITIONAL -> drawn;
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
           case WITH_OUTAGES -> drawn.withOurReplicas(drawn.geography());
         };

@@ -10,6 +10,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
@@ -34,6 +35,7 @@ public final class SettingsCodec {
   private static final int VERIFIED_NAMESPACES = 17;
   static final int HOST_NAMES = 18;
   static final int SEALED_PLAN = 19;
+  private static final int MAX_TTL = 20;
 
   private SettingsCodec() {}
 
@@ -66,6 +68,9 @@ public final class SettingsCodec {
     }
     if (settings.allowsVerifiedNamespaces() != allowsVerifiedNamespaces(old)) {
       set(values, VERIFIED_NAMESPACES, bigEndian(settings.allowsVerifiedNamespaces() ? 1 : 0, 1));
+    }
+    if (!settings.maxTtl().equals(maxTtl(old))) {
+      set(values, MAX_TTL, bigEndian(settings.maxTtl().toSeconds(), Long.BYTES));
     }
     return new ContractSettings(
         settings.maxOperatorDataBytes(), settings.minOperators(), extra(values));
@@ -115,7 +120,13 @@ public final class SettingsCodec {
         read(values, 3, 4, defaults.migrationTxBytesPerSecond()),
         read(values, 4, 4, defaults.migrationRxBytesPerSecond()),
         placements(values),
-        allowsVerifiedNamespaces(values));
+        allowsVerifiedNamespaces(values),
+        maxTtl(values));
+  }
+
+  private static Duration maxTtl(List<Bytes> values) {
+    return Duration.ofSeconds(
+        Math.max(read(values, MAX_TTL, Long.BYTES, 0), TimeToLive.MAX.toSeconds()));
   }
 
   private static boolean allowsVerifiedNamespaces(List<Bytes> values) {

@@ -9,6 +9,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
@@ -25,6 +26,7 @@ final class ReplicaMetadataCodec {
   private static final int OF_PAGE = 1;
   private static final int OF_DIGEST = 2;
   private static final int PAUSED = 3;
+  private static final int VOTE = 4;
 
   /** Nothing is known of the record. */
   private static final int ABSENT = 0;
@@ -74,6 +76,13 @@ final class ReplicaMetadataCodec {
         out.option(coveredUntil, PostcardWriter::bytes);
         writeFlag(out, endsAtDeadField);
       }
+      case ReplicaMetadata.Vote(var outbidBy, boolean isComplete, var accepted, var digest) -> {
+        out.variant(VOTE);
+        out.u64(outbidBy.micros());
+        out.bool(isComplete);
+        out.option(accepted, ReplicaMetadataCodec::writeStored);
+        out.option(digest, ReplicaMetadataCodec::writeStored);
+      }
       case ReplicaMetadata.Paused(var retained, long forgottenByUnixSeconds) -> {
         out.variant(PAUSED);
         out.u64(forgottenByUnixSeconds);
@@ -114,17 +123,28 @@ final class ReplicaMetadataCodec {
     out.option(field.hiddenPayload(), PostcardWriter::bytes);
   }
 
-  static ReplicaMetadata read(PostcardReader in, Answer answer) {
-    int kind = in.variant(PAUSED + 1);
-    if (kind != PAUSED) {
-      return read(in, kind, answer);
-    }
-    long forgottenByUnixSeconds = in.u64();
-    return new ReplicaMetadata.Paused(read(in, in.variant(PAUSED), answer), forgottenByUnixSeconds);
+  private static void writeStored(PostcardWriter out, StoredRecord record) {
+    RecordCodec.writeHeader(out, record.header());
+    out.bytes(record.payload());
   }
 
-  private static ReplicaMetadata read(PostcardReader in, int kind, Answer answer) {
+  private static StoredRecord readStored(PostcardReader in) {
+    return new StoredRecord(RecordCodec.readHeader(in), in.bytes());
+  }
+
+  static ReplicaMetadata read(PostcardReader in, int kind, Answer answer) {
     return switch (kind) {
+      case PAUSED -> {
+        long forgottenByUnixSeconds = in.u64();
+        yield new ReplicaMetadata.Paused(
+            read(in, in.variant(PAUSED), answer), forgottenByUnixSeconds);
+      }
+      case VOTE ->
+          new ReplicaMetadata.Vote(
+              RecordCodec.readVersion(in),
+              in.bool(),
+              in.option(ReplicaMetadataCodec::readStored),
+              in.option(ReplicaMetadataCodec::readStored));
       case OF_RECORD -> readRecord(in, answered(answer));
       case OF_PAGE -> new ReplicaMetadata.OfPage(readFields(in, entries(answer)), readFlag(in));
       default ->

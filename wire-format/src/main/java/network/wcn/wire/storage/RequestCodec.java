@@ -1,6 +1,7 @@
 package network.wcn.wire.storage;
 
 import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.LiveRecord;
@@ -12,6 +13,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
+import network.wcn.domain.replication.StorageRequest;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
@@ -19,6 +21,8 @@ import network.wcn.wire.postcard.PostcardWriter;
 final class RequestCodec {
   private static final int READ = 0;
   private static final int REPAIR = 1;
+  private static final int BALLOT = 2;
+  private static final int LONG_LIFETIME = 3;
 
   /** The index of a detail is its number on the wire. */
   private static final List<Detail> DETAILS = List.of(Detail.FULL, Detail.HEADERS, Detail.DIGEST);
@@ -37,7 +41,7 @@ final class RequestCodec {
       out.bytes(field.field());
     }
     switch (operation) {
-      case Operation.RecordRead _, Operation.HCard _ -> {}
+      case Operation.RecordRead _, Operation.HCard _, Operation.Extension _ -> {}
       case Operation.Set set -> {
         out.bytes(set.value());
         write(out, set.expiration(), set.version());
@@ -94,6 +98,12 @@ final class RequestCodec {
           out.u8(SCOPES.indexOf(scope));
         }
       }
+      case RequestTrailer.Ballot(var number, var log) -> {
+        out.variant(BALLOT);
+        out.u64(number.micros());
+        out.option(log, PostcardWriter::bytes);
+      }
+      case RequestTrailer.LongLifetime _ -> out.variant(LONG_LIFETIME);
       case RequestTrailer.Repair(var header) -> {
         out.variant(REPAIR);
         RecordCodec.writeHeader(out, header);
@@ -101,10 +111,30 @@ final class RequestCodec {
     }
   }
 
-  static RequestTrailer readTrailer(PostcardReader in) {
-    return in.variant(2) == READ
-        ? new RequestTrailer.Read(DETAILS.get(in.variant(DETAILS.size())), in.u64(), readScope(in))
-        : new RequestTrailer.Repair(RecordCodec.readHeader(in));
+  /** Returns {@code plain} with what the body of its trailer says. */
+  static StorageRequest readTrailer(PostcardReader in, StorageRequest plain) {
+    int kind = in.variant(ExtensionCodec.LIST_KEYS + 1);
+    if (kind <= LONG_LIFETIME) {
+      return new StorageRequest(
+          plain.operation(), plain.keyspaceVersion(), Optional.of(readTrailer(in, kind)));
+    }
+    return plain.operation() instanceof Operation.GetExp(RecordKey key)
+        ? new StorageRequest(
+            ExtensionCodec.readOperation(in, kind, key),
+            plain.keyspaceVersion(),
+            in.option(rest -> readTrailer(rest, rest.variant(LONG_LIFETIME + 1))))
+        : plain;
+  }
+
+  private static RequestTrailer readTrailer(PostcardReader in, int kind) {
+    return switch (kind) {
+      case READ ->
+          new RequestTrailer.Read(DETAILS.get(in.variant(DETAILS.size())), in.u64(), readScope(in));
+      case LONG_LIFETIME -> new RequestTrailer.LongLifetime();
+      case REPAIR -> new RequestTrailer.Repair(RecordCodec.readHeader(in));
+      default ->
+          new RequestTrailer.Ballot(RecordCodec.readVersion(in), in.option(PostcardReader::bytes));
+    };
   }
 
   /** A scope that is missing, or of a later version, leaves nothing out. */

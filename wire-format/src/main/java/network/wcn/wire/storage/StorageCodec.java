@@ -2,6 +2,7 @@ package network.wcn.wire.storage;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
@@ -12,7 +13,6 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.wire.postcard.PostcardReader;
@@ -54,6 +54,7 @@ public final class StorageCodec {
       case Operation.SetExp(RecordKey.Field _, _, _) -> StorageMethod.HSET_EXP;
       case Operation.HCard _ -> StorageMethod.HCARD;
       case Operation.HScan _ -> StorageMethod.HSCAN;
+      case Operation.Extension extension -> method(ExtensionCodec.carrierOf(extension));
     };
   }
 
@@ -65,7 +66,17 @@ public final class StorageCodec {
   static void writeRequest(PostcardWriter out, StorageRequest request) {
     RequestCodec.write(out, request.operation());
     out.optionalU64(request.keyspaceVersion());
-    Trailer.write(out, request.trailer(), RequestCodec::writeTrailer);
+    if (request.operation() instanceof Operation.Extension extension) {
+      Trailer.write(
+          out,
+          Optional.of(extension),
+          (to, operation) -> {
+            ExtensionCodec.write(to, operation);
+            to.option(request.trailer(), RequestCodec::writeTrailer);
+          });
+    } else {
+      Trailer.write(out, request.trailer(), RequestCodec::writeTrailer);
+    }
   }
 
   /** Reads the payload of a request of {@code method}, one of the twelve operations. */
@@ -74,9 +85,9 @@ public final class StorageCodec {
   }
 
   static StorageRequest readRequest(RpcMethod method, PostcardReader in) {
-    Operation operation = RequestCodec.read(method, in);
-    return new StorageRequest(
-        operation, in.optionalU64(), Trailer.read(in, RequestCodec::readTrailer));
+    StorageRequest plain =
+        new StorageRequest(RequestCodec.read(method, in), in.optionalU64(), Optional.empty());
+    return Trailer.read(in, body -> RequestCodec.readTrailer(body, plain)).orElse(plain);
   }
 
   /** Returns the keyspace version of a request, without making copies of what it holds. */
@@ -119,14 +130,25 @@ public final class StorageCodec {
       return StorageResponse.of(RecordCodec.readRefusal(in));
     }
     Answer answer = readAnswer(method, in);
-    Optional<ReplicaMetadata> metadata =
-        Trailer.read(in, body -> ReplicaMetadataCodec.read(body, answer));
-    return new StorageResponse.Succeeded(answer, metadata);
+    return Trailer.read(in, body -> readTrailer(body, answer))
+        .orElseGet(() -> StorageResponse.of(answer));
+  }
+
+  private static StorageResponse readTrailer(PostcardReader in, Answer plain) {
+    int kind = in.variant(ExtensionCodec.KEYS + 1);
+    if (kind < ExtensionCodec.DECIDED) {
+      return new StorageResponse.Succeeded(
+          plain, Optional.of(ReplicaMetadataCodec.read(in, kind, plain)));
+    }
+    return StorageResponse.of(
+        plain instanceof Answer.Expires ? ExtensionCodec.readAnswer(in, kind) : plain);
   }
 
   private static void writeAnswer(PostcardWriter out, Answer answer) {
     switch (answer) {
       case Answer.Done _ -> {}
+      case Answer.Decided decided -> writeInTrailer(out, decided, ExtensionCodec::writeDecided);
+      case Answer.Keys keys -> writeInTrailer(out, keys, ExtensionCodec::writeKeys);
       case Answer.Found(var record) -> out.option(record, RecordCodec::writeRecord);
       case Answer.Expires(var expiration) ->
           out.option(expiration, (to, when) -> to.u64(when.unixSeconds()));
@@ -137,6 +159,12 @@ public final class StorageCodec {
         out.bool(page.hasNext());
       }
     }
+  }
+
+  private static <T> void writeInTrailer(
+      PostcardWriter out, T answer, BiConsumer<PostcardWriter, T> body) {
+    writeAnswer(out, new Answer.Expires(Optional.empty()));
+    Trailer.write(out, Optional.of(answer), body);
   }
 
   private static int roomFor(MapPage page) {

@@ -1,7 +1,9 @@
 package network.wcn.wire.storage;
 
+import java.time.Duration;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
@@ -23,6 +25,23 @@ public final class TimeCodec {
    */
   public static Bytes encode(OptionalLong unixMicros) {
     return PostcardWriter.encode(out -> out.optionalU64(unixMicros));
+  }
+
+  /** Returns the response in a network whose records live for up to {@code maxTtl}. */
+  public static Bytes encode(OptionalLong unixMicros, Duration maxTtl) {
+    Bytes time = encode(unixMicros);
+    return maxTtl.equals(TimeToLive.MAX)
+        ? time
+        : time.concat(PostcardWriter.encode(out -> out.u64(maxTtl.toSeconds())));
+  }
+
+  /** Returns the longest lifetime that a response tells. */
+  public static Duration decodeMaxTtl(Bytes response) {
+    PostcardReader in = new PostcardReader(response);
+    OptionalLong _ = in.optionalU64();
+    return in.remaining() == 0
+        ? TimeToLive.MAX
+        : Duration.ofSeconds(Math.max(in.u64(), TimeToLive.MAX.toSeconds()));
   }
 
   public static OptionalLong decode(Bytes response) {

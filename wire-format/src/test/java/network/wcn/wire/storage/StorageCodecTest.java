@@ -88,6 +88,7 @@ class StorageCodecTest {
           succeeded(operation, new Answer.Cardinality(any.u64()), anyDigest());
       case Operation.HScan _ -> anyPageResponse(operation);
       case Operation.Write _ -> succeeded(operation, Answer.Done.INSTANCE, anyHidden());
+      case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     };
   }
 

@@ -122,6 +122,8 @@ public final class DatabaseServer {
     ReaderThreads readers =
         new ReaderThreads(settings.readers(), MAX_QUEUED_READS, ticker, metrics);
     lifecycle.onClose("readers", readers);
+    KeyLister lister = new KeyLister(store, store.missing()::forRead, ticker, metrics);
+    lifecycle.onClose("lister", lister);
     GroupCommitter committer = new GroupCommitter(store, bounds(), retention, ticker, metrics);
     lifecycle.onClose("committer", committer);
     areResponsive.set(
@@ -150,6 +152,7 @@ public final class DatabaseServer {
                 live::knowsDeletions,
                 store.missing()::pause),
             readers,
+            lister,
             committer,
             signatures,
             new BulkTransfers(

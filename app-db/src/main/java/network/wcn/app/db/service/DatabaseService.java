@@ -18,6 +18,7 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.domain.verified.SignedWrite;
@@ -53,6 +54,7 @@ final class DatabaseService implements RpcService {
   private final RecordStore store;
   private final StorageReads reads;
   private final ReaderThreads readers;
+  private final KeyLister lister;
   private final GroupCommitter committer;
   private final SignatureGuard signatures;
   private final BulkTransfers transfers;
@@ -67,6 +69,7 @@ final class DatabaseService implements RpcService {
       RecordStore store,
       StorageReads reads,
       ReaderThreads readers,
+      KeyLister lister,
       GroupCommitter committer,
       SignatureGuard signatures,
       BulkTransfers transfers,
@@ -79,6 +82,7 @@ final class DatabaseService implements RpcService {
     this.store = store;
     this.reads = reads;
     this.readers = readers;
+    this.lister = lister;
     this.committer = committer;
     this.signatures = signatures;
     this.transfers = transfers;
@@ -121,7 +125,7 @@ final class DatabaseService implements RpcService {
     StorageRequest request = StorageCodec.decodeRequest(call.method(), call.request());
     StorageCall tracked = new StorageCall(call, metrics.get(call.method().id()), ticker);
     if (request.operation() instanceof Operation.Write write) {
-      Optional<Refusal> refusal = RequestLimits.OF_DATABASE.check(write, clock.unixSeconds());
+      Optional<Refusal> refusal = RequestLimits.checkAtDatabase(request, clock.unixSeconds());
       if (refusal.isPresent()) {
         tracked.refuse(refusal.get());
         return;
@@ -136,9 +140,25 @@ final class DatabaseService implements RpcService {
     }
     listener.requested(request.keyspaceVersion());
     switch (request.operation()) {
+      case Operation.RecordRead read
+          when request.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot ->
+          vote(reads.acceptor(read, ballot), tracked);
+      case Operation.ListKeys list
+          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
+          lister.serve(list, asked.nowUnixSeconds(), tracked);
+      case Operation.Extension _ ->
+          tracked.refuse(Refusal.invalid("this is a request for a coordinator"));
       case Operation.Read read -> serveRead(read, request, tracked);
       case Operation.Write write -> serveWrite(write, request, tracked);
     }
+  }
+
+  private void vote(Acceptor acceptor, StorageCall call) {
+    acceptor
+        .refusal(clock.unixSeconds())
+        .ifPresentOrElse(
+            call::refuse,
+            () -> committer.submit(acceptor, call.deadline(), call::answer, call::refuse));
   }
 
   private void serveRead(Operation.Read read, StorageRequest request, StorageCall call) {

@@ -62,6 +62,11 @@ final class SwitchRouter {
       return false;
     }
     SwitchState state = route.get().state();
+    if (request.isExtension() && state.writers().contains(Side.REFERENCE)) {
+      // The operator may still go back to the reference, so this is answered as it would.
+      call.answer(StorageResponse.of(new Answer.Expires(Optional.empty())));
+      return true;
+    }
     List<Side> sides =
         request.operation() instanceof Operation.Write ? state.writers() : List.of(state.reader());
     if (!sides.contains(Side.REFERENCE)) {

@@ -78,6 +78,7 @@ class DatabaseServiceTest {
         store,
         new StorageReads(store, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false),
         readers,
+        new KeyLister(store, () -> MissingShards.NONE, ticker, metrics),
         committer,
         new SignatureGuard(metrics),
         new BulkTransfers(

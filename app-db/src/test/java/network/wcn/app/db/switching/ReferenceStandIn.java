@@ -111,6 +111,7 @@ final class ReferenceStandIn implements AutoCloseable {
                   Optional.ofNullable(records.get(read.recordKey()))
                       .flatMap(record -> LiveRecord.of(record, WallClock.system().unixSeconds())));
       case Operation.MapRead read -> throw new IllegalArgumentException("not served: " + read);
+      case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     }
     call.answer(StorageCodec.encodeResponse(StorageResponse.of(answer)));
   }

@@ -24,6 +24,7 @@ import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterService;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.membership.NodeFeatures;
 import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.app.node.service.transfer.DataRelay;
 import network.wcn.app.node.service.transfer.MigrationService;
@@ -144,8 +145,10 @@ final class ServicesModule {
 
   @Provides
   @Singleton
-  static ClusterService cluster(Lifecycle lifecycle, ClientAccess access, ClusterTracker tracker) {
-    ClusterService service = new ClusterService(tracker, access::isClient);
+  static ClusterService cluster(
+      Lifecycle lifecycle, ClientAccess access, ClusterTracker tracker, DatabaseLinks database) {
+    ClusterService service =
+        new ClusterService(tracker, access::isClient, new NodeFeatures(database.operations()));
     lifecycle.onDrain(
         "event-streams",
         _ -> {

@@ -198,6 +198,7 @@ public final class FakeReplicas implements OperatorLinks {
             .ifPresent(record -> store.apply(List.of(new Merge(operation.recordKey(), record))));
         yield StorageResponse.of(Answer.Done.INSTANCE);
       }
+      case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     };
   }
 

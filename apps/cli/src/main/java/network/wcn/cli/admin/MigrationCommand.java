@@ -10,6 +10,7 @@ import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.MigrationDisplay;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.SlotMask;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -94,6 +95,12 @@ final class MigrationCommand extends CommandGroup {
           PlacementSupport.requireNoClients(session);
         }
         PlacementSupport.requireNodes(session, isForced);
+      }
+      if (session.settings().allowsLongLifetimes()) {
+        SlotMask members = session.view().newestKeyspace().operators();
+        LifetimeSupport.require(
+            session,
+            change.after().slots().stream().filter(slot -> !members.contains(slot)).toList());
       }
       if (!isForced) {
         OperatorReadiness.require(session, change.after().slots(), known);

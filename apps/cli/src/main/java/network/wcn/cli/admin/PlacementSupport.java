@@ -74,7 +74,7 @@ final class PlacementSupport {
     }
   }
 
-  private static List<Integer> occupied(ContractSession session) {
+  static List<Integer> occupied(ContractSession session) {
     return IntStream.range(0, session.view().operatorSlots().size())
         .filter(slot -> session.view().operatorSlots().get(slot).isPresent())
         .boxed()

@@ -1,15 +1,18 @@
 package network.wcn.cli.admin;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.cli.contract.Change;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.ContractText;
+import network.wcn.cli.contract.DurationText;
 import network.wcn.cli.contract.SettingsOptions;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
+import network.wcn.wire.onchain.SettingsCodec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,12 +32,25 @@ final class SettingsCommand extends CommandGroup {
         "Changes settings; what is not given stays as it is.",
         "Settings that cannot be read are written anew, with defaults for what is not given."
       })
-  void set(@Mixin ChangeOptions contract, @Mixin SettingsOptions settings) {
+  void set(
+      @Mixin ChangeOptions contract,
+      @Mixin SettingsOptions settings,
+      @Option(
+              names = "--max-ttl",
+              paramLabel = "DAYS|unlimited",
+              converter = DurationText.Lifetime.class,
+              description =
+                  "Longest lifetime of a record, such as 365d; at least 30d. For more, all servers need 0.5.0 or later.")
+          Optional<Duration> maxTtl) {
     contract.change(session -> {
       ContractSettings old = session.view().settings();
-      ContractSettings changed = contract.output().checked(() -> settings.applyTo(old));
+      ContractSettings changed =
+          contract.output().checked(() -> withMaxTtl(settings.applyTo(old), maxTtl));
       if (changed.equals(old)) {
         throw contract.output().wrongUsage("nothing to change: the settings are so already");
+      }
+      if (maxTtl.isPresent() && SettingsCodec.decode(changed).allowsLongLifetimes()) {
+        LifetimeSupport.require(session, PlacementSupport.occupied(session));
       }
       if (settings.switchesVerifiedNamespacesOn() && !contract.voters().isEmpty()) {
         contract
@@ -65,5 +81,12 @@ final class SettingsCommand extends CommandGroup {
                   "Take it from what wcn admin export wrote since the latest migration began.")
           Optional<Path> exported) {
     contract.change(session -> PlacementRestoration.of(session, exported));
+  }
+
+  private static ContractSettings withMaxTtl(ContractSettings settings, Optional<Duration> maxTtl) {
+    return maxTtl
+        .map(given ->
+            SettingsCodec.update(settings, SettingsCodec.decode(settings).withMaxTtl(given)))
+        .orElse(settings);
   }
 }

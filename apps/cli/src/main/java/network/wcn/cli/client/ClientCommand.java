@@ -10,12 +10,15 @@ import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.DurationText;
+import network.wcn.client.KeyPage;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.TimeToLive;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +35,8 @@ import picocli.CommandLine.Parameters;
       "Keys, fields and values are text, hex:<digits> or @<file>; text:<text> for text that begins",
       "like one of these. Single records and maps are apart, even under the same key.",
       "Write -- before the first word that begins with -.",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 3 nothing is stored there."
+      "Exit status: 0 done, 1 failed, 2 wrong usage, 3 nothing is stored there,",
+      "4 the condition does not hold, 5 it is unknown whether a conditional write is applied."
     })
 public final class ClientCommand extends CommandGroup {
   static class Key {
@@ -54,8 +58,12 @@ public final class ClientCommand extends CommandGroup {
         converter = DurationText.Lifetime.class,
         defaultValue = "1d",
         description =
-            "Time to live: a number and s, m, h or d, from 1s to 30d (default ${DEFAULT-VALUE}).")
+            "Time to live: a number and s, m, h or d, from 1s to 30d, or more and unlimited where the network allows it (default ${DEFAULT-VALUE}).")
     private Duration ttl = Duration.ofDays(1);
+
+    Duration in(Records records, ClientOptions client) {
+      return client.checked(() -> new TimeToLive(ttl, records.maxTtl())).duration();
+    }
   }
 
   @Command(name = "get", description = "Prints the value of a single record.")
@@ -64,7 +72,7 @@ public final class ClientCommand extends CommandGroup {
   }
 
   @Command(name = "set", description = "Stores a single record.")
-  void set(
+  int set(
       @Mixin ClientOptions client,
       @Mixin Key at,
       @Parameters(
@@ -73,14 +81,20 @@ public final class ClientCommand extends CommandGroup {
               converter = ValueText.class,
               description = "Value to store.")
           Bytes value,
-      @Mixin Lifetime lifetime) {
+      @Mixin Lifetime lifetime,
+      @Mixin ConditionOptions.OfSet condition) {
     client.requireFitting(at.key, value);
-    client.write(records -> records.set(at.key, value, lifetime.ttl));
+    return condition.set(
+        client,
+        records -> records.at(at.key),
+        value,
+        records -> lifetime.in(records, client),
+        records -> records.set(at.key, value, lifetime.in(records, client)));
   }
 
   @Command(name = "del", description = "Deletes a single record.")
-  void del(@Mixin ClientOptions client, @Mixin Key at) {
-    client.write(records -> records.del(at.key));
+  int del(@Mixin ClientOptions client, @Mixin Key at, @Mixin ConditionOptions condition) {
+    return condition.delete(client, records -> records.at(at.key));
   }
 
   @Command(name = "get-exp", description = "Prints when a single record expires.")
@@ -90,7 +104,7 @@ public final class ClientCommand extends CommandGroup {
 
   @Command(name = "set-exp", description = "Changes when a single record expires.")
   void setExp(@Mixin ClientOptions client, @Mixin Key at, @Mixin Lifetime lifetime) {
-    client.write(records -> records.setExp(at.key, lifetime.ttl));
+    client.write(records -> records.setExp(at.key, lifetime.in(records, client)));
   }
 
   @Command(name = "hget", description = "Prints the value of a field of a map.")
@@ -99,7 +113,7 @@ public final class ClientCommand extends CommandGroup {
   }
 
   @Command(name = "hset", description = "Stores a field of a map.")
-  void hset(
+  int hset(
       @Mixin ClientOptions client,
       @Mixin Field at,
       @Parameters(
@@ -108,14 +122,20 @@ public final class ClientCommand extends CommandGroup {
               converter = ValueText.class,
               description = "Value to store.")
           Bytes value,
-      @Mixin Lifetime lifetime) {
+      @Mixin Lifetime lifetime,
+      @Mixin ConditionOptions.OfSet condition) {
     client.requireFitting(at.key, at.field, value);
-    client.write(records -> records.hset(at.key, at.field, value, lifetime.ttl));
+    return condition.set(
+        client,
+        records -> records.at(at.key, at.field),
+        value,
+        records -> lifetime.in(records, client),
+        records -> records.hset(at.key, at.field, value, lifetime.in(records, client)));
   }
 
   @Command(name = "hdel", description = "Deletes a field of a map.")
-  void hdel(@Mixin ClientOptions client, @Mixin Field at) {
-    client.write(records -> records.hdel(at.key, at.field));
+  int hdel(@Mixin ClientOptions client, @Mixin Field at, @Mixin ConditionOptions condition) {
+    return condition.delete(client, records -> records.at(at.key, at.field));
   }
 
   @Command(name = "hget-exp", description = "Prints when a field of a map expires.")
@@ -125,7 +145,7 @@ public final class ClientCommand extends CommandGroup {
 
   @Command(name = "hset-exp", description = "Changes when a field of a map expires.")
   void hsetExp(@Mixin ClientOptions client, @Mixin Field at, @Mixin Lifetime lifetime) {
-    client.write(records -> records.hsetExp(at.key, at.field, lifetime.ttl));
+    client.write(records -> records.hsetExp(at.key, at.field, lifetime.in(records, client)));
   }
 
   @Command(name = "hcard", description = "Prints how many fields a map has.")
@@ -178,6 +198,65 @@ public final class ClientCommand extends CommandGroup {
     });
   }
 
+  @Command(
+      name = "keys",
+      description =
+          "Prints the keys of the namespace, all or one page. All pages together pass every record of the network.")
+  int keys(
+      @Mixin ClientOptions client,
+      @Option(
+              names = "--prefix",
+              paramLabel = "PREFIX",
+              converter = ValueText.class,
+              defaultValue = "",
+              description = "Only keys that begin like this.")
+          Bytes prefix,
+      @Option(
+              names = "--count",
+              paramLabel = "N",
+              description = "Print one page of about this many keys at most.")
+          Optional<Integer> count,
+      @Option(
+              names = "--cursor",
+              paramLabel = "CURSOR",
+              defaultValue = "0",
+              description = "Go on where an earlier page has ended.")
+          int first) {
+    count.ifPresent(given -> client.requireRange("--count", given, 1, Integer.MAX_VALUE));
+    client.requireRange("--cursor", first, 0, ShardId.COUNT - 1);
+    return client.run(records -> {
+      List<JsonObject> objects = new ArrayList<>();
+      int cursor = first;
+      do {
+        KeyPage page = records.listKeys(prefix, count.orElse(Integer.MAX_VALUE), cursor);
+        page.keys().forEach(entry -> printKey(client, entry, objects));
+        cursor = page.cursor();
+      } while (cursor != 0 && count.isEmpty());
+      if (client.isJson()) {
+        client.answer(
+            "",
+            new JsonObject()
+                .put("keys", objects)
+                .put("cursor", cursor)
+                .put("has_next", cursor != 0));
+      } else if (cursor != 0) {
+        client.note("More keys may follow: give --cursor " + cursor + ".");
+      }
+      return ExitStatus.DONE;
+    });
+  }
+
+  private static void printKey(
+      ClientOptions client, KeyPage.Entry entry, List<JsonObject> objects) {
+    String key = ValueText.of(entry.key());
+    String kind = entry.isMap() ? "map" : "record";
+    if (client.isJson()) {
+      objects.add(new JsonObject().put("key", key).put("kind", kind));
+    } else {
+      client.line(key + "\t" + kind);
+    }
+  }
+
   private static int printNothing(ClientOptions client) {
     client.answer("(nothing)", new JsonObject().put("found", false));
     return ExitStatus.NOT_FOUND;
@@ -199,7 +278,10 @@ public final class ClientCommand extends CommandGroup {
     }
     long seconds = expiration.get().unixSeconds();
     client.answer(
-        seconds + " (" + Instant.ofEpochSecond(seconds) + ")",
+        seconds
+            + " ("
+            + (expiration.get().equals(Expiration.NEVER) ? "never" : Instant.ofEpochSecond(seconds))
+            + ")",
         new JsonObject().put("found", true).put("expires", seconds));
     return ExitStatus.DONE;
   }

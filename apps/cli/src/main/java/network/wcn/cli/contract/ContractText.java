@@ -18,6 +18,7 @@ import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.onchain.SettingsCodec;
 
@@ -86,7 +87,8 @@ public final class ContractText {
           .put("migration_concurrency", decoded.migrationConcurrency())
           .put("migration_tx_bandwidth", decoded.migrationTxBytesPerSecond())
           .put("migration_rx_bandwidth", decoded.migrationRxBytesPerSecond())
-          .put("verified_namespaces", decoded.allowsVerifiedNamespaces());
+          .put("verified_namespaces", decoded.allowsVerifiedNamespaces())
+          .put("max_ttl", TimeToLive.describe(decoded.maxTtl()));
     } catch (MalformedMessageException e) {
       return object.put("corrupted", String.valueOf(e.getMessage()));
     }

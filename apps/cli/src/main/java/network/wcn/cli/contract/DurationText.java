@@ -13,12 +13,14 @@ public final class DurationText {
 
   private DurationText() {}
 
-  /** Reads a record's time to live, in the range that the network takes. */
+  /** Reads a record's time to live, or {@code unlimited}. The network has the upper limit. */
   public static final class Lifetime implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String given) {
       try {
-        return new TimeToLive(parse(given)).duration();
+        return given.equals("unlimited")
+            ? TimeToLive.UNLIMITED
+            : new TimeToLive(parse(given), TimeToLive.UNLIMITED).duration();
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(String.valueOf(e.getMessage()));
       }

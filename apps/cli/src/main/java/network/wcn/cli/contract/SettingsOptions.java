@@ -71,7 +71,8 @@ public final class SettingsOptions {
             migrationTxBytesPerSecond.orElse(base.migrationTxBytesPerSecond()),
             migrationRxBytesPerSecond.orElse(base.migrationRxBytesPerSecond()),
             base.placements(),
-            allowsVerifiedNamespaces.orElse(base.allowsVerifiedNamespaces())));
+            allowsVerifiedNamespaces.orElse(base.allowsVerifiedNamespaces()),
+            base.maxTtl()));
   }
 
   private static NetworkSettings readable(ContractSettings settings) {

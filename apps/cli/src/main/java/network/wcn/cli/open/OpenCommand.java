@@ -88,6 +88,10 @@ public final class OpenCommand implements Runnable {
         voting.applyTo(VotingRules.DEFAULTS, session.staking().totalWeight(), output);
     ContractView cluster = readyCluster(session, change.address());
     requireOwner(session, cluster);
+    if (SettingsCodec.decode(cluster.settings()).allowsLongLifetimes()) {
+      throw new CommandException(
+          "anybody may join an open network, also with a server that drops records after 30 days: first run wcn admin settings set --max-ttl 30d");
+    }
     OperatorId owner = change.isDryRun() ? session.account() : session.signer().account();
     JsonObject json = new JsonObject().put("guardian", guardian);
     var deployment =

@@ -1,6 +1,7 @@
 package network.wcn.cli.transport;
 
 import java.net.InetAddress;
+import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
@@ -36,6 +37,8 @@ public record NoOpStorage(Function<Operation.Read, StorageResponse> reads) imple
             switch (operation) {
               case Operation.Write _ -> StorageResponse.of(Answer.Done.INSTANCE);
               case Operation.Read read -> reads.apply(read);
+              case Operation.Extension _ ->
+                  StorageResponse.of(new Answer.Expires(Optional.empty()));
             }));
   }
 }

@@ -2,6 +2,7 @@ package network.wcn.gateway.command;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import network.wcn.client.OperationException;
 import network.wcn.domain.Bytes;
@@ -16,35 +17,28 @@ public sealed interface Action {
   /** Send this reply. */
   record Answer(String command, Reply reply) implements Action {}
 
-  /** Call the network, on a thread that may block. */
-  final class Work implements Action {
-    private final Command.OfRecords command;
-    private final Arguments arguments;
-    private final Store store;
-
-    Work(Command.OfRecords command, Arguments arguments, Store store) {
-      this.command = command;
-      this.arguments = arguments;
-      this.store = store;
-    }
-
-    @Override
-    public String command() {
-      return command.name();
-    }
-
-    /** Returns each key once. */
-    public List<Bytes> keys() {
-      return command.keys().keysIn(arguments);
-    }
-
-    /** Returns the only fields of its key that it touches; none if it may touch all. */
-    public Set<Bytes> fields() {
-      return command.keys().fieldsIn(arguments);
-    }
-
-    public boolean writes() {
-      return command.writes();
+  /**
+   * Call the network, on a thread that may block.
+   *
+   * @param keys each once; none if it may touch all
+   * @param fields the only ones of its key that it touches; none if it may touch all
+   */
+  record Work(
+      String command,
+      List<Bytes> keys,
+      Set<Bytes> fields,
+      boolean writes,
+      Store store,
+      Function<Store, Reply> steps)
+      implements Action {
+    static Work of(Command.OfRecords command, Arguments arguments, Store store) {
+      return new Work(
+          command.name(),
+          command.keys().keysIn(arguments),
+          command.keys().fieldsIn(arguments),
+          command.writes(),
+          store,
+          given -> command.handler().run(given, arguments));
     }
 
     /**
@@ -53,8 +47,17 @@ public sealed interface Action {
      * @param reserve is given the size of each value that is read for the reply, on any thread
      */
     public Reply run(LongConsumer reserve) {
+      return runOn(store.metered(reserve));
+    }
+
+    /** Returns whether it may empty a hash, which ends the lifetime that later fields would get. */
+    public boolean removesFields() {
+      return command.equals("hdel") || command.equals("hgetdel");
+    }
+
+    Reply runOn(Store given) {
       try {
-        return command.handler().run(store.metered(reserve), arguments);
+        return steps.apply(given);
       } catch (ErrorReplyException e) {
         return e.reply();
       } catch (UnreadableValueException e) {
@@ -66,7 +69,8 @@ public sealed interface Action {
 
     private String errorOf(OperationException failure) {
       return switch (failure.kind()) {
-        case INVALID -> "ERR " + failure.getMessage();
+        // Not TRYAGAIN, on which some clients repeat the command by themselves.
+        case INVALID, UNKNOWN_OUTCOME -> "ERR " + failure.getMessage();
         case UNAUTHORIZED -> "NOPERM the network refuses this namespace: " + failure.getMessage();
         case NETWORK,
             KEYSPACE_VERSION_MISMATCH,

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 
 /** The words of a request. Word 0 is the command's name. */
@@ -14,12 +15,19 @@ record Arguments(List<Bytes> words) {
   /** Longer words are no names or numbers, and errors show only so much of them. */
   private static final int MAX_TEXT_BYTES = 128;
 
+  static final String NO_INTEGER = "ERR value is not an integer or out of range";
+
   int count() {
     return words.size();
   }
 
   Bytes at(int index) {
     return words.get(index);
+  }
+
+  /** Returns these words and one more. */
+  Arguments with(String option) {
+    return new Arguments(Stream.concat(words.stream(), Stream.of(Bytes.utf8(option))).toList());
   }
 
   Bytes key() {
@@ -52,7 +60,11 @@ record Arguments(List<Bytes> words) {
 
   /** Returns a word as a number, unless it has a plus, leading zeros, or anything but digits. */
   OptionalLong findInteger(int index) {
-    String text = text(index);
+    return parseInteger(at(index));
+  }
+
+  static OptionalLong parseInteger(Bytes word) {
+    String text = word.size() > MAX_TEXT_BYTES ? "" : word.toUtf8();
     try {
       long value = Long.parseLong(text);
       return Long.toString(value).equals(text) ? OptionalLong.of(value) : OptionalLong.empty();
@@ -62,8 +74,7 @@ record Arguments(List<Bytes> words) {
   }
 
   long integer(int index) {
-    return findInteger(index)
-        .orElseThrow(() -> new ErrorReplyException("ERR value is not an integer or out of range"));
+    return findInteger(index).orElseThrow(() -> new ErrorReplyException(NO_INTEGER));
   }
 
   /** Returns names and their values from {@code index} on; of equal names the last counts. */

@@ -30,12 +30,18 @@ sealed interface Command {
   record OfSession(String name, int arity, BiFunction<Session, Arguments, Reply> handler)
       implements Command {}
 
+  /** One that begins, prepares or ends a transaction. */
+  record OfTransaction(String name, int arity, BiFunction<Transaction, Arguments, Action> handler)
+      implements Command {}
+
   /** One that reads or writes records. */
   record OfRecords(String name, int arity, Keys keys, boolean writes, Handler handler)
       implements Command {}
 
   /** Which of a command's words are keys, and which are the only fields that it touches. */
   enum Keys {
+    /** It names no key, and may touch every one. */
+    ANY,
     FIRST,
     ALL,
     EVERY_OTHER,
@@ -57,6 +63,9 @@ sealed interface Command {
     }
 
     List<Bytes> keysIn(Arguments arguments) {
+      if (this == ANY) {
+        return List.of();
+      }
       return hasSeveralKeys()
           ? List.copyOf(words(arguments, 1, keyStep()))
           : List.of(arguments.key());
@@ -65,7 +74,7 @@ sealed interface Command {
     /** Returns none if the command may touch all of its keys. */
     Set<Bytes> fieldsIn(Arguments arguments) {
       return switch (this) {
-        case FIRST, ALL, EVERY_OTHER -> Set.of();
+        case ANY, FIRST, ALL, EVERY_OTHER -> Set.of();
         case FIELDS -> words(arguments, 2, 1);
         case FIELD_PAIRS -> words(arguments, 2, 2);
         case COUNTED_FIELDS -> words(arguments, behindCount(arguments), 1);

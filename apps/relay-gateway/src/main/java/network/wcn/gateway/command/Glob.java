@@ -8,6 +8,22 @@ import network.wcn.domain.Bytes;
  */
 record Glob(Bytes pattern) {
   private static final int NO_MATCH = -1;
+  private static final int MAX_BYTES = 1024;
+
+  Glob {
+    if (pattern.size() > MAX_BYTES) {
+      throw new ErrorReplyException("ERR a pattern has at most " + MAX_BYTES + " bytes");
+    }
+  }
+
+  /** Returns bytes with which every match begins. */
+  Bytes prefix() {
+    int end = 0;
+    while (end < pattern.size() && "*?[\\".indexOf(pattern.at(end)) < 0) {
+      end++;
+    }
+    return pattern.slice(0, end);
+  }
 
   boolean matches(Bytes text) {
     int next = 0;

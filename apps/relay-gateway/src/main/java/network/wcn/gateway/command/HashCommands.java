@@ -1,11 +1,9 @@
 package network.wcn.gateway.command;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
@@ -14,55 +12,69 @@ import network.wcn.gateway.resp.Reply;
 
 /** The commands of hashes, which are the network's maps; but for {@link FieldExpiryCommands}. */
 final class HashCommands {
-  /** Redis answers a small hash at once, whatever {@code COUNT} says, and so saves round trips. */
-  private static final int MIN_SCAN_FIELDS = 128;
-
   private HashCommands() {}
 
+  private static Cell field(Store store, Arguments arguments) {
+    return store.hash(arguments.key()).field(arguments.at(2));
+  }
+
   static Reply hget(Store store, Arguments arguments) {
-    return Reply.orNil(store.get(arguments.key(), arguments.at(2)));
+    return store.reply(field(store, arguments).bytes());
   }
 
   static Reply hmget(Store store, Arguments arguments) {
+    Hash hash = store.hash(arguments.key());
     return new Reply.Array(
-        Store.inParallel(
-            arguments.from(2), field -> Reply.orNil(store.get(arguments.key(), field))));
+        Store.inParallel(arguments.from(2), name -> store.reply(hash.field(name).bytes())));
   }
 
   static Reply hstrlen(Store store, Arguments arguments) {
-    return Reply.of(store.get(arguments.key(), arguments.at(2)).map(Bytes::size).orElse(0));
+    return Reply.of(field(store, arguments).bytes().map(Bytes::size).orElse(0));
   }
 
   static Reply hexists(Store store, Arguments arguments) {
-    return Reply.of(store.records().hgetExp(arguments.key(), arguments.at(2)).isPresent());
+    return Reply.of(field(store, arguments).end().isPresent());
   }
 
   static Reply hlen(Store store, Arguments arguments) {
-    return Reply.of(store.records().hcard(arguments.key()));
+    return Reply.of(store.hash(arguments.key()).size());
   }
 
   static Reply hset(Store store, Arguments arguments) {
-    Map<Bytes, Bytes> fields = arguments.pairs(2);
-    int present = countPresent(store, arguments.key(), fields.keySet());
-    store.set(arguments.key(), fields, store.defaultLifetime());
-    return Reply.of(fields.size() - present);
+    Set<Bytes> names = arguments.pairs(2).keySet();
+    Hash hash = store.hash(arguments.key());
+    int added = Store.count(names, name -> !hash.field(name).findsToChange());
+    Reply _ = hmset(store, arguments);
+    return Reply.of(added);
   }
 
   static Reply hmset(Store store, Arguments arguments) {
-    store.set(arguments.key(), arguments.pairs(2), store.defaultLifetime());
+    Hash hash = store.hash(arguments.key());
+    hash.set(arguments.pairs(2), hash.defaultEnd());
     return Reply.OK;
   }
 
-  static Reply hdel(Store store, Arguments arguments) {
-    List<Bytes> fields = arguments.from(2).stream().distinct().toList();
-    int present = countPresent(store, arguments.key(), fields);
-    store.records().hmdel(arguments.key(), fields);
-    return Reply.of(present);
+  static Reply hsetnx(Store store, Arguments arguments) {
+    Value value = new Value(arguments.at(3), store.hash(arguments.key()).defaultEnd());
+    return field(store, arguments)
+        .atomically(draft -> {
+          boolean isNew = draft.get().isEmpty();
+          if (isNew) {
+            draft.set(value);
+          }
+          return Reply.of(isNew);
+        });
   }
 
-  private static int countPresent(Store store, Bytes key, Collection<Bytes> fields) {
-    return Collections.frequency(
-        Store.inParallel(List.copyOf(fields), field -> store.findsToChange(key, field)), true);
+  static Reply hdel(Store store, Arguments arguments) {
+    Set<Bytes> names = Set.copyOf(arguments.from(2));
+    Hash hash = store.hash(arguments.key());
+    int present = Store.count(names, name -> hash.field(name).findsToChange());
+    Store.forEach(names, name -> hash.field(name).delete());
+    if (present > 0) {
+      var _ = hash.ownEndForWrite();
+    }
+    return Reply.of(present);
   }
 
   static Reply hgetall(Store store, Arguments arguments) {
@@ -83,7 +95,7 @@ final class HashCommands {
 
   private static List<Reply> all(Store store, Bytes key, Function<MapEntry, List<Bytes>> parts) {
     List<Reply> replies = new ArrayList<>();
-    boolean _ = store.forEachPage(key, page -> replies.addAll(replies(store, page, parts)));
+    store.hash(key).forEachPage(page -> replies.addAll(replies(store, page, parts)));
     return replies;
   }
 
@@ -91,15 +103,15 @@ final class HashCommands {
       Store store, List<MapEntry> entries, Function<MapEntry, List<Bytes>> parts) {
     return entries.stream()
         .flatMap(entry -> parts.apply(entry).stream())
-        .map(part -> Reply.of(store.kept(part)))
+        .map(store::reply)
         .toList();
   }
 
   static Reply hscan(Store store, Arguments arguments) {
     Optional<Bytes> after = position(store, arguments);
-    ScanOptions options = ScanOptions.read(arguments);
+    ScanOptions options = ScanOptions.read(arguments, 3);
     Bytes key = arguments.key();
-    MapPage page = store.records().hscan(key, options.count(), after);
+    MapPage page = store.hash(key).page(options.count(), after);
     long cursor = page.hasNext() ? store.cursors().add(key, page.entries().getLast().field()) : 0;
     List<MapEntry> matching =
         page.entries().stream().filter(entry -> options.match().matches(entry.field())).toList();
@@ -123,33 +135,5 @@ final class HashCommands {
           "ERR invalid cursor: it is too old, or of another hash or gateway; begin again with 0");
     }
     return field;
-  }
-
-  private record ScanOptions(Glob match, int count, boolean hasValues) {
-    private static final int MAX_PATTERN_BYTES = 1024;
-
-    static ScanOptions read(Arguments arguments) {
-      Bytes pattern = Bytes.utf8("*");
-      long count = MIN_SCAN_FIELDS;
-      boolean hasValues = true;
-      for (int i = 3; i < arguments.count(); i++) {
-        boolean isLast = i + 1 == arguments.count();
-        switch (arguments.option(i)) {
-          case "novalues" -> hasValues = false;
-          case String option when option.equals("match") && !isLast -> pattern = arguments.at(++i);
-          case String option when option.equals("count") && !isLast ->
-              count = arguments.integer(++i);
-          default -> throw ErrorReplyException.syntax();
-        }
-        if (count < 1) {
-          throw ErrorReplyException.syntax();
-        }
-      }
-      if (pattern.size() > MAX_PATTERN_BYTES) {
-        throw new ErrorReplyException("ERR a pattern has at most " + MAX_PATTERN_BYTES + " bytes");
-      }
-      return new ScanOptions(
-          new Glob(pattern), Math.clamp(count, MIN_SCAN_FIELDS, Integer.MAX_VALUE), hasValues);
-    }
   }
 }

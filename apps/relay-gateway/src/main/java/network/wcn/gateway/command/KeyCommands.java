@@ -1,16 +1,9 @@
 package network.wcn.gateway.command;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import network.wcn.client.Records;
+import java.util.Set;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.MapEntry;
-import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
 /**
@@ -18,104 +11,101 @@ import network.wcn.gateway.resp.Reply;
  * apart: these commands take the string if there is one, and deletions take both.
  */
 final class KeyCommands {
-  /** What Redis answers for the lifetime of something that is not there. */
-  static final Reply MISSING = Reply.of(-2);
-
   private KeyCommands() {}
 
   static Reply del(Store store, Arguments arguments) {
-    List<Bytes> keys = arguments.from(1).stream().distinct().toList();
-    return Reply.of(Collections.frequency(Store.inParallel(keys, key -> delete(store, key)), true));
+    return Reply.of(Store.count(Set.copyOf(arguments.from(1)), key -> delete(store, key)));
   }
 
   /** Returns whether there was anything. */
+  @CanIgnoreReturnValue
   private static boolean delete(Store store, Bytes key) {
-    boolean wasString = store.findsToChange(key);
+    Cell string = store.string(key);
+    boolean wasString = string.findsToChange();
     // Also if there is none: a write that has failed could still take effect.
-    store.records().del(key);
-    return deleteHash(store.records(), key) || wasString;
-  }
-
-  private static boolean deleteHash(Records records, Bytes key) {
-    List<Bytes> unreadable = new CopyOnWriteArrayList<>();
-    Records lenient = records.skippingUnreadable(e -> e.field().ifPresent(unreadable::add));
-    boolean wasHash = Store.forEachPage(lenient, key, page -> records.hmdel(key, fields(page)));
-    if (unreadable.isEmpty()) {
-      return wasHash;
-    }
-    records.hmdel(key, unreadable);
-    return true;
-  }
-
-  private static List<Bytes> fields(List<MapEntry> page) {
-    return page.stream().map(MapEntry::field).toList();
+    string.delete();
+    return store.possibleHash(key).map(Hash::delete).orElse(false) || wasString;
   }
 
   static Reply exists(Store store, Arguments arguments) {
-    List<Boolean> found =
-        Store.inParallel(arguments.from(1), key -> hasString(store, key) || hasHash(store, key));
-    return Reply.of(Collections.frequency(found, true));
+    return Reply.of(Store.count(arguments.from(1), key -> typeOf(store, key).isPresent()));
   }
 
   static Reply type(Store store, Arguments arguments) {
-    if (hasString(store, arguments.key())) {
-      return new Reply.Status("string");
-    }
-    return new Reply.Status(hasHash(store, arguments.key()) ? "hash" : "none");
+    return new Reply.Status(typeOf(store, arguments.key()).orElse("none"));
   }
 
-  private static boolean hasString(Store store, Bytes key) {
-    return store.records().getExp(key).isPresent();
-  }
-
-  private static boolean hasHash(Store store, Bytes key) {
-    return !store.records().hscan(key, 1, Optional.empty()).entries().isEmpty();
+  private static Optional<String> typeOf(Store store, Bytes key) {
+    return store
+        .string(key)
+        .end()
+        .map(_ -> "string")
+        .or(() -> store.possibleHash(key).filter(Hash::exists).map(_ -> "hash"));
   }
 
   static Command.Handler expire(TimeForm form) {
     return (store, arguments) -> {
-      if (arguments.count() > 3) {
-        throw WriteOptions.conditionOfExpiry(arguments, 3);
-      }
-      Lifetime lifetime = form.read(arguments, 2, Long.MIN_VALUE, store.nowUnixMillis());
-      return Reply.of(expire(store, arguments.key(), lifetime));
+      ExpiryCondition condition = ExpiryCondition.read(arguments, 3, arguments.count());
+      condition.requireDecidable(store);
+      return Reply.of(
+          expire(
+              store, arguments.key(), form.read(store, arguments, 2, Long.MIN_VALUE), condition));
     };
   }
 
-  private static boolean expire(Store store, Bytes key, Lifetime lifetime) {
-    if (!store.findsToChange(key)) {
-      return store.forEachPage(key, page -> store.expire(key, fields(page), lifetime));
+  private static boolean expire(Store store, Bytes key, long end, ExpiryCondition condition) {
+    if (condition.flags().isEmpty() && end <= store.nowUnixMillis()) {
+      return delete(store, key);
     }
-    Optional<Duration> ttl = store.timeToLive(lifetime);
-    if (ttl.isEmpty()) {
-      boolean _ = delete(store, key);
-    } else {
-      store.records().setExp(key, ttl.get());
-    }
-    return true;
+    return condition
+        .expire(store.string(key), end, Value.NEVER)
+        .orElseGet(() -> {
+          Optional<Hash> changed =
+              store
+                  .possibleHash(key)
+                  .filter(hash ->
+                      condition.flags().isEmpty()
+                          ? hash.exists()
+                          : hash.end().filter(old -> condition.allows(old, end)).isPresent());
+          changed.ifPresent(hash -> hash.expire(end));
+          return changed.isPresent();
+        });
+  }
+
+  static Reply persist(Store store, Arguments arguments) {
+    return Reply.of(
+        expire(
+            store, arguments.key(), store.allowedEnd(Value.NEVER), ExpiryCondition.HAS_LIFETIME));
   }
 
   static Command.Handler ttl(TimeForm form) {
     return (store, arguments) ->
-        store
-            .records()
-            .getExp(arguments.key())
-            .or(() -> endOfHash(store, arguments.key()))
-            .map(end -> Reply.of(form.show(end, store.nowUnixMillis())))
-            .orElse(MISSING);
+        form.show(
+            store
+                .string(arguments.key())
+                .end()
+                .or(() -> store.possibleHash(arguments.key()).flatMap(Hash::end)),
+            store.nowUnixMillis());
   }
 
-  /** A hash ends with its last field. */
-  private static Optional<Expiration> endOfHash(Store store, Bytes key) {
-    List<Expiration> endsOfPages = new ArrayList<>();
-    boolean _ =
-        store.forEachPage(
-            key,
-            page ->
-                page.stream()
-                    .map(entry -> entry.record().expiration())
-                    .max(Comparator.naturalOrder())
-                    .ifPresent(endsOfPages::add));
-    return endsOfPages.stream().max(Comparator.naturalOrder());
+  /** The old key goes last, so a failure leaves both. */
+  static Reply rename(Store store, Arguments arguments) {
+    store.requireNonAtomic("ERR RENAME");
+    Bytes from = arguments.key();
+    Bytes to = arguments.at(2);
+    Optional<Value> string = store.string(from).get();
+    Optional<Hash> hash = store.possibleHash(from).filter(Hash::exists);
+    if (string.isEmpty() && hash.isEmpty()) {
+      throw new ErrorReplyException("ERR no such key");
+    }
+    if (!from.equals(to)) {
+      Cell target = store.string(to);
+      boolean _ = target.findsToChange();
+      string.ifPresentOrElse(target::set, target::delete);
+      store.hash(to).delete();
+      hash.ifPresent(fields -> fields.copyTo(store.hash(to)));
+      delete(store, from);
+    }
+    return Reply.OK;
   }
 }

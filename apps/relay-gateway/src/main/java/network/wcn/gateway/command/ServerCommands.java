@@ -18,19 +18,6 @@ final class ServerCommands {
   /** Clients choose commands by it. This release of Redis was the first with all that we serve. */
   static final String REDIS_VERSION = "8.0.0";
 
-  private static final List<Map.Entry<String, List<String>>> INFO_SECTIONS =
-      List.of(
-          Map.entry(
-              "Server",
-              List.of(
-                  "redis_version:" + REDIS_VERSION,
-                  "redis_mode:standalone",
-                  "server_name:" + SERVER_NAME,
-                  "wcn_version:" + BuildVersion.current().text())),
-          Map.entry("Memory", List.of("maxmemory_policy:noeviction")),
-          Map.entry("Persistence", List.of("loading:0")),
-          Map.entry("Replication", List.of("role:master")),
-          Map.entry("Cluster", List.of("cluster_enabled:0")));
   private static final Set<String> ALL_SECTIONS = Set.of("all", "default", "everything");
 
   /** The gateway itself keeps nothing on a disk. */
@@ -38,7 +25,7 @@ final class ServerCommands {
       List.of(
           Map.entry("save", ""),
           Map.entry("appendonly", "no"),
-          Map.entry("databases", "1"),
+          Map.entry("databases", String.valueOf(Database.COUNT)),
           Map.entry("maxmemory-policy", "noeviction"));
 
   private ServerCommands() {}
@@ -64,11 +51,43 @@ final class ServerCommands {
     List<String> asked = options(arguments, 1);
     boolean isAll = asked.isEmpty() || asked.stream().anyMatch(ALL_SECTIONS::contains);
     return new Reply.Verbatim(
-        INFO_SECTIONS.stream()
+        sections(session).stream()
             .filter(section -> isAll || asked.contains(section.getKey().toLowerCase(Locale.ROOT)))
             .map(section ->
                 "# " + section.getKey() + "\r\n" + String.join("\r\n", section.getValue()) + "\r\n")
             .collect(Collectors.joining("\r\n")));
+  }
+
+  private static List<Map.Entry<String, List<String>>> sections(Session session) {
+    Statistics counted = session.statistics();
+    Runtime heap = Runtime.getRuntime();
+    return List.of(
+        Map.entry(
+            "Server",
+            List.of(
+                "redis_version:" + REDIS_VERSION,
+                "redis_mode:standalone",
+                "server_name:" + SERVER_NAME,
+                "wcn_version:" + BuildVersion.current().text())),
+        Map.entry(
+            "Clients",
+            List.of(
+                "connected_clients:" + (counted.opened().sum() - counted.closed().sum()),
+                "blocked_clients:0")),
+        Map.entry(
+            "Memory",
+            List.of(
+                "used_memory:" + (heap.totalMemory() - heap.freeMemory()),
+                "maxmemory_policy:noeviction")),
+        Map.entry("Persistence", List.of("loading:0")),
+        Map.entry(
+            "Stats",
+            List.of(
+                "total_connections_received:" + counted.opened(),
+                "total_commands_processed:" + counted.commands())),
+        Map.entry("Replication", List.of("role:master")),
+        Map.entry("Cluster", List.of("cluster_enabled:0")),
+        Map.entry("Keyspace", session.store().counts().lines()));
   }
 
   private static List<String> options(Arguments arguments, int from) {
@@ -113,7 +132,9 @@ final class ServerCommands {
 
   private static Reply describe(Command command) {
     return switch (command) {
-      case Command.OfSession _ -> describe(command, "fast", 0, 0, 0);
+      case Command.OfSession _, Command.OfTransaction _ -> describe(command, "fast", 0, 0, 0);
+      case Command.OfRecords remote when remote.keys() == Command.Keys.ANY ->
+          describe(command, remote.writes() ? "write" : "readonly", 0, 0, 0);
       case Command.OfRecords remote ->
           describe(
               command,

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.Bytes;
-import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.resp.Version;
 
 /**
@@ -14,7 +13,10 @@ import network.wcn.gateway.resp.Version;
 public final class Session {
   private static final String OTHER_COMMAND = "other";
   private static final Set<String> BEFORE_AUTH = Set.of("auth", "hello", "quit", "reset");
-  private static final Set<String> WITHIN_MULTI = Set.of("exec", "discard", "quit", "reset");
+  private static final Set<String> ENDING_MULTI = Set.of("quit", "reset");
+
+  /** They change nothing, so a transaction can keep their replies. */
+  private static final Set<String> QUEUED = Set.of("ping", "echo", "time");
 
   /** A web page can make a browser send HTTP to this port, with commands in the body. */
   private static final Set<String> OF_HTTP = Set.of("post", "host:");
@@ -23,13 +25,16 @@ public final class Session {
 
   private final long id;
   private final Accounts accounts;
+  private final Statistics statistics;
+  private final Transaction transaction = new Transaction(this::store);
   private Optional<Store> store;
   private Version version = Version.RESP2;
   private Optional<Bytes> clientName = Optional.empty();
-  private boolean isInMulti;
+  private Database database = Database.FIRST;
   private boolean hasEnded;
 
-  public Session(long id, Accounts accounts) {
+  public Session(long id, Accounts accounts, Statistics statistics) {
+    this.statistics = statistics;
     this.id = id;
     this.accounts = accounts;
     this.store = accounts.anonymous();
@@ -37,6 +42,7 @@ public final class Session {
 
   /** Returns what to do for the next request, which has at least one word. */
   public Action accept(List<Bytes> words) {
+    statistics.commands().increment();
     Arguments arguments = new Arguments(words);
     String name = arguments.name();
     Optional<Command> command = Commands.find(name);
@@ -49,6 +55,7 @@ public final class Session {
       }
       return accept(command.get(), arguments);
     } catch (ErrorReplyException e) {
+      transaction.fail();
       boolean isKnown = command.isPresent() || Unsupported.of(name).isPresent();
       return new Action.Answer(isKnown ? name : OTHER_COMMAND, e.reply());
     }
@@ -62,13 +69,21 @@ public final class Session {
     if (store.isEmpty() && !BEFORE_AUTH.contains(name)) {
       throw new ErrorReplyException("NOAUTH Authentication required.");
     }
-    if (isInMulti && !WITHIN_MULTI.contains(name)) {
-      throw Unsupported.TRANSACTION.refusal("multi");
+    boolean isQueued =
+        transaction.isOpen()
+            && !ENDING_MULTI.contains(name)
+            && !(command instanceof Command.OfTransaction);
+    if (isQueued && command instanceof Command.OfSession && !QUEUED.contains(name)) {
+      throw new ErrorReplyException("ERR Command not allowed inside a transaction");
     }
-    return switch (command) {
-      case Command.OfSession own -> new Action.Answer(name, own.handler().apply(this, arguments));
-      case Command.OfRecords remote -> new Action.Work(remote, arguments, store());
-    };
+    Action action =
+        switch (command) {
+          case Command.OfTransaction step -> step.handler().apply(transaction, arguments);
+          case Command.OfSession own ->
+              new Action.Answer(name, own.handler().apply(this, arguments));
+          case Command.OfRecords remote -> Action.Work.of(remote, arguments, store());
+        };
+    return isQueued ? transaction.queue(action, arguments) : action;
   }
 
   private static ErrorReplyException unknown(Arguments arguments) {
@@ -100,7 +115,7 @@ public final class Session {
   }
 
   Store store() {
-    return store.orElseThrow();
+    return store.orElseThrow().in(database);
   }
 
   boolean needsPassword() {
@@ -129,23 +144,25 @@ public final class Session {
     clientName = Optional.of(name).filter(present -> !present.isEmpty());
   }
 
-  Reply beginMulti() {
-    isInMulti = true;
-    return Reply.OK;
+  void select(Database chosen) {
+    database = chosen;
   }
 
-  /** Returns whether a transaction had begun. */
-  boolean endMulti() {
-    boolean wasInMulti = isInMulti;
-    isInMulti = false;
-    return wasInMulti;
+  Statistics statistics() {
+    return statistics;
+  }
+
+  /** Returns the memory of the requests that it keeps for a transaction. */
+  public long heldBytes() {
+    return transaction.sizeBytes();
   }
 
   void reset() {
     store = accounts.anonymous();
     version = Version.RESP2;
     clientName = Optional.empty();
-    isInMulti = false;
+    database = Database.FIRST;
+    transaction.clear();
   }
 
   void end() {

@@ -140,10 +140,11 @@ final class SessionCommands {
   }
 
   static Reply select(Session session, Arguments arguments) {
-    if (arguments.integer(1) != 0) {
-      throw new ErrorReplyException(
-          "ERR DB index is out of range: there is only 0, and AUTH chooses the namespace");
+    long index = arguments.integer(1);
+    if (index < 0 || index >= Database.COUNT) {
+      throw new ErrorReplyException("ERR DB index is out of range");
     }
+    session.select(new Database((int) index));
     return Reply.OK;
   }
 
@@ -154,28 +155,6 @@ final class SessionCommands {
 
   static Reply quit(Session session, Arguments arguments) {
     session.end();
-    return Reply.OK;
-  }
-
-  /**
-   * Begins a transaction that can only fail. Clients send all of it at once: if {@code MULTI}
-   * itself were refused, its commands would run, one by one.
-   */
-  static Reply multi(Session session, Arguments arguments) {
-    return session.beginMulti();
-  }
-
-  static Reply exec(Session session, Arguments arguments) {
-    return new Reply.Failure(
-        session.endMulti()
-            ? "EXECABORT Transaction discarded because of: " + Unsupported.TRANSACTION.reason()
-            : "ERR EXEC without MULTI");
-  }
-
-  static Reply discard(Session session, Arguments arguments) {
-    if (!session.endMulti()) {
-      throw new ErrorReplyException("ERR DISCARD without MULTI");
-    }
     return Reply.OK;
   }
 }

@@ -2,166 +2,197 @@ package network.wcn.gateway.command;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.MapEntry;
-import network.wcn.domain.operation.MapPage;
-import network.wcn.wire.encryption.UnreadableValueException;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.gateway.resp.Reply;
 
-/** One user's namespace, as commands use it. Its methods block. Safe for use by many threads. */
+/** One user's namespace, as a command uses it. Its methods block. Safe for use by many threads. */
 public final class Store {
-  private static final int PAGE_FIELDS = 1000;
   private static final int MAX_PARALLEL = 32;
 
   /** The memory of a value in a reply beside its bytes. */
   private static final int VALUE_OVERHEAD_BYTES = 64;
 
-  private final Records records;
-  private final InstantSource clock;
-  private final Lifetime defaultLifetime;
-  private final ScanCursors cursors;
+  /**
+   * What the gateway's operator has chosen.
+   *
+   * @param defaultTtl of what is written without a lifetime; the network's limit counts if that is
+   *     shorter
+   * @param shortensLifetimes whether one beyond the network's limit is shortened, and not refused
+   * @param allowsNonAtomic whether commands run that are atomic in Redis and cannot be here
+   */
+  public record Options(Duration defaultTtl, boolean shortensLifetimes, boolean allowsNonAtomic) {}
+
+  /** What all commands of a user share. */
+  private record Shared(
+      Records records, Options options, ExactEnds ends, ScanCursors cursors, KeyCounts counts) {}
+
+  private final Shared shared;
+  private final Database database;
   private final LongConsumer reserve;
 
-  /**
-   * Makes the store of a namespace.
-   *
-   * @param clock the time of the network
-   * @param defaultTtl of what is written without a lifetime
-   */
-  public Store(Records records, InstantSource clock, Duration defaultTtl) {
-    this(records, clock, new Lifetime.For(defaultTtl.toMillis()), new ScanCursors(), _ -> {});
+  /** In an atomic transaction: its one string. */
+  private final Optional<Cell> only;
+
+  /** Makes the store of a namespace; {@code clock} has the time of the network. */
+  public Store(Records records, InstantSource clock, Options options) {
+    this(
+        new Shared(
+            records,
+            options,
+            new ExactEnds(clock),
+            new ScanCursors(),
+            new KeyCounts(records, clock)),
+        Database.FIRST,
+        _ -> {},
+        Optional.empty());
   }
 
-  private Store(
-      Records records,
-      InstantSource clock,
-      Lifetime defaultLifetime,
-      ScanCursors cursors,
-      LongConsumer reserve) {
-    this.records = records;
-    this.clock = clock;
-    this.defaultLifetime = defaultLifetime;
-    this.cursors = cursors;
+  private Store(Shared shared, Database database, LongConsumer reserve, Optional<Cell> only) {
+    this.shared = shared;
+    this.database = database;
     this.reserve = reserve;
+    this.only = only;
+  }
+
+  /** Returns whether {@code other} is the same database of the same user. */
+  boolean isSameAs(Store other) {
+    return shared.equals(other.shared) && database.equals(other.database);
+  }
+
+  Store in(Database selected) {
+    return new Store(shared, selected, reserve, only);
   }
 
   /** Returns this store for one command, which counts the memory of its reply in {@code meter}. */
   Store metered(LongConsumer meter) {
-    return new Store(records, clock, defaultLifetime, cursors, meter);
+    return new Store(shared, database, meter, only);
   }
 
-  /** Returns {@code value}, and counts it as a part of the reply. */
-  Bytes kept(Bytes value) {
+  /** Returns a store that has one string and no hash, and never blocks. */
+  Store ofOnly(Draft string) {
+    return new Store(shared, database, reserve, Optional.of(string));
+  }
+
+  /** Returns {@code value} as a part of the reply, and counts it. */
+  Reply reply(Bytes value) {
     reserve.accept(value.size() + VALUE_OVERHEAD_BYTES);
-    return value;
+    return Reply.of(value);
+  }
+
+  Reply reply(Optional<Bytes> value) {
+    return value.map(this::reply).orElse(Reply.Nil.INSTANCE);
   }
 
   Records records() {
-    return records;
+    return shared.records;
+  }
+
+  Database database() {
+    return database;
+  }
+
+  ExactEnds ends() {
+    return shared.ends;
   }
 
   ScanCursors cursors() {
-    return cursors;
+    return shared.cursors;
+  }
+
+  KeyCounts counts() {
+    return shared.counts;
   }
 
   long nowUnixMillis() {
-    return clock.millis();
+    return shared.ends.nowUnixMillis();
   }
 
-  Lifetime defaultLifetime() {
-    return defaultLifetime;
+  Cell string(Bytes key) {
+    return only.orElseGet(() -> storedString(key));
   }
 
-  Optional<Duration> timeToLive(Lifetime lifetime) {
-    return lifetime.timeToLive(nowUnixMillis());
+  StoredCell storedString(Bytes key) {
+    return new StoredCell(records().at(database.stored(key)), ends());
   }
 
-  Optional<Bytes> get(Bytes key) {
-    return records.get(key).map(record -> kept(record.value()));
+  Hash hash(Bytes key) {
+    return new Hash(this, key);
   }
 
-  Optional<Bytes> get(Bytes key, Bytes field) {
-    return records.hget(key, field).map(record -> kept(record.value()));
+  /** Returns the hash that a command for any type has to look at, too. */
+  Optional<Hash> possibleHash(Bytes key) {
+    return only.isPresent() ? Optional.empty() : Optional.of(hash(key));
+  }
+
+  /** Returns the end of what is written without a lifetime now. */
+  long defaultEnd() {
+    return Math.min(endAfter(shared.options.defaultTtl), endAfter(records().maxTtl()));
+  }
+
+  private long endAfter(Duration ttl) {
+    return ttl.toSeconds() >= Expiration.NEVER.unixSeconds()
+        ? Value.NEVER
+        : Math.min(Value.NEVER, nowUnixMillis() + ttl.toMillis());
   }
 
   /**
-   * Returns whether there is a string, so that the next write replaces it even if its writer's
-   * clock is ahead. That takes its version, which only a read of the value tells.
+   * Returns the end that a client asks for, as far as the network allows it.
+   *
+   * @throws ErrorReplyException if it is too late, and may not be shortened
    */
-  boolean findsToChange(Bytes key) {
-    return isFound(() -> records.get(key));
+  long allowedEnd(long wantedUnixMillis) {
+    Duration max = records().maxTtl();
+    long latest = endAfter(max);
+    // A record ends at a whole second, so what PTTL shows may be a little more than the limit.
+    if (wantedUnixMillis >= latest + 1000 && !shared.options.shortensLifetimes) {
+      throw new ErrorReplyException(
+          "ERR this lifetime is not supported: a record lives for at most %s here; GATEWAY_SHORTEN_TTL=true shortens it instead"
+              .formatted(TimeToLive.describe(max)));
+    }
+    return Math.min(wantedUnixMillis, latest);
   }
 
-  /** Returns the same of a field. */
-  boolean findsToChange(Bytes key, Bytes field) {
-    return isFound(() -> records.hget(key, field));
-  }
-
-  private static boolean isFound(Supplier<Optional<?>> read) {
-    try {
-      return read.get().isPresent();
-    } catch (UnreadableValueException _) {
-      return true;
+  /** Fails with the error {@code subject} unless what is not atomic here is allowed. */
+  void requireNonAtomic(String subject) {
+    if (!shared.options.allowsNonAtomic) {
+      throw new ErrorReplyException(
+          subject
+              + " is not supported: the network changes only one record in a step; GATEWAY_ALLOW_NON_ATOMIC=true runs it step by step");
     }
   }
 
-  /** Writes a string; with a lifetime that is over, deletes it. */
-  void set(Bytes key, Bytes value, Lifetime lifetime) {
-    timeToLive(lifetime)
-        .ifPresentOrElse(ttl -> records.set(key, value, ttl), () -> records.del(key));
+  /** Returns what a blocking call gives for each name, in their order. */
+  static <N, T> List<T> inParallel(Collection<N> names, Function<N, T> call) {
+    return names.size() == 1
+        ? List.of(call.apply(names.iterator().next()))
+        : names.stream().gather(Gatherers.mapConcurrent(MAX_PARALLEL, call)).toList();
   }
 
-  /** Writes fields; with a lifetime that is over, deletes them. */
-  void set(Bytes key, Map<Bytes, Bytes> fields, Lifetime lifetime) {
-    timeToLive(lifetime)
-        .ifPresentOrElse(
-            ttl -> records.hmset(key, fields, ttl), () -> records.hmdel(key, fields.keySet()));
-  }
-
-  /** Gives fields a new lifetime; with one that is over, deletes them. */
-  void expire(Bytes key, List<Bytes> fields, Lifetime lifetime) {
+  /** Makes a blocking call for each name. */
+  static <N> void forEach(Collection<N> names, Consumer<N> call) {
     var _ =
         inParallel(
-            fields,
-            field -> {
-              timeToLive(lifetime)
-                  .ifPresentOrElse(
-                      ttl -> records.hsetExp(key, field, ttl), () -> records.hdel(key, field));
-              return field;
+            names,
+            name -> {
+              call.accept(name);
+              return name;
             });
   }
 
-  /** Gives all fields of a hash to {@code consumer}, page by page; returns whether it has any. */
-  boolean forEachPage(Bytes key, Consumer<List<MapEntry>> consumer) {
-    return forEachPage(records, key, consumer);
-  }
-
-  static boolean forEachPage(Records records, Bytes key, Consumer<List<MapEntry>> consumer) {
-    Optional<Bytes> cursor = Optional.empty();
-    MapPage page;
-    do {
-      page = records.hscan(key, PAGE_FIELDS, cursor);
-      if (page.entries().isEmpty()) {
-        break;
-      }
-      consumer.accept(page.entries());
-      cursor = Optional.of(page.entries().getLast().field());
-    } while (page.hasNext());
-    return cursor.isPresent();
-  }
-
-  /** Returns what a blocking call gives for each name, in their order. */
-  static <T> List<T> inParallel(List<Bytes> names, Function<Bytes, T> call) {
-    return names.size() == 1
-        ? List.of(call.apply(names.getFirst()))
-        : names.stream().gather(Gatherers.mapConcurrent(MAX_PARALLEL, call)).toList();
+  /** Returns for how many names a blocking call is true. */
+  static int count(Collection<Bytes> names, Predicate<Bytes> call) {
+    return Collections.frequency(inParallel(names, call::test), true);
   }
 }

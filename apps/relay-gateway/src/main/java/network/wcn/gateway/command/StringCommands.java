@@ -1,70 +1,105 @@
 package network.wcn.gateway.command;
 
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 
-/** The commands of strings, which are the network's single records. */
+/**
+ * The commands of strings, which are the network's single records; but for {@link CounterCommands}.
+ */
 final class StringCommands {
-  private static final Map<String, Unsupported> REFUSED_OF_SET =
-      Map.of(
-          "nx", Unsupported.CONDITION,
-          "xx", Unsupported.CONDITION,
-          "get", Unsupported.CONDITION,
-          "ifeq", Unsupported.CONDITION,
-          "ifne", Unsupported.CONDITION,
-          "keepttl", Unsupported.UPDATE);
-  private static final Map<String, Unsupported> REFUSED_OF_GETEX =
-      Map.of("persist", Unsupported.LIFETIME);
+  private static final Set<String> OPTIONS_OF_SET =
+      Set.of("nx", "xx", "get", "ifeq", "ifne", "keepttl");
 
   private StringCommands() {}
 
   static Reply get(Store store, Arguments arguments) {
-    return Reply.orNil(store.get(arguments.key()));
+    return store.reply(store.string(arguments.key()).bytes());
   }
 
   static Reply mget(Store store, Arguments arguments) {
-    return new Reply.Array(Store.inParallel(arguments.from(1), key -> Reply.orNil(store.get(key))));
+    return new Reply.Array(
+        Store.inParallel(arguments.from(1), key -> store.reply(store.string(key).bytes())));
   }
 
   static Reply strlen(Store store, Arguments arguments) {
-    return Reply.of(store.get(arguments.key()).map(Bytes::size).orElse(0));
+    return Reply.of(store.string(arguments.key()).bytes().map(Bytes::size).orElse(0));
   }
 
   static Reply getex(Store store, Arguments arguments) {
-    Optional<Lifetime> lifetime =
-        WriteOptions.lifetime(store, arguments, 2, arguments.count(), REFUSED_OF_GETEX, 1);
-    Bytes key = arguments.key();
-    Optional<Bytes> value = store.get(key);
-    if (value.isPresent() && lifetime.isPresent()) {
-      store
-          .timeToLive(lifetime.get())
-          .ifPresentOrElse(ttl -> store.records().setExp(key, ttl), () -> store.records().del(key));
-    }
-    return Reply.orNil(value);
+    Optional<Long> end =
+        WriteOptions.read(store, arguments, 2, arguments.count(), Set.of("persist"), 1).end();
+    Cell string = store.string(arguments.key());
+    Optional<Bytes> value = string.bytes();
+    value.flatMap(_ -> end).ifPresent(string::expire);
+    return store.reply(value);
   }
 
   static Reply set(Store store, Arguments arguments) {
-    Lifetime lifetime =
-        WriteOptions.lifetime(store, arguments, 3, arguments.count(), REFUSED_OF_SET, 1)
-            .orElse(store.defaultLifetime());
-    store.set(arguments.key(), arguments.at(2), lifetime);
-    return Reply.OK;
+    WriteOptions options =
+        WriteOptions.read(store, arguments, 3, arguments.count(), OPTIONS_OF_SET, 1);
+    long end = options.end().orElseGet(store::defaultEnd);
+    Cell string = store.string(arguments.key());
+    if (options.flags().isEmpty()) {
+      string.set(new Value(arguments.at(2), end));
+      return Reply.OK;
+    }
+    return string.atomically(draft -> {
+      Optional<Bytes> old = draft.bytes();
+      Reply done = options.set(draft, arguments.at(2), end) ? Reply.OK : Reply.Nil.INSTANCE;
+      return options.has("get") ? Reply.orNil(old) : done;
+    });
+  }
+
+  static Reply setnx(Store store, Arguments arguments) {
+    return Reply.of(set(store, arguments.with("nx")).equals(Reply.OK));
+  }
+
+  static Reply getset(Store store, Arguments arguments) {
+    return set(store, arguments.with("get"));
+  }
+
+  static Reply getdel(Store store, Arguments arguments) {
+    return Reply.orNil(store.string(arguments.key()).atomically(Draft::take));
+  }
+
+  static Reply delifeq(Store store, Arguments arguments) {
+    return store
+        .string(arguments.key())
+        .atomically(draft ->
+            Reply.of(
+                draft
+                    .bytes()
+                    .filter(arguments.at(2)::equals)
+                    .flatMap(_ -> draft.take())
+                    .isPresent()));
+  }
+
+  static Reply append(Store store, Arguments arguments) {
+    return store
+        .string(arguments.key())
+        .atomically(draft -> {
+          Bytes longer = draft.bytes().orElse(Bytes.empty()).concat(arguments.at(2));
+          draft.replace(longer, store.defaultEnd());
+          return Reply.of(longer.size());
+        });
   }
 
   static Command.Handler setex(TimeForm form) {
     return (store, arguments) -> {
-      Lifetime lifetime = form.read(arguments, 2, 1, store.nowUnixMillis());
-      store.set(arguments.key(), arguments.at(3), lifetime);
+      store
+          .string(arguments.key())
+          .set(new Value(arguments.at(3), form.read(store, arguments, 2, 1)));
       return Reply.OK;
     };
   }
 
   static Reply mset(Store store, Arguments arguments) {
-    store
-        .records()
-        .mset(arguments.pairs(1), store.timeToLive(store.defaultLifetime()).orElseThrow());
+    long end = store.defaultEnd();
+    Store.forEach(
+        arguments.pairs(1).entrySet(),
+        pair -> store.string(pair.getKey()).set(new Value(pair.getValue(), end)));
     return Reply.OK;
   }
 }

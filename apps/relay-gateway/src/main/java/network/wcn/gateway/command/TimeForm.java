@@ -1,8 +1,7 @@
 package network.wcn.gateway.command;
 
 import java.util.Optional;
-import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.TimeToLive;
+import network.wcn.gateway.resp.Reply;
 
 /** The four ways in which commands give and answer the end of a record, named like options. */
 enum TimeForm {
@@ -35,29 +34,28 @@ enum TimeForm {
   }
 
   /**
-   * Reads the lifetime in a word.
+   * Reads the lifetime in a word, and returns its end in milliseconds since the Unix epoch.
    *
    * @param min the least number that this command takes
    * @throws ErrorReplyException if it is no such number, or more than the network allows
    */
-  Lifetime read(Arguments arguments, int index, long min, long nowUnixMillis) {
+  long read(Store store, Arguments arguments, int index, long min) {
     long number = arguments.integer(index);
-    long startMillis = isAbsolute ? 0 : nowUnixMillis;
+    long startMillis = isAbsolute ? 0 : store.nowUnixMillis();
     if (number < Math.max(min, Long.MIN_VALUE / unitMillis)
         || number > (Long.MAX_VALUE - startMillis) / unitMillis) {
       throw ErrorReplyException.invalidExpiry(arguments.name());
     }
-    long millis = number * unitMillis;
-    // A record ends at a whole second, so what PTTL shows may be a little more than the limit.
-    if (startMillis + millis >= nowUnixMillis + TimeToLive.MAX.plusSeconds(1).toMillis()) {
-      throw Unsupported.LIFETIME.refusalOf("this lifetime");
-    }
-    return isAbsolute ? new Lifetime.Until(millis) : new Lifetime.For(millis);
+    return store.allowedEnd(Math.min(startMillis + number * unitMillis, Value.NEVER - 1000));
   }
 
-  /** Returns an expiration in this form. Rounding down undoes the rounding up of the write. */
-  long show(Expiration expiration, long nowUnixMillis) {
-    long endMillis = expiration.unixSeconds() * 1000;
-    return (isAbsolute ? endMillis : Math.max(0, endMillis - nowUnixMillis)) / unitMillis;
+  /** Returns an end in this form: -1 for none, and -2 if there is no record. */
+  Reply show(Optional<Long> end, long nowUnixMillis) {
+    if (end.isEmpty() || end.get() == Value.NEVER) {
+      return Reply.of(end.isEmpty() ? -2 : -1);
+    }
+    long millis = isAbsolute ? end.get() : Math.max(0, end.get() - nowUnixMillis);
+    // Rounding down undoes the rounding up of the write; an exact end is rounded as Redis does.
+    return Reply.of((end.get() % 1000 == 0 ? millis : millis + unitMillis / 2) / unitMillis);
   }
 }

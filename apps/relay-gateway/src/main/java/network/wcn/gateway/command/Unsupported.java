@@ -7,29 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * What the network cannot promise, with the reason and the commands that need it.
- *
- * <p>A command is refused if what it writes depends on what is stored, or if its purpose is that
- * only one client wins. One whose reply only reports what was there, such as {@code DEL}, is
- * served.
- */
+/** What the gateway refuses, with the reason and the commands that need it. */
 enum Unsupported {
   CONDITION(
-      "the network has no compare-and-set, so two clients could both succeed",
-      "SETNX MSETNX HSETNX GETSET GETDEL HGETDEL DELIFEQ DELEX"),
-  UPDATE(
-      "the network cannot read and write in one step, so updates could be lost",
-      "INCR INCRBY INCRBYFLOAT DECR DECRBY HINCRBY HINCRBYFLOAT APPEND SETRANGE SETBIT BITFIELD"
-          + " RENAME RENAMENX COPY MOVE"),
-  TRANSACTION("the network has no transactions; use a pipeline without MULTI", "MULTI EXEC WATCH"),
+      "a condition holds for one record only, so two clients could both succeed",
+      "MSETNX RENAMENX COPY MOVE"),
   SCRIPT(
-      "the network cannot run several commands as one step",
-      "EVAL EVALSHA EVAL_RO EVALSHA_RO SCRIPT FCALL FCALL_RO FUNCTION"),
-  LISTING(
-      "the network cannot list keys; keep their names as fields of a hash",
-      "KEYS SCAN RANDOMKEY DBSIZE FLUSHDB FLUSHALL"),
-  LIFETIME("a record lives for at most 30 days", "PERSIST HPERSIST"),
+      "the gateway runs no scripts", "EVALSHA EVAL_RO EVALSHA_RO SCRIPT FCALL FCALL_RO FUNCTION"),
   TYPE(
       "the network stores only strings and hashes",
       "LPUSH RPUSH LPOP RPOP BLPOP BRPOP LRANGE LLEN SADD SREM SPOP SMEMBERS SISMEMBER SCARD ZADD"

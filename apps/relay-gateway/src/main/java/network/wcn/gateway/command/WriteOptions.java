@@ -1,47 +1,84 @@
 package network.wcn.gateway.command;
 
-import java.util.Map;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import network.wcn.domain.Bytes;
 
-/** Reads the options with which commands give a lifetime, and refuses those that are conditions. */
-final class WriteOptions {
-  private WriteOptions() {}
+/**
+ * The options of {@code SET} and its like.
+ *
+ * @param end what a lifetime or {@code PERSIST} asks for
+ * @param flags the other options, in lower case
+ * @param compared the word behind {@code IFEQ} or {@code IFNE}
+ */
+record WriteOptions(Optional<Long> end, Set<String> flags, Optional<Bytes> compared) {
+  /** Of each of these groups a command takes one option. */
+  private static final List<Set<String>> EXCLUSIVE =
+      List.of(
+          Set.of("ex", "px", "exat", "pxat", "keepttl", "persist"),
+          Set.of("nx", "xx", "ifeq", "ifne"),
+          Set.of("fnx", "fxx"));
 
   /**
-   * Returns the lifetime in the words from {@code from} up to {@code to}, if they give one.
+   * Reads the words from {@code from} up to {@code to}.
    *
-   * @param refused the other options that Redis has for this command
+   * @param known the options of this command beside the four of lifetimes
    * @param min the least time that this command takes
    */
-  static Optional<Lifetime> lifetime(
-      Store store,
-      Arguments arguments,
-      int from,
-      int to,
-      Map<String, Unsupported> refused,
-      long min) {
-    Optional<TimeForm> chosen = Optional.empty();
-    for (int i = from; i < to; i += 2) {
+  static WriteOptions read(
+      Store store, Arguments arguments, int from, int to, Set<String> known, long min) {
+    Set<String> given = new HashSet<>();
+    Optional<Integer> timeIndex = Optional.empty();
+    Optional<Bytes> compared = Optional.empty();
+    for (int i = from; i < to; i++) {
       String option = arguments.option(i);
-      Unsupported refusal = refused.get(option);
-      if (refusal != null) {
-        throw refusal.refusal(arguments.name(), option);
-      }
-      Optional<TimeForm> form = TimeForm.ofOption(option);
-      if (form.isEmpty() || i + 1 == to || (chosen.isPresent() && !chosen.equals(form))) {
+      boolean isTime = TimeForm.ofOption(option).isPresent();
+      boolean hasWord = isTime || option.startsWith("if");
+      given.add(option);
+      if (!(isTime || known.contains(option))
+          || (hasWord && ++i == to)
+          || (given.size() > 1 && excludeEachOther(given))) {
         throw ErrorReplyException.syntax();
       }
-      chosen = form;
+      if (isTime) {
+        timeIndex = Optional.of(i);
+      } else if (hasWord) {
+        compared = Optional.of(arguments.at(i));
+      }
     }
-    return chosen.map(form -> form.read(arguments, to - 1, min, store.nowUnixMillis()));
+    given.retainAll(known);
+    Optional<Long> end =
+        given.remove("persist")
+            ? Optional.of(store.allowedEnd(Value.NEVER))
+            : timeIndex.map(i ->
+                TimeForm.ofOption(arguments.option(i - 1))
+                    .orElseThrow()
+                    .read(store, arguments, i, min));
+    return new WriteOptions(end, given, compared);
   }
 
-  /** Refuses the word behind the time of {@code EXPIRE} and its like, which can be no other. */
-  static ErrorReplyException conditionOfExpiry(Arguments arguments, int index) {
-    return switch (arguments.option(index)) {
-      case "nx", "xx", "gt", "lt" ->
-          Unsupported.CONDITION.refusal(arguments.name(), arguments.option(index));
-      default -> new ErrorReplyException("ERR Unsupported option " + arguments.text(index));
-    };
+  private static boolean excludeEachOther(Set<String> given) {
+    return EXCLUSIVE.stream().anyMatch(group -> given.stream().filter(group::contains).count() > 1);
+  }
+
+  boolean has(String flag) {
+    return flags.contains(flag);
+  }
+
+  /** Returns whether the conditions hold for a cell with this value. */
+  boolean allow(Optional<Bytes> old) {
+    boolean isRefused = old.isPresent() ? has("nx") || has("fnx") : has("xx") || has("fxx");
+    return !isRefused && !has(old.equals(compared) ? "ifne" : "ifeq");
+  }
+
+  /** Stores a value if the conditions hold, and returns whether they do. */
+  boolean set(Draft cell, Bytes value, long endUnlessKept) {
+    boolean isAllowed = allow(cell.bytes());
+    if (isAllowed) {
+      cell.set(new Value(value, cell.end().filter(_ -> has("keepttl")).orElse(endUnlessKept)));
+    }
+    return isAllowed;
   }
 }

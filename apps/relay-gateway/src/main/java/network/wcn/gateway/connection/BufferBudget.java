@@ -1,95 +1,93 @@
 package network.wcn.gateway.connection;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory of all requests and replies. When it is used up, the connection that holds the
- * most is evicted. Safe for use by many threads.
- *
- * <p>To stop reading from a client that does not read is no alternative: many write a whole
- * pipeline before they read the first reply, and would wait for ever.
+ * Limits the memory of all requests and replies. When it is used up, connections that hold much
+ * take turns: one may finish its command, and the others wait. Safe for use by many threads.
  */
 final class BufferBudget {
+  /** A connection that holds less never waits for its turn. */
+  private static final long SMALL_BYTES = 4096;
+
   private final long maxBytes;
   private final AtomicLong totalBytes = new AtomicLong();
-  private final Set<Share> shares = ConcurrentHashMap.newKeySet();
+  private final AtomicReference<@Nullable Share> turn = new AtomicReference<>();
 
   BufferBudget(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
-  /** Returns the share of a new connection; {@code evict} may run on any thread. */
-  Share open(Runnable evict) {
-    Share share = new Share(evict);
-    shares.add(share);
-    return share;
+  /** Returns the share of a new connection. */
+  Share open() {
+    return new Share();
   }
 
   long totalBytes() {
     return totalBytes.get();
   }
 
-  private synchronized void evictUntilAllFits() {
-    while (totalBytes.get() > maxBytes) {
-      Optional<Share> largest = shares.stream().max(Comparator.comparingLong(Share::heldBytes));
-      if (largest.isEmpty()) {
-        return;
-      }
-      if (largest.get().close()) {
-        largest.get().evict.run();
-      }
-    }
-  }
-
   /** What one connection holds. */
   final class Share {
-    private final Runnable evict;
-
     @GuardedBy("this")
     private long heldBytes;
 
     private volatile boolean isClosed;
 
-    private Share(Runnable evict) {
-      this.evict = evict;
-    }
+    private Share() {}
 
-    void reserve(long bytes) {
-      if (add(bytes) > maxBytes) {
-        evictUntilAllFits();
+    synchronized void reserve(long bytes) {
+      if (!isClosed) {
+        heldBytes += bytes;
+        totalBytes.addAndGet(bytes);
       }
     }
 
     void release(long bytes) {
-      long _ = add(-bytes);
+      reserve(-bytes);
     }
 
-    private synchronized long add(long bytes) {
-      if (isClosed) {
-        return 0;
+    synchronized boolean holdsMuch() {
+      return heldBytes > SMALL_BYTES;
+    }
+
+    /** Returns whether it may take more only in its turn. */
+    boolean isShort() {
+      return totalBytes.get() > maxBytes && holdsMuch();
+    }
+
+    /** Returns whether there is no room even for a reply that cannot wait. */
+    boolean isExhausted() {
+      return totalBytes.get() / 2 > maxBytes && holdsMuch();
+    }
+
+    /** Returns whether it has the turn, which it keeps until {@link #endTurn}. */
+    synchronized boolean takeTurn() {
+      return hasTurn() || (!isClosed && turn.compareAndSet(null, this));
+    }
+
+    boolean hasTurn() {
+      return equals(turn.get());
+    }
+
+    void endTurn() {
+      if (hasTurn()) {
+        turn.set(null);
       }
-      heldBytes += bytes;
-      return totalBytes.addAndGet(bytes);
-    }
-
-    private synchronized long heldBytes() {
-      return heldBytes;
     }
 
     boolean isClosed() {
       return isClosed;
     }
 
-    /** Gives everything back, counts nothing from now on, and returns whether it was open. */
-    synchronized boolean close() {
+    /** Gives everything back, and counts nothing from now on. */
+    synchronized void close() {
       release(heldBytes);
       isClosed = true;
-      return shares.remove(this);
+      endTurn();
     }
   }
 }

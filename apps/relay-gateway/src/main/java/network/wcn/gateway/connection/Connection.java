@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.gateway.command.Action;
@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves one connection. A request is first <i>waiting</i>. When there is room, the session decides
  * what it means, and it is a <i>call</i>, which starts when {@link KeyOrder} allows. Replies leave
- * in the order of the requests.
+ * in the order of the requests. A read for whose reply there is no memory is <i>deferred</i>, and
+ * runs again when it is the next.
  *
  * <p>Like Redis, it runs what it has read even if the client has left. All but {@link Call#run}
  * happens on the connection's event loop.
@@ -39,19 +40,18 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
   private static final Logger log = LoggerFactory.getLogger(Connection.class);
   private static final Duration AUTH_TIMEOUT = Duration.ofSeconds(60);
 
-  /** The memory of a reply that waits to be sent, beside its bytes. */
-  private static final int REPLY_OVERHEAD_BYTES = 256;
-
   private final Channel channel;
   private final Session session;
   private final BufferBudget.Share memory;
   private final ConnectionLimits limits;
   private final Executor workers;
   private final CommandMetrics metrics;
+  private final Outflow outflow;
   private final Deque<Request> waiting = new ArrayDeque<>();
   private final Deque<Call> calls = new ArrayDeque<>();
   private final KeyOrder order = new KeyOrder();
   private long callBytes;
+  private int deferredCount;
   private boolean isEnding;
 
   Connection(
@@ -60,13 +60,15 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       BufferBudget.Share memory,
       ConnectionLimits limits,
       Executor workers,
-      CommandMetrics metrics) {
+      CommandMetrics metrics,
+      Runnable evict) {
     this.channel = channel;
     this.session = session;
     this.memory = memory;
     this.limits = limits;
     this.workers = workers;
     this.metrics = metrics;
+    this.outflow = new Outflow(channel, memory, evict);
   }
 
   @Override
@@ -92,6 +94,11 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       waiting.add(request);
       proceed();
     }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    proceed();
   }
 
   @Override
@@ -131,8 +138,15 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       sendReplies();
     }
     channel.flush();
-    channel.config().setAutoRead(!isEnding && waiting.isEmpty());
-    if (isEnding && calls.isEmpty()) {
+    if (!calls.isEmpty()) {
+      calls.element().resumeIfDeferred();
+    }
+    boolean mayRead = !memory.isShort() || (calls.isEmpty() && outflow.takeTurn());
+    channel.config().setAutoRead(!isEnding && waiting.isEmpty() && mayRead);
+    if (!mayRead || memory.holdsMuch() || deferredCount > 0 || !waiting.isEmpty()) {
+      outflow.soon(this::checkMemory);
+    }
+    if (isEnding && calls.isEmpty() && waiting.isEmpty()) {
       var _ =
           channel
               .writeAndFlush(Unpooled.EMPTY_BUFFER)
@@ -141,8 +155,15 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     }
   }
 
+  private void checkMemory() {
+    outflow.check(calls.isEmpty(), deferredCount > 0);
+    proceed();
+  }
+
   private boolean hasRoom() {
     return !memory.isClosed()
+        && deferredCount == 0
+        && (!memory.isShort() || (calls.isEmpty() && outflow.isEmpty()))
         && calls.size() < limits.maxParallel()
         && callBytes < limits.maxMessageBytes() / 4;
   }
@@ -154,7 +175,9 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
         ignoreFurtherRequests();
       }
       case Request.Words(var words, long sizeBytes) -> {
+        long heldBefore = session.heldBytes();
         begin(session.accept(words), sizeBytes);
+        memory.reserve(session.heldBytes() - heldBefore);
         if (session.hasEnded()) {
           ignoreFurtherRequests();
         }
@@ -186,9 +209,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       long requestBytes = calls.remove().requestBytes;
       callBytes -= requestBytes;
       memory.release(requestBytes);
-      int replyBytes = reply.length + REPLY_OVERHEAD_BYTES;
-      var _ =
-          channel.write(Unpooled.wrappedBuffer(reply)).addListener(_ -> memory.release(replyBytes));
+      outflow.send(reply);
     }
   }
 
@@ -198,9 +219,10 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     private final long requestBytes;
     private final Version version;
     private final long beganNanos = System.nanoTime();
-    private final AtomicLong readBytes = new AtomicLong();
+
     private KeyOrder.@Nullable Turn turn;
     private byte @Nullable [] reply;
+    private Action.@Nullable Work deferred;
 
     Call(String command, long requestBytes, Version version) {
       this.command = command;
@@ -209,47 +231,42 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     }
 
     KeyOrder.Turn newTurn(Action.Work work) {
-      turn =
-          new KeyOrder.Turn(
-              work.keys(), work.fields(), work.writes(), () -> workers.execute(() -> run(work)));
+      turn = new KeyOrder.Turn(work, () -> workers.execute(() -> run(work, /* hasTurn= */ false)));
       return turn;
     }
 
+    void resumeIfDeferred() {
+      Action.Work work = deferred;
+      if (work != null && outflow.takeTurn()) {
+        deferred = null;
+        deferredCount--;
+
+        workers.execute(() -> run(work, /* hasTurn= */ true));
+      }
+    }
+
     /** Runs on a worker. */
-    private void run(Action.Work work) {
-      byte[] encoded = encode(replyOf(work));
+    private void run(Action.Work work, boolean hasTurn) {
+      Optional<byte[]> encoded =
+          new MeteredRun(work, memory, limits.maxMessageBytes(), hasTurn).reply().map(this::encode);
       try {
-        channel.eventLoop().execute(() -> finish(encoded));
+        channel.eventLoop().execute(() -> encoded.ifPresentOrElse(this::finish, () -> defer(work)));
       } catch (RejectedExecutionException _) {
         // The gateway has ended, and has closed this connection.
       }
     }
 
-    private Reply replyOf(Action.Work work) {
-      try {
-        return work.run(this::reserve);
-      } catch (ReplyTooLargeException _) {
-        return new Reply.Failure(
-            "ERR the reply has more than %d bytes; ask for fewer keys, or use HSCAN"
-                .formatted(limits.maxMessageBytes()));
-      } catch (RuntimeException e) {
-        log.atError().addKeyValue("command", command).setCause(e).log("A command failed");
-        return new Reply.Failure("ERR the gateway has failed; its log says why");
-      }
-    }
-
-    private void reserve(long bytes) {
-      memory.reserve(bytes);
-      if (readBytes.addAndGet(bytes) > limits.maxMessageBytes() || memory.isClosed()) {
-        throw new ReplyTooLargeException();
-      }
+    private void defer(Action.Work work) {
+      deferred = work;
+      deferredCount++;
+      proceed();
     }
 
     byte[] encode(Reply result) {
       metrics.record(command, result, System.nanoTime() - beganNanos);
       byte[] encoded = ReplyEncoder.encode(result, version);
-      memory.release(readBytes.get());
-      memory.reserve(encoded.length + REPLY_OVERHEAD_BYTES);
+
+      memory.reserve(encoded.length + Outflow.REPLY_OVERHEAD_BYTES);
       return encoded;
     }
 
@@ -260,9 +277,5 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
         proceed();
       }
     }
-  }
-
-  private static final class ReplyTooLargeException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
   }
 }

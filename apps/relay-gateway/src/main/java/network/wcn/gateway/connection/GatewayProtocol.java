@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Session;
+import network.wcn.gateway.command.Statistics;
 import network.wcn.gateway.resp.RequestDecoder;
 import network.wcn.port.metrics.Metrics;
 import org.slf4j.Logger;
@@ -27,6 +28,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   private final BufferBudget budget;
   private final CommandMetrics commandMetrics;
   private final Metrics.Counter evictions;
+  private final Statistics statistics = new Statistics();
   private final AtomicLong lastId = new AtomicLong();
 
   /** {@code workers} runs commands, each of which blocks its thread. */
@@ -49,8 +51,10 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   }
 
   void addHandlers(Channel channel) {
-    Session session = new Session(lastId.incrementAndGet(), accounts);
-    BufferBudget.Share memory = budget.open(() -> evict(channel));
+    Session session = new Session(lastId.incrementAndGet(), accounts, statistics);
+    statistics.opened().increment();
+    var _ = channel.closeFuture().addListener(_ -> statistics.closed().increment());
+    BufferBudget.Share memory = budget.open();
     channel.pipeline().addLast(new FlushConsolidationHandler(MAX_REPLIES_PER_FLUSH, true));
     channel
         .pipeline()
@@ -60,17 +64,25 @@ public final class GatewayProtocol implements TcpListener.Protocol {
                     session.isAuthenticated()
                         ? limits.maxMessageBytes()
                         : MAX_REQUEST_BYTES_BEFORE_AUTH,
-                memory::reserve));
+                bytes -> {
+                  memory.reserve(bytes);
+                  if (memory.isShort() && !memory.hasTurn()) {
+                    channel.config().setAutoRead(false);
+                  }
+                }));
     channel
         .pipeline()
-        .addLast(new Connection(channel, session, memory, limits, workers, commandMetrics));
+        .addLast(
+            new Connection(
+                channel, session, memory, limits, workers, commandMetrics, () -> evict(channel)));
   }
 
   private void evict(Channel channel) {
     evictions.increment();
     log.atWarn()
         .addKeyValue("client", channel.remoteAddress())
-        .log("GATEWAY_MAX_BUFFER_BYTES is used up: the connection that holds the most is closed");
+        .log(
+            "GATEWAY_MAX_BUFFER_BYTES is used up: a connection that neither reads nor goes on is closed");
     // Past TLS, which would wait until its last message is sent.
     ChannelHandlerContext first = channel.pipeline().firstContext();
     if (first != null) {

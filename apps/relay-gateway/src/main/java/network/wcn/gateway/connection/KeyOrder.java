@@ -7,49 +7,65 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.wcn.domain.Bytes;
+import network.wcn.gateway.command.Action;
 
 /**
  * Decides when the commands of one connection start, so that each gets the reply that it would get
  * if they ran one after another. A command waits for the earlier ones with which it shares a key,
- * unless both only read, or they name different fields. Not safe for use by several threads.
+ * unless both only read, or they name different fields. One that names no key shares all. Not safe
+ * for use by several threads.
  */
 final class KeyOrder {
   private final Map<Bytes, Set<Turn>> unfinished = new HashMap<>();
+
+  private final Set<Turn> ofAllKeys = new LinkedHashSet<>();
 
   /** The place of one command. */
   static final class Turn {
     private final List<Bytes> keys;
     private final Set<Bytes> fields;
     private final boolean writes;
+    private final boolean removes;
     private final Runnable start;
     private final Set<Turn> followers = new LinkedHashSet<>();
     private int waitsFor;
 
     /** {@code start} must not {@linkplain #finish finish} the command before it returns. */
-    Turn(List<Bytes> keys, Set<Bytes> fields, boolean writes, Runnable start) {
-      this.keys = keys;
-      this.writes = writes;
-      this.fields = fields;
+    Turn(Action.Work work, Runnable start) {
+      this.keys = work.keys();
+      this.writes = work.writes();
+      this.removes = work.removesFields();
+      this.fields = work.fields();
       this.start = start;
+    }
+
+    private void follow(Set<Turn> earlier) {
+      for (Turn other : earlier) {
+        if (other.conflictsWith(this) && other.followers.add(this)) {
+          waitsFor++;
+        }
+      }
     }
 
     private boolean conflictsWith(Turn other) {
       return (writes || other.writes)
           && (fields.isEmpty()
               || other.fields.isEmpty()
+              || removes != other.removes
               || !Collections.disjoint(fields, other.fields));
     }
   }
 
   /** Adds the next command, and starts it unless it has to wait. */
   void add(Turn turn) {
+    turn.follow(ofAllKeys);
+    if (turn.keys.isEmpty()) {
+      unfinished.values().forEach(turn::follow);
+      ofAllKeys.add(turn);
+    }
     for (Bytes key : turn.keys) {
       Set<Turn> ofKey = unfinished.computeIfAbsent(key, _ -> new LinkedHashSet<>());
-      for (Turn earlier : ofKey) {
-        if (earlier.conflictsWith(turn) && earlier.followers.add(turn)) {
-          turn.waitsFor++;
-        }
-      }
+      turn.follow(ofKey);
       ofKey.add(turn);
     }
     if (turn.waitsFor == 0) {
@@ -59,6 +75,7 @@ final class KeyOrder {
 
   /** Notes the end of a command, and starts those that waited only for it. */
   void finish(Turn turn) {
+    ofAllKeys.remove(turn);
     for (Bytes key : turn.keys) {
       unfinished.computeIfPresent(
           key, (_, ofKey) -> ofKey.remove(turn) && ofKey.isEmpty() ? null : ofKey);

@@ -25,7 +25,9 @@ public sealed interface Reply {
 
   /** No value. */
   enum Nil implements Reply {
-    INSTANCE
+    INSTANCE,
+    /** Instead of an array, which RESP2 writes differently. */
+    OF_ARRAY
   }
 
   /** Replies in order. */

@@ -32,7 +32,7 @@ public final class ReplyEncoder {
       case Reply.Verbatim(String text) when isResp3 -> sized('=', ("txt:" + text).getBytes(UTF_8));
       case Reply.Verbatim(String text) -> sized('$', text.getBytes(UTF_8));
       case Reply.Nil _ when isResp3 -> line('_', "");
-      case Reply.Nil _ -> line('$', "-1");
+      case Reply.Nil nil -> line(nil == Reply.Nil.OF_ARRAY ? '*' : '$', "-1");
       case Reply.Array(var elements) -> aggregate('*', elements.size(), elements);
       case Reply.Pairs(var elements) when isResp3 -> aggregate('%', elements.size() / 2, elements);
       case Reply.Pairs(var elements) -> aggregate('*', elements.size(), elements);

@@ -6,6 +6,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -30,6 +31,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
   private int missingWords;
   private long sizeBytes;
   private byte @Nullable [] word;
+  private int wordBytes;
   private int filledBytes;
   private boolean hasFailed;
 
@@ -37,7 +39,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
    * Makes the decoder of one connection.
    *
    * @param maxRequestBytes is asked anew for each word
-   * @param reserve is given the size of each word before that is allocated
+   * @param reserve is given each amount of memory before it is allocated
    */
   public RequestDecoder(LongSupplier maxRequestBytes, LongConsumer reserve) {
     this.maxRequestBytes = maxRequestBytes;
@@ -69,6 +71,15 @@ public final class RequestDecoder extends ByteToMessageDecoder {
     }
   }
 
+  /**
+   * Does not ask for the rest of a request by itself: the connection may have to wait for memory.
+   */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    discardSomeReadBytes();
+    context.fireChannelReadComplete();
+  }
+
   private static Optional<String> readLine(ByteBuf in) {
     int length = in.bytesBefore((byte) '\n');
     if (length >= 0) {
@@ -92,7 +103,8 @@ public final class RequestDecoder extends ByteToMessageDecoder {
       throw new CorruptedFrameException("expected '*'");
     } else {
       for (Bytes each : InlineWords.of(line)) {
-        reserveWord(each.size());
+        countWord(each.size());
+        reserve.accept(each.size());
         words.add(each);
       }
     }
@@ -114,12 +126,13 @@ public final class RequestDecoder extends ByteToMessageDecoder {
     if (length < 0) {
       throw new CorruptedFrameException("invalid bulk length");
     }
-    reserveWord(length);
-    word = new byte[length];
+    countWord(length);
+    wordBytes = length;
+    word = new byte[0];
     filledBytes = 0;
   }
 
-  private void reserveWord(int length) {
+  private void countWord(int length) {
     long needed = (long) length + WORD_OVERHEAD_BYTES;
     long max = maxRequestBytes.getAsLong();
     if (sizeBytes + needed > max) {
@@ -127,11 +140,19 @@ public final class RequestDecoder extends ByteToMessageDecoder {
           "a request of this connection has at most " + max + " bytes");
     }
     sizeBytes += needed;
-    reserve.accept(needed);
+    reserve.accept(WORD_OVERHEAD_BYTES);
   }
 
-  private void continueWord(ByteBuf in, byte[] target) {
-    int length = Math.min(in.readableBytes(), target.length - filledBytes);
+  /** A word grows as it arrives, so that announcing one takes no memory. */
+  private void continueWord(ByteBuf in, byte[] begun) {
+    int length = Math.min(in.readableBytes(), wordBytes - filledBytes);
+    byte[] target = begun;
+    if (filledBytes + length > begun.length) {
+      int size = Math.min(wordBytes, 2 * (filledBytes + length));
+      reserve.accept(size - begun.length);
+      target = Arrays.copyOf(begun, size);
+      word = target;
+    }
     in.readBytes(target, filledBytes, length);
     filledBytes += length;
     if (in.readableBytes() < 2) {

@@ -31,8 +31,11 @@ class SessionTest {
   private final InMemoryNetwork network = new InMemoryNetwork();
   private final WcnClient client = network.connect();
   private final Store store =
-      new Store(client.namespace(Namespace.SHARED), network::now, Duration.ofSeconds(500));
-  private Session session = new Session(7, new Accounts.Open(store));
+      new Store(
+          client.namespace(Namespace.SHARED),
+          network::now,
+          new Store.Options(Duration.ofSeconds(500), false, false));
+  private Session session = new Session(7, new Accounts.Open(store), new Statistics());
   private long reservedBytes;
 
   @AfterEach
@@ -42,7 +45,9 @@ class SessionTest {
 
   private void requirePassword() {
     var account = new Accounts.Account(Bytes.utf8("secret"), store);
-    session = new Session(7, new Accounts.Listed(Map.of(Bytes.utf8("default"), account)));
+    session =
+        new Session(
+            7, new Accounts.Listed(Map.of(Bytes.utf8("default"), account)), new Statistics());
   }
 
   private Action accept(String request) {
@@ -198,7 +203,8 @@ class SessionTest {
         EXEC => -ERR EXEC without MULTI
         DISCARD => -ERR DISCARD without MULTI
         MULTI => +OK
-        PING => -ERR MULTI is not supported...
+        PING => +QUEUED
+        SELECT 1 => -ERR Command not allowed inside a transaction
         DISCARD => +OK
         PING => +PONG
         MULTI => +OK
@@ -251,7 +257,7 @@ class SessionTest {
         CONFIG HELP => *1 +Subcommands are: GET
         CONFIG GET => -ERR wrong number of arguments for 'config|get' command
         SELECT 0 => +OK
-        SELECT 1 => -ERR DB index is out of range...
+        SELECT 16 => -ERR DB index is out of range...
         """);
   }
 
@@ -259,7 +265,7 @@ class SessionTest {
   void toolsLearnWhatTheyAreConnectedTo() {
     expect(
         """
-        CONFIG GET d* APPENDONLY => %2 appendonly no databases 1
+        CONFIG GET d* APPENDONLY => %2 appendonly no databases 16
         COMMAND INFO mget hset ping nothing => *4 *10 mget :-2 *1 +readonly :1 :-1 :1 *0 *0 *0 *0 *10 hset :-4 *1 +write :1 :1 :1 *0 *0 *0 *0 *10 ping :-1 *1 +fast :0 :0 :0 *0 *0 *0 *0 _
         COMMAND DOCS => -ERR unknown subcommand ...
         """);
@@ -279,7 +285,12 @@ class SessionTest {
   void timeIsThatOfTheNetworkInSecondsAndMicroseconds() {
     InstantSource clock = InstantSource.fixed(Instant.ofEpochMilli(1_800_000_000_250L));
     session =
-        new Session(7, new Accounts.Open(new Store(store.records(), clock, Duration.ofDays(1))));
+        new Session(
+            7,
+            new Accounts.Open(
+                new Store(
+                    store.records(), clock, new Store.Options(Duration.ofDays(1), false, false))),
+            new Statistics());
 
     assertEquals("*2 1800000000 250000", call("TIME"));
   }

@@ -32,7 +32,8 @@ class ConnectionTest {
   private final WcnClient client = network.connect();
   private final Records records = client.namespace(SecretKey.random());
   private final Accounts open =
-      new Accounts.Open(new Store(records, network::now, Duration.ofDays(1)));
+      new Accounts.Open(
+          new Store(records, network::now, new Store.Options(Duration.ofDays(1), false, false)));
   private final List<Runnable> started = new ArrayList<>();
   private final EmbeddedChannel channel = new EmbeddedChannel();
 
@@ -103,7 +104,7 @@ class ConnectionTest {
   @Test
   void writesOfDifferentFieldsRunAtOnceButNotBesideTheWholeHash() {
     serve(open, 16);
-    send("HSET h a v\r\nHSETEX h EX 9 FIELDS 1 b v\r\nHDEL h c\r\n");
+    send("HSET h a v\r\nHSETEX h EX 9 FIELDS 1 b v\r\nHEXISTS h c\r\n");
     send("HGET h a\r\nHTTL h FIELDS 1 b\r\nHLEN h\r\nHSET h d v\r\n");
     assertEquals(3, started.size());
     while (!started.isEmpty()) {

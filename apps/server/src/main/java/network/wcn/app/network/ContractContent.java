@@ -19,6 +19,7 @@ import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
@@ -78,7 +79,11 @@ final class ContractContent {
    * network.
    */
   static ViewBackup genesis(NetworkPlan plan, int replicas) {
-    return genesis(plan, replicas, NetworkSettings.DEFAULTS, machine -> operator(plan, machine));
+    return genesis(
+        plan,
+        replicas,
+        NetworkSettings.DEFAULTS.withMaxTtl(TimeToLive.UNLIMITED),
+        machine -> operator(plan, machine));
   }
 
   /** Returns the same with what a restored network keeps of the old one. */

@@ -2,23 +2,30 @@ package network.wcn.app.network;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.client.NodeProbe;
+import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.port.rpc.LinkException;
 import network.wcn.wire.onchain.KeyspaceCalls;
+import network.wcn.wire.onchain.SettingsCodec;
 
 /**
  * Changes a running network until it agrees with a plan. Each step looks at the network first and
  * does only what is missing, so all can be repeated.
  */
 record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) {
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
+
   /** Makes the view list every machine that stays, at its present address. */
   void listMachines() {
     plan.inStage(Machine.Stage.ADDING).forEach(network::add);
@@ -34,6 +41,29 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
   void awaitReady(List<Machine> machines) {
     BigInteger version = network.view().version();
     options.await(() -> MachineHealth.firstNotReady(MachineHealth.of(machines), version));
+    if (SettingsCodec.decode(network.view().settings()).allowsLongLifetimes()) {
+      options.await(() -> firstOfEarlierRelease(machines));
+    }
+  }
+
+  private Optional<String> firstOfEarlierRelease(List<Machine> machines) {
+    try (NodeProbe probe = NodeProbe.open(network.view())) {
+      for (Machine machine : machines) {
+        if (!probe
+            .features(machine.node(), PROBE_TIMEOUT)
+            .contains(ClusterMethod.LONG_LIFETIMES_FEATURE)) {
+          return Optional.of(
+              machine.host()
+                  + ": needs 0.5.0 or later, since records of this network may live for more than 30 days");
+        }
+      }
+      return Optional.empty();
+    } catch (LinkException fault) {
+      return Optional.of("a node is not reached: " + fault.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException("interrupted while the nodes were asked", e);
+    }
   }
 
   /**

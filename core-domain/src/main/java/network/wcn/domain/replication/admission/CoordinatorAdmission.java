@@ -1,13 +1,20 @@
 package network.wcn.domain.replication.admission;
 
+import java.time.Duration;
 import java.util.Optional;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
 
 /** Decides whether a node coordinates an operation that its client has the right to make. */
 public final class CoordinatorAdmission {
+  /** The refusal of an {@link Operation.Extension} in a verified namespace. */
+  public static final Refusal NOT_VERIFIABLE =
+      Refusal.invalid(
+          "a verified namespace has no conditional writes and no listing: they trust every replica");
+
   private CoordinatorAdmission() {}
 
   /**
@@ -15,12 +22,17 @@ public final class CoordinatorAdmission {
    * misjudge versions and expirations, so it sends the client to another node.
    *
    * @param isClockWrong as {@link PeerClocks} judges
+   * @param maxTtl the setting of the network
    */
   public static Optional<Refusal> refusal(
-      Operation operation, boolean isClockWrong, long nowUnixSeconds) {
+      Operation operation, boolean isClockWrong, Duration maxTtl, long nowUnixSeconds) {
+    if (operation instanceof Operation.Extension && operation.namespace().isVerified()) {
+      return Optional.of(NOT_VERIFIABLE);
+    }
     return isClockWrong
         ? Optional.of(Refusal.network("the node's clock is wrong"))
         : RequestLimits.DEFAULT
+            .withMaxTtl(operation.namespace().isVerified() ? TimeToLive.MAX : maxTtl)
             .check(operation, nowUnixSeconds)
             .or(() -> refusalOfSlowClock(operation, nowUnixSeconds));
   }
@@ -30,7 +42,9 @@ public final class CoordinatorAdmission {
       case Operation.Set set -> refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
       case Operation.SetExp set ->
           refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
-      case Operation.Read _, Operation.Del _ -> Optional.empty();
+      case Operation.Conditional conditional ->
+          refusalOfSlowClock(conditional.write(), nowUnixSeconds);
+      case Operation.Read _, Operation.Del _, Operation.ListKeys _ -> Optional.empty();
     };
   }
 

@@ -1,5 +1,6 @@
 package network.wcn.domain.replication.admission;
 
+import java.time.Duration;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Operation;
@@ -8,6 +9,8 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
 
 /**
  * Refuses requests that break a limit: too large, too far in the future, too old, or living too
@@ -30,6 +33,12 @@ public record RequestLimits(
    * record's metadata.
    */
   public static final int MAX_RECORD_BYTES = (8 << 20) - 1_024;
+
+  /** The same for a conditional write, whose value is stored with a log. */
+  private static final int MAX_CONDITIONAL_BYTES = MAX_RECORD_BYTES - 8_192;
+
+  /** How old a conditional write may be: a retry has to find the outcome of the first attempt. */
+  private static final long MAX_CONDITIONAL_AGE_SECONDS = 600;
 
   /** How far the clock of a client may be ahead of a node's. */
   private static final long CLIENT_LEEWAY_SECONDS = 120;
@@ -60,6 +69,38 @@ public record RequestLimits(
           Long.MAX_VALUE,
           Retention.LEEWAY_SECONDS);
 
+  /** Returns these limits in a network whose records live for up to {@code maxTtl}. */
+  public RequestLimits withMaxTtl(Duration maxTtl) {
+    return new RequestLimits(
+        Math.min(maxTtl.toSeconds(), Expiration.NEVER.unixSeconds()),
+        maxVersionAheadSeconds,
+        maxVersionBehindSeconds,
+        ttlLeewaySeconds);
+  }
+
+  /**
+   * Returns why a database refuses a node's request, if it does. A lifetime beyond 30 days needs a
+   * trailer, since only our nodes check it against the network's setting.
+   */
+  public static Optional<Refusal> checkAtDatabase(StorageRequest request, long nowUnixSeconds) {
+    RequestLimits limits =
+        request.trailer().isPresent() ? OF_DATABASE.withMaxTtl(TimeToLive.UNLIMITED) : OF_DATABASE;
+    return limits.check(request.operation(), nowUnixSeconds);
+  }
+
+  /**
+   * Returns the trailer without which databases would refuse the lifetime of {@code write}, if so.
+   */
+  public static Optional<RequestTrailer> trailerFor(Operation.Write write, long nowUnixSeconds) {
+    boolean isLong =
+        switch (write) {
+          case Operation.Set set -> DEFAULT.isTooLate(set.expiration(), nowUnixSeconds);
+          case Operation.SetExp change -> DEFAULT.isTooLate(change.expiration(), nowUnixSeconds);
+          case Operation.Del _ -> false;
+        };
+    return isLong ? Optional.of(new RequestTrailer.LongLifetime()) : Optional.empty();
+  }
+
   /** Returns why {@code operation} is refused at {@code nowUnixSeconds}, if it is. */
   public Optional<Refusal> check(Operation operation, long nowUnixSeconds) {
     Optional<Refusal> tooLarge = checkSize(operation);
@@ -67,7 +108,14 @@ public record RequestLimits(
       return tooLarge;
     }
     return switch (operation) {
-      case Operation.Read _ -> Optional.empty();
+      case Operation.Read _, Operation.ListKeys _ -> Optional.empty();
+      case Operation.Conditional conditional ->
+          new RequestLimits(
+                  maxTtlSeconds,
+                  maxVersionAheadSeconds,
+                  MAX_CONDITIONAL_AGE_SECONDS,
+                  ttlLeewaySeconds)
+              .check(conditional.write(), nowUnixSeconds);
       case Operation.Set set -> check(set.version(), set.expiration(), nowUnixSeconds);
       case Operation.SetExp setExp -> check(setExp.version(), setExp.expiration(), nowUnixSeconds);
       case Operation.Del del -> check(del.version(), nowUnixSeconds);
@@ -80,18 +128,21 @@ public record RequestLimits(
    */
   public static Optional<Refusal> checkSize(Operation operation) {
     long size = sizeBytes(operation);
-    return size <= MAX_RECORD_BYTES
+    int max = operation instanceof Operation.Conditional ? MAX_CONDITIONAL_BYTES : MAX_RECORD_BYTES;
+    return size <= max
         ? Optional.empty()
         : Optional.of(
             Refusal.invalid(
                 "key, field and value have %d bytes together, at most %d fit"
-                    .formatted(size, MAX_RECORD_BYTES)));
+                    .formatted(size, max)));
   }
 
   /** Returns the size of the key, field and value of {@code operation} together. */
   public static long sizeBytes(Operation operation) {
     return switch (operation) {
       case Operation.Set set -> (long) set.recordKey().sizeBytes() + set.value().size();
+      case Operation.Conditional conditional -> sizeBytes(conditional.write());
+      case Operation.ListKeys list -> list.prefix().size();
       case Operation.OfRecord other -> other.recordKey().sizeBytes();
       case Operation.HCard count -> count.key().size();
       case Operation.HScan scan ->
@@ -101,8 +152,7 @@ public record RequestLimits(
 
   private Optional<Refusal> check(
       RecordVersion version, Expiration expiration, long nowUnixSeconds) {
-    long latest = nowUnixSeconds + maxTtlSeconds + ttlLeewaySeconds;
-    if (Long.compareUnsigned(expiration.unixSeconds(), latest) > 0) {
+    if (isTooLate(expiration, nowUnixSeconds)) {
       return Optional.of(
           Refusal.invalid(
               "a record lives at most %d s, this one would expire at %s and it is %d"
@@ -127,5 +177,11 @@ public record RequestLimits(
                     isAhead ? maxVersionAheadSeconds : maxVersionBehindSeconds,
                     isAhead ? "ahead of" : "behind",
                     nowUnixSeconds)));
+  }
+
+  private boolean isTooLate(Expiration expiration, long nowUnixSeconds) {
+    long latest =
+        Math.min(nowUnixSeconds + maxTtlSeconds + ttlLeewaySeconds, Expiration.NEVER.unixSeconds());
+    return Long.compareUnsigned(expiration.unixSeconds(), latest) > 0;
   }
 }

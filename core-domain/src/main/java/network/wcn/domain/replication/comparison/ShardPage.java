@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
@@ -75,7 +76,12 @@ public record ShardPage(long hash, List<Entry> records, Optional<RecordKey> cove
       boolean isBefore =
           request.after().isPresent()
               && RecordOrder.INSTANCE.compare(key, request.after().get()) <= 0;
-      if (isBefore || !record.header().isRemembered(now) || key.sizeBytes() > MAX_KEY_BYTES) {
+      // A ballot is usually on a majority only, and the next one replaces it.
+      boolean isBallot = key.namespace().equals(Namespace.OF_BALLOTS);
+      if (isBefore
+          || isBallot
+          || !record.header().isRemembered(now)
+          || key.sizeBytes() > MAX_KEY_BYTES) {
         return true;
       }
       if (count == request.limit() || listedBytes > LISTED_KEY_BYTES) {

@@ -1,6 +1,7 @@
 package network.wcn.domain.replication.coordination;
 
 import java.util.List;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
@@ -18,7 +19,12 @@ import network.wcn.domain.replication.StorageResponse;
  * by one thread at a time.
  */
 public abstract sealed class Coordination
-    permits WriteCoordination, SetExpCoordination, RecordReadCoordination, MapReadCoordination {
+    permits WriteCoordination,
+        SetExpCoordination,
+        RecordReadCoordination,
+        MapReadCoordination,
+        ConditionalCoordination,
+        ListCoordination {
   final CoordinationContext context;
   final PendingCalls calls;
 
@@ -27,13 +33,23 @@ public abstract sealed class Coordination
     this.calls = new PendingCalls(context);
   }
 
-  /** Returns the coordination of {@code operation}, ready to begin. */
+  /** Returns the coordination of any operation, ready to begin. */
+  public static Coordination of(
+      Operation operation, CoordinationContext context, ClusterView view) {
+    return operation instanceof Operation.ListKeys list
+        ? new ListCoordination(list, context, view)
+        : of(operation, context);
+  }
+
+  /** Returns the coordination of an operation that concerns one shard. */
   public static Coordination of(Operation operation, CoordinationContext context) {
     return switch (operation) {
       case Operation.SetExp change -> new SetExpCoordination(change, context);
       case Operation.Write write -> new WriteCoordination(write, context);
       case Operation.RecordRead recordRead -> new RecordReadCoordination(recordRead, context);
       case Operation.MapRead mapRead -> new MapReadCoordination(mapRead, context);
+      case Operation.Conditional conditional -> new ConditionalCoordination(conditional, context);
+      case Operation.ListKeys _ -> throw new IllegalArgumentException("a listing needs the view");
     };
   }
 
@@ -57,9 +73,12 @@ public abstract sealed class Coordination
 
   /** Reports that the client's time is over: answers, if nothing was answered yet. */
   public final List<CoordinatorEffect> onDeadline() {
-    calls.answer(
-        StorageResponse.of(Refusal.network("no majority of the replicas answered in time")));
+    refuse(Refusal.network("no majority of the replicas answered in time"));
     return calls.take();
+  }
+
+  void refuse(Refusal refusal) {
+    calls.answer(StorageResponse.of(refusal));
   }
 
   abstract void askFirst();

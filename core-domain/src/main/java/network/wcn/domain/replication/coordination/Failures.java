@@ -63,4 +63,14 @@ final class Failures {
                 refusals.size());
     return unreachable + silent > 0 ? Refusal.network(reason) : Refusal.internal(reason);
   }
+
+  /**
+   * Returns the refusal of an {@link network.wcn.domain.operation.Operation.Extension} that too few
+   * replicas know.
+   */
+  static Refusal ofEarlierReplicas(String operation) {
+    return Refusal.invalid(
+        operation
+            + " needs a majority of replicas of 0.5.0 or later; too many run the reference or an earlier release");
+  }
 }

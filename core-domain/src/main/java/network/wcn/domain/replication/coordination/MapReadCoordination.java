@@ -135,7 +135,7 @@ final class MapReadCoordination extends Coordination {
         }
       }
       case NO_METADATA -> readPlainly();
-      case FAILED -> refuse(comparison.refusal());
+      case FAILED -> giveUp(comparison.refusal());
     }
   }
 
@@ -150,12 +150,12 @@ final class MapReadCoordination extends Coordination {
         if (read instanceof Operation.HCard && !calls.isAnswered()) {
           estimate(comparisons.getLast());
         } else {
-          refuse(
+          giveUp(
               Refusal.network("too many fields differ or were deleted: the next try gets further"));
         }
       }
       case NO_METADATA -> readPlainly();
-      case FAILED -> refuse(merge.refusal());
+      case FAILED -> giveUp(merge.refusal());
     }
   }
 
@@ -173,7 +173,7 @@ final class MapReadCoordination extends Coordination {
     if (!segment.continuesBehind(digest)) {
       answer(entries, digest.coveredUntil().isPresent());
     } else if (segment.isLastAllowed()) {
-      refuse(Refusal.internal("the map has too many fields, live or lately deleted, for one read"));
+      giveUp(Refusal.internal("the map has too many fields, live or lately deleted, for one read"));
     } else {
       compare(segment.behind(digest), comparison.nextPlan());
     }
@@ -188,7 +188,7 @@ final class MapReadCoordination extends Coordination {
         .median()
         .ifPresentOrElse(
             median -> accept(comparison, median),
-            () -> refuse(Refusal.network("too few replicas told the size of the map")));
+            () -> giveUp(Refusal.network("too few replicas told the size of the map")));
   }
 
   private void reconcile(MapSegment segment) {
@@ -237,7 +237,7 @@ final class MapReadCoordination extends Coordination {
   }
 
   /** Refuses, unless the page is known: then the client may as well ask for what follows. */
-  private void refuse(Refusal refusal) {
+  private void giveUp(Refusal refusal) {
     state = State.FINISHED;
     calls.answer(
         entries.isEmpty()

@@ -6,10 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.RequestTrailer.Detail;
@@ -29,26 +30,33 @@ import network.wcn.domain.replication.quorum.Quorum;
  * {@linkplain Scope#RETAINED all that they retain}.
  */
 final class MergedRecordRead {
-  /** Apart from the calls of {@link RecordReadCoordination}. */
-  private static final int FIRST_ROUND = 100;
-
-  private final Operation.RecordRead read;
+  private final RecordKey key;
+  private final Consumer<Optional<StoredRecord>> whenRead;
+  private final Consumer<Refusal> whenRefused;
   private final CoordinationContext context;
   private final PendingCalls calls;
   private final PausedReplicas paused;
-  private int round = FIRST_ROUND;
+  private int round;
+  private Scope scope = Scope.ALL;
   private Failures failures;
 
   private final Map<Integer, ReplicaState> states = new LinkedHashMap<>(8);
   private Optional<StoredRecord> merged = Optional.empty();
-  private Optional<LiveRecord> answer = Optional.empty();
+  private Optional<StoredRecord> answer = Optional.empty();
   private boolean resolved;
   private boolean concluded;
   private final Set<Integer> holders = new HashSet<>();
   private final Map<Integer, Optional<StoredRecord>> sent = new HashMap<>();
 
-  MergedRecordRead(Operation.RecordRead read, PendingCalls calls) {
-    this.read = read;
+  /** {@code whenRead} gets the record that a quorum holds, dead or alive. */
+  MergedRecordRead(
+      RecordKey key,
+      PendingCalls calls,
+      Consumer<Optional<StoredRecord>> whenRead,
+      Consumer<Refusal> whenRefused) {
+    this.key = key;
+    this.whenRead = whenRead;
+    this.whenRefused = whenRefused;
     this.context = calls.context();
     this.calls = calls;
     this.paused = new PausedReplicas(context.nowUnixSeconds());
@@ -56,11 +64,8 @@ final class MergedRecordRead {
   }
 
   void begin() {
-    ask(Scope.ALL);
-  }
-
-  private void ask(Scope scope) {
-    Operation.Get whole = new Operation.Get(read.recordKey());
+    round = calls.newRound();
+    Operation.Get whole = new Operation.Get(key);
     calls.askAll(
         context.quorum().replicas(),
         Purpose.QUERY,
@@ -118,7 +123,7 @@ final class MergedRecordRead {
     if (merged.isEmpty() || state.holds(merged, context.nowUnixSeconds())) {
       holders.add(replica);
     } else if (!merged.equals(sent.put(replica, merged))) {
-      calls.repair(replica, round, read.recordKey(), merged.get());
+      calls.repair(replica, round, key, merged.get());
     }
   }
 
@@ -127,38 +132,30 @@ final class MergedRecordRead {
     boolean areEnough = quorum.isReachedBy(states.keySet());
     if (!resolved && areEnough && resolve()) {
       resolved = true;
-      answer = merged.flatMap(record -> LiveRecord.of(record, context.nowUnixSeconds()));
+      answer = merged;
     }
     if (resolved && quorum.isReachedBy(holders)) {
-      conclude(
-          StorageResponse.of(
-              read instanceof Operation.Get
-                  ? new Answer.Found(answer)
-                  : new Answer.Expires(answer.map(LiveRecord::expiration))));
+      concluded = true;
+      whenRead.accept(answer);
       return;
     }
     Set<Integer> candidates = calls.awaited(round);
     boolean isLastReply = candidates.isEmpty();
     candidates.addAll(resolved ? holders : states.keySet());
-    if (!resolved && isLastReply && areEnough && round == FIRST_ROUND) {
-      round++;
+    if (!resolved && isLastReply && areEnough && scope == Scope.ALL) {
+      scope = Scope.RETAINED;
       states.clear();
       failures = new Failures(quorum.replicas().size());
-      ask(Scope.RETAINED);
+      begin();
     } else if (!quorum.isReachedBy(candidates) || (!resolved && isLastReply)) {
-      conclude(
-          StorageResponse.of(
-              areEnough
-                  ? Refusal.network(
-                      resolved
-                          ? "the record could not be brought to a majority of its replicas"
-                          : "it takes more replicas to tell whether this old record was deleted or replaced")
-                  : failures.refusal()));
+      concluded = true;
+      whenRefused.accept(
+          areEnough
+              ? Refusal.network(
+                  resolved
+                      ? "the record could not be brought to a majority of its replicas"
+                      : "it takes more replicas to tell whether this old record was deleted or replaced")
+              : failures.refusal());
     }
-  }
-
-  private void conclude(StorageResponse response) {
-    concluded = true;
-    calls.answer(response);
   }
 }

@@ -27,7 +27,10 @@ record PageDigest(ReplicaMetadata.OfDigest digest, @Nullable MapPage page) {
               && answer instanceof Answer.Page(MapPage shown)
               && PageMetadataCheck.isSound(page, shown, scan, Scope.LIVE, nowUnixSeconds) ->
           Optional.of(new PageDigest(digest(page, shown, nowUnixSeconds), shown));
-      case ReplicaMetadata.OfPage _, ReplicaMetadata.OfRecord _, ReplicaMetadata.Paused _ ->
+      case ReplicaMetadata.OfPage _,
+          ReplicaMetadata.OfRecord _,
+          ReplicaMetadata.Vote _,
+          ReplicaMetadata.Paused _ ->
           Optional.empty();
     };
   }

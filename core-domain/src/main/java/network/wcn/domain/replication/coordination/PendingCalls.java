@@ -18,6 +18,7 @@ import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers what each call to a replica was for, so that a reply can be understood. */
@@ -75,8 +76,13 @@ final class PendingCalls {
         read, Optional.of(new RequestTrailer.Read(detail, context.nowUnixSeconds(), scope)));
   }
 
-  private StorageRequest request(Operation operation, Optional<RequestTrailer> trailer) {
+  StorageRequest request(Operation operation, Optional<RequestTrailer> trailer) {
     return new StorageRequest(operation, OptionalLong.of(context.keyspaceVersion()), trailer);
+  }
+
+  /** Returns the request for a write that is no repair. */
+  StorageRequest request(Operation.Write write) {
+    return request(write, RequestLimits.trailerFor(write, context.nowUnixSeconds()));
   }
 
   /**
@@ -84,19 +90,20 @@ final class PendingCalls {
    * follows in a trailer.
    */
   void repair(int replica, int round, RecordKey key, StoredRecord record) {
-    RecordHeader header = record.header();
-    Operation.Write write =
-        switch (header.kind()) {
-          case VALUE ->
-              new Operation.Set(key, record.payload(), header.expiration(), header.version());
-          case TOMBSTONE -> new Operation.Del(key, header.version());
-          case NONE -> new Operation.SetExp(key, header.expiration(), header.version());
-        };
     ask(
         replica,
         Purpose.REPAIR,
         round,
-        request(write, Optional.of(new RequestTrailer.Repair(header))));
+        request(writeOf(key, record), Optional.of(new RequestTrailer.Repair(record.header()))));
+  }
+
+  static Operation.Write writeOf(RecordKey key, StoredRecord record) {
+    RecordHeader header = record.header();
+    return switch (header.kind()) {
+      case VALUE -> new Operation.Set(key, record.payload(), header.expiration(), header.version());
+      case TOMBSTONE -> new Operation.Del(key, header.version());
+      case NONE -> new Operation.SetExp(key, header.expiration(), header.version());
+    };
   }
 
   /** Returns the call that a reply belongs to and takes it off the list. */

@@ -9,6 +9,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
@@ -33,8 +34,10 @@ final class RecordReadCoordination extends Coordination {
 
   private static final int WAKE_SETTLED = 0;
   private static final int WAKE_HEDGE = 1;
-  private static final int FOR_HEADER = 0;
-  private static final int FOR_VALUE = 1;
+
+  // Apart from the rounds that PendingCalls numbers.
+  private static final int FOR_HEADER = -1;
+  private static final int FOR_VALUE = -2;
 
   private final Operation.RecordRead read;
   private final List<Integer> replicas;
@@ -191,8 +194,18 @@ final class RecordReadCoordination extends Coordination {
   }
 
   private void readWhole() {
-    whole = new MergedRecordRead(read, calls);
+    whole = new MergedRecordRead(read.recordKey(), calls, this::answer, this::refuse);
     whole.begin();
+  }
+
+  private void answer(Optional<StoredRecord> merged) {
+    Optional<LiveRecord> live =
+        merged.flatMap(record -> LiveRecord.of(record, context.nowUnixSeconds()));
+    calls.answer(
+        StorageResponse.of(
+            wantsValue()
+                ? new Answer.Found(live)
+                : new Answer.Expires(live.map(LiveRecord::expiration))));
   }
 
   @Override

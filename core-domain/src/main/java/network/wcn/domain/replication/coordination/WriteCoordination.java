@@ -57,7 +57,7 @@ final class WriteCoordination extends Coordination {
 
   @Override
   void askFirst() {
-    calls.askAll(context.quorum().replicas(), Purpose.QUERY, 0, calls.plainRequest(write));
+    calls.askAll(context.quorum().replicas(), Purpose.QUERY, 0, calls.request(write));
   }
 
   @Override

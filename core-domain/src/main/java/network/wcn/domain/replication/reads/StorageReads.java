@@ -26,6 +26,7 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.conditional.Acceptor;
 
 /**
  * Answers the reads that nodes send to a database, from its stored records.
@@ -107,6 +108,13 @@ public record StorageReads(
             .readHeader(ofRecord.recordKey())
             .filter(h -> h.isLive(nowUnixSeconds) && !h.payloadVersion().equals(h.version()))
             .isPresent();
+  }
+
+  /**
+   * Returns the vote on a ballot about the record of {@code read}, which may change what is stored.
+   */
+  public Acceptor acceptor(Operation.RecordRead read, RequestTrailer.Ballot ballot) {
+    return new Acceptor(read.recordKey(), ballot, () -> !lacks(read));
   }
 
   private boolean lacks(Operation.Read read) {

@@ -13,6 +13,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,9 +26,12 @@ class CoordinatorAdmissionTest {
   @Test
   void aNodeWithAWrongClockSendsTheClientToAnother() {
     assertEquals(
-        Optional.empty(), CoordinatorAdmission.refusal(new Operation.Get(KEY), false, NOW));
+        Optional.empty(),
+        CoordinatorAdmission.refusal(new Operation.Get(KEY), false, TimeToLive.MAX, NOW));
     assertTrue(
-        CoordinatorAdmission.refusal(new Operation.Get(KEY), true, NOW).orElseThrow().isNetwork());
+        CoordinatorAdmission.refusal(new Operation.Get(KEY), true, TimeToLive.MAX, NOW)
+            .orElseThrow()
+            .isNetwork());
   }
 
   @ParameterizedTest
@@ -48,7 +52,7 @@ class CoordinatorAdmissionTest {
         List.of(
             new Operation.Set(KEY, Bytes.empty(), expiration, version),
             new Operation.SetExp(KEY, expiration, version))) {
-      Optional<Refusal> refusal = CoordinatorAdmission.refusal(write, false, NOW);
+      Optional<Refusal> refusal = CoordinatorAdmission.refusal(write, false, TimeToLive.MAX, NOW);
       if (says == null) {
         assertEquals(Optional.empty(), refusal);
       } else {

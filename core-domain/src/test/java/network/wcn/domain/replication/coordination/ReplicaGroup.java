@@ -283,6 +283,8 @@ public final class ReplicaGroup {
             incoming.ifPresent(record -> replica.write(write.recordKey(), record));
             yield StorageResponse.of(Answer.Done.INSTANCE);
           }
+          case Operation.Extension other ->
+              throw new IllegalArgumentException("unexpected: " + other);
         };
     responses.add(response);
     return new ReplicaReply.Answered(

@@ -66,6 +66,7 @@ public final class JavaClient implements LoadClient {
         }
         yield new Answer.Done();
       }
+      case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     };
   }
 

@@ -50,7 +50,7 @@ final class AdmissionControl {
   private final Metrics.Summary waits;
 
   /** An operation may end while it is being started; the next one must not start within it. */
-  @SuppressWarnings("ThreadLocalUsage") // A node has two instances, for life.
+  @SuppressWarnings("ThreadLocalUsage") // A node has a few instances, for life.
   private final ThreadLocal<Boolean> isDraining = ThreadLocal.withInitial(() -> false);
 
   @GuardedBy("this")

@@ -57,7 +57,7 @@ final class ClientSession implements CallHandler {
       return;
     }
     if (call.method().equals(StorageMethod.GET_TIME)) {
-      call.answer(TimeCodec.encode(coordinator.unixMicros()));
+      call.answer(TimeCodec.encode(coordinator.unixMicros(), view.settings().maxTtl()));
       return;
     }
     // Trailers of clients are ignored.

@@ -2,6 +2,9 @@ package network.wcn.app.node.service.coordination;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -57,8 +60,8 @@ public final class CoordinatorService implements RpcService {
   private final Ticker ticker;
   private final RunningOperation.Counters counters;
   private final RepairBudget repairs = new RepairPermits(MAX_BACKGROUND_REPAIRS);
-  private final AdmissionControl cheap;
-  private final AdmissionControl costly;
+  private final Map<OperationCost, AdmissionControl> admissions =
+      new EnumMap<>(OperationCost.class);
   private final AtomicInteger reads = new AtomicInteger();
 
   public CoordinatorService(
@@ -78,8 +81,9 @@ public final class CoordinatorService implements RpcService {
     this.clockCheck = clockCheck;
     this.ticker = ticker;
     this.counters = RunningOperation.Counters.in(metrics);
-    this.cheap = new AdmissionControl(OperationCost.CHEAP, timer, ticker, metrics);
-    this.costly = new AdmissionControl(OperationCost.COSTLY, timer, ticker, metrics);
+    for (OperationCost cost : OperationCost.values()) {
+      admissions.put(cost, new AdmissionControl(cost, timer, ticker, metrics));
+    }
   }
 
   @Override
@@ -112,21 +116,22 @@ public final class CoordinatorService implements RpcService {
   /** Runs an operation that its client may make. */
   public void serve(InboundCall call, Operation operation, ClusterView view) {
     Optional<Refusal> refusal =
-        CoordinatorAdmission.refusal(operation, clockCheck.isWrong(), clock.unixSeconds());
+        CoordinatorAdmission.refusal(
+            operation, clockCheck.isWrong(), view.settings().maxTtl(), clock.unixSeconds());
     if (refusal.isPresent()) {
       call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
       return;
     }
     AdmissionControl admission =
-        switch (OperationCost.of(operation)) {
-          case CHEAP -> cheap;
-          case COSTLY -> costly;
-        };
+        Objects.requireNonNull(admissions.get(OperationCost.of(operation)));
     admission.submit(
         call,
         (client, hasWaited) -> {
           CoordinationContext context = context(view, operation, clock.unixMicros());
-          begin(operation, context.withOverload(hasWaited), call.deadline(), client);
+          begin(
+              Coordination.of(operation, context.withOverload(hasWaited), view),
+              call.deadline(),
+              client);
         });
   }
 
@@ -140,16 +145,12 @@ public final class CoordinatorService implements RpcService {
     }
     CompletableFuture<StorageResponse> answer = new CompletableFuture<>();
     CoordinationContext context = context(views.view(), read, clock.unixMicros()).forRepair();
-    begin(read, context, Deadline.after(ticker, REPAIR), answer::complete);
+    begin(Coordination.of(read, context), Deadline.after(ticker, REPAIR), answer::complete);
     StorageResponse _ = answer.join();
   }
 
-  private void begin(
-      Operation operation,
-      CoordinationContext context,
-      Deadline deadline,
-      Consumer<StorageResponse> client) {
-    Coordination machine = Coordination.of(operation, context);
+  private void begin(Coordination machine, Deadline deadline, Consumer<StorageResponse> client) {
+
     new RunningOperation(machine, replicas, timer, ticker, deadline, client, counters).begin();
   }
 

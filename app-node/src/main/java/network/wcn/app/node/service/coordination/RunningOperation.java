@@ -4,13 +4,20 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.RequestTrailer;
@@ -56,11 +63,31 @@ final class RunningOperation {
   private Bytes lastPayload = Bytes.empty();
 
   /** What all operations of a node count. */
-  record Counters(Metrics.Counter refusals, Metrics.Counter failedRepairs) {
+  record Counters(
+      Metrics.Counter refusals,
+      Metrics.Counter failedRepairs,
+      Map<Outcome, Metrics.Counter> decisions) {
     static Counters in(Metrics metrics) {
       return new Counters(
           metrics.counter("wcn_replication_coordinator_inconsistent_results"),
-          metrics.counter("wcn_replication_coordinator_read_repair_errors"));
+          metrics.counter("wcn_replication_coordinator_read_repair_errors"),
+          Stream.of(Outcome.values())
+              .collect(
+                  Collectors.toMap(
+                      outcome -> outcome,
+                      outcome ->
+                          metrics.counter(
+                              "wcn_node_conditional_writes",
+                              "outcome",
+                              outcome.name().toLowerCase(Locale.ROOT)))));
+    }
+
+    void count(StorageResponse response) {
+      if (response instanceof StorageResponse.Refused) {
+        refusals.increment();
+      } else if (response instanceof StorageResponse.Succeeded(Answer.Decided decided, _)) {
+        Objects.requireNonNull(decisions.get(decided.outcome())).increment();
+      }
     }
   }
 
@@ -132,9 +159,7 @@ final class RunningOperation {
             replica, method, payloadOf(request), deadline, new Call(call, request, operator));
       }
       case CoordinatorEffect.Answer(StorageResponse response) -> {
-        if (response instanceof StorageResponse.Refused) {
-          counters.refusals().increment();
-        }
+        counters.count(response);
         alarms.forEach(Alarm::cancel);
         client.accept(response);
       }

@@ -2,7 +2,6 @@ package network.wcn.app.node.service.membership;
 
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -42,18 +41,20 @@ import org.slf4j.LoggerFactory;
 public final class ClusterService implements RpcService, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ClusterService.class);
   private static final int MAX_QUEUED_CHANGES = 256;
-  private static final Bytes FEATURES =
-      ClusterJson.FEATURES.encode(List.of(ClusterMethod.PLACEMENT_FEATURE));
+
   private static final ClusterStreamItem LOST_TRACK =
       new ClusterStreamItem.Event(
           new ApiResult.Err<>(ApiError.internal("changes were missed; fetch the view again")));
 
   private final ClusterTracker tracker;
   private final BiPredicate<ClusterView, PeerId> isClient;
+  private final NodeFeatures features;
   private volatile boolean isClosed;
   private volatile @Nullable EncodedView encoded;
 
-  public ClusterService(ClusterTracker tracker, BiPredicate<ClusterView, PeerId> isClient) {
+  public ClusterService(
+      ClusterTracker tracker, BiPredicate<ClusterView, PeerId> isClient, NodeFeatures features) {
+    this.features = features;
     this.tracker = tracker;
     this.isClient = isClient;
   }
@@ -78,7 +79,11 @@ public final class ClusterService implements RpcService, AutoCloseable {
   @Override
   public void serve(InboundCall call) {
     String _ = ClusterJson.VIEW_REQUEST.decodeRequest(call.request());
-    call.answer(call.method().equals(ClusterMethod.GET_FEATURES) ? FEATURES : encodedView());
+    if (call.method().equals(ClusterMethod.GET_FEATURES)) {
+      features.serve(call);
+    } else {
+      call.answer(encodedView());
+    }
   }
 
   /** Encodes each view once, however many ask for it. */

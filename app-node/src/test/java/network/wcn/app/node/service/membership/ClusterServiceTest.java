@@ -54,7 +54,8 @@ class ClusterServiceTest {
           Ticker.system(),
           Metrics.none());
   private final ClusterService service =
-      new ClusterService(tracker, TestNetwork.access()::isClient);
+      new ClusterService(
+          tracker, TestNetwork.access()::isClient, new NodeFeatures(OperatorLink.NOBODY));
   private final FakeRpcNetwork rpc = new FakeRpcNetwork();
   private RpcLink link;
 

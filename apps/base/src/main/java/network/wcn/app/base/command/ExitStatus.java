@@ -9,6 +9,12 @@ public final class ExitStatus {
   /** The record or field that a client wants to read does not exist. */
   public static final int NOT_FOUND = 3;
 
+  /** The condition of a write does not hold. */
+  public static final int CONFLICT = 4;
+
+  /** A conditional write may have been applied, or still be. */
+  public static final int UNKNOWN_OUTCOME = 5;
+
   /** Another process is using the database, try again later: EX_TEMPFAIL of sysexits.h. */
   public static final int BUSY = 75;
 

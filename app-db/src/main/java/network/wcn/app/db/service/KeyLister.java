@@ -1,0 +1,102 @@
+package network.wcn.app.db.service;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.ExportCursor;
+import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.RecordStore;
+import network.wcn.port.thread.FatalErrors;
+import network.wcn.port.time.Ticker;
+
+/**
+ * Answers listings on one thread of its own, which rests as long as it has worked. So they take
+ * half a core at most, and no other read waits for them.
+ */
+final class KeyLister implements AutoCloseable {
+  /** Further ones are refused. */
+  private static final int MAX_WAITING = 32;
+
+  private final RecordStore store;
+  private final Supplier<MissingShards> missing;
+  private final Ticker ticker;
+  private final Metrics.Counter passed;
+  private final ExecutorService thread =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          30,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(MAX_WAITING),
+          Thread.ofPlatform().name("lister").daemon().factory());
+
+  KeyLister(RecordStore store, Supplier<MissingShards> missing, Ticker ticker, Metrics metrics) {
+    this.store = store;
+    this.missing = missing;
+    this.ticker = ticker;
+    this.passed = metrics.counter("wcn_db_listing_passed_records");
+  }
+
+  /** Never blocks. */
+  void serve(Operation.ListKeys list, long nowUnixSeconds, StorageCall call) {
+    if (list.namespace().equals(Namespace.OF_NODES)) {
+      // Nodes ask so whether this database knows listings.
+      call.answer(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
+      return;
+    }
+    try {
+      thread.execute(FatalErrors.reporting(() -> list(list, nowUnixSeconds, call)));
+    } catch (RejectedExecutionException _) {
+      call.refuse(Refusal.network("too many listings wait"));
+    }
+  }
+
+  private void list(Operation.ListKeys list, long nowUnixSeconds, StorageCall call) {
+    if (call.isOverdue()) {
+      call.drop();
+      return;
+    }
+    long begunNanos = ticker.nanos();
+    try {
+      call.answer(KeyScan.answer(list, this::walk, missing, nowUnixSeconds));
+    } catch (RuntimeException failure) {
+      call.refuse(StoreRefusals.log("A listing", failure));
+    }
+    LockSupport.parkNanos(ticker.nanos() - begunNanos);
+  }
+
+  private void walk(
+      ShardSet.Range shards,
+      Optional<RecordKey> from,
+      BiPredicate<RecordKey, StoredRecord> visitor) {
+    try (ExportCursor cursor = store.export(PositionRange.of(shards), from)) {
+      while (cursor.next().filter(next -> visitor.test(next.key(), next.record())).isPresent()) {
+        passed.increment();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+  }
+}

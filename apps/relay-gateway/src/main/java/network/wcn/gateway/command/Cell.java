@@ -1,0 +1,33 @@
+package network.wcn.gateway.command;
+
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.domain.Bytes;
+
+/** One string, or one field of a hash. A write with an end that has passed deletes it. */
+sealed interface Cell permits StoredCell, Draft {
+  Optional<Value> get();
+
+  default Optional<Bytes> bytes() {
+    return get().map(Value::bytes);
+  }
+
+  /** Returns when it ends, without reading its value. */
+  Optional<Long> end();
+
+  /**
+   * Returns whether it exists, so that the next write replaces it even if its writer's clock is
+   * ahead.
+   */
+  boolean findsToChange();
+
+  void set(Value value);
+
+  /** Gives it another end, if it exists. */
+  void expire(long endUnixMillis);
+
+  void delete();
+
+  /** Runs {@code steps} as one, with a conditional write. They may be run several times. */
+  <T> T atomically(Function<Draft, T> steps);
+}

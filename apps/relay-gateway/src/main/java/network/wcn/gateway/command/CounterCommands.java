@@ -1,0 +1,124 @@
+package network.wcn.gateway.command;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.resp.Reply;
+
+/** The commands that add to a string or a field. Each is atomic, and keeps the lifetime. */
+final class CounterCommands {
+  private static final String NO_FLOAT = "ERR value is not a valid float";
+
+  /** About the range of the long double of Redis, which bounds the work, too. */
+  private static final Pattern DECIMAL =
+      Pattern.compile("[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d{1,3})?");
+
+  private static final int MAX_DECIMAL_BYTES = 4096;
+  private static final Pattern INFINITY = Pattern.compile("[+-]?inf(inity)?");
+  private static final int DECIMAL_PLACES = 17;
+
+  /**
+   * A script that is one {@code INCRBY}, without its white space. Group 1: only if the key exists.
+   */
+  private static final Pattern INCRBY_SCRIPT =
+      Pattern.compile(
+          "(local(\\w+)=%1$sif\\(\\2==1\\)thenreturn%2$selsereturnfalseend)|return%2$s"
+              .formatted(
+                  Pattern.quote("redis.call('EXISTS',KEYS[1])"),
+                  Pattern.quote("redis.call('INCRBY',KEYS[1],ARGV[1])")));
+
+  private CounterCommands() {}
+
+  /** Returns the handler of a command that adds its argument, or 1, times {@code sign}. */
+  static Command.Handler incr(int sign) {
+    return (store, arguments) -> {
+      long amount = arguments.count() > 2 ? arguments.integer(2) : 1;
+      if (sign < 0 && amount == Long.MIN_VALUE) {
+        throw new ErrorReplyException("ERR decrement would overflow");
+      }
+      return add(
+          store.string(arguments.key()), sign * amount, store.defaultEnd(), Arguments.NO_INTEGER);
+    };
+  }
+
+  static Reply hincrby(Store store, Arguments arguments) {
+    Hash hash = store.hash(arguments.key());
+    return add(
+        hash.field(arguments.at(2)),
+        arguments.integer(3),
+        hash.defaultEnd(),
+        "ERR hash value is not an integer");
+  }
+
+  /** No script is run. But django-redis hides the refusal of its counter's, and loses steps. */
+  static Reply eval(Store store, Arguments arguments) {
+    Matcher script = INCRBY_SCRIPT.matcher(arguments.at(1).toUtf8().replaceAll("\\s", ""));
+    if (arguments.count() != 5 || arguments.integer(2) != 1 || !script.matches()) {
+      throw Unsupported.SCRIPT.refusal("eval");
+    }
+    return store
+        .string(arguments.at(3))
+        .atomically(draft ->
+            draft.get().isEmpty() && script.group(1) != null
+                ? Reply.Nil.INSTANCE
+                : add(draft, arguments.integer(4), store.defaultEnd(), Arguments.NO_INTEGER));
+  }
+
+  private static Reply add(Cell cell, long amount, long endIfNew, String noInteger) {
+    return cell.atomically(draft -> {
+      long old =
+          draft
+              .bytes()
+              .map(Arguments::parseInteger)
+              .orElse(OptionalLong.of(0))
+              .orElseThrow(() -> new ErrorReplyException(noInteger));
+      if (amount > 0 ? old > Long.MAX_VALUE - amount : old < Long.MIN_VALUE - amount) {
+        throw new ErrorReplyException("ERR increment or decrement would overflow");
+      }
+      draft.replace(Bytes.utf8(Long.toString(old + amount)), endIfNew);
+      return Reply.of(old + amount);
+    });
+  }
+
+  static Reply incrbyfloat(Store store, Arguments arguments) {
+    BigDecimal amount = amount(arguments, 2, "ERR increment would produce NaN or Infinity");
+    return addDecimal(store.string(arguments.key()), amount, store.defaultEnd(), NO_FLOAT);
+  }
+
+  static Reply hincrbyfloat(Store store, Arguments arguments) {
+    BigDecimal amount = amount(arguments, 3, "ERR value is NaN or Infinity");
+    Hash hash = store.hash(arguments.key());
+    return addDecimal(
+        hash.field(arguments.at(2)), amount, hash.defaultEnd(), "ERR hash value is not a float");
+  }
+
+  private static BigDecimal amount(Arguments arguments, int index, String infinite) {
+    return decimal(
+        arguments.at(index),
+        INFINITY.matcher(arguments.option(index)).matches() ? infinite : NO_FLOAT);
+  }
+
+  private static BigDecimal decimal(Bytes word, String error) {
+    if (word.size() > MAX_DECIMAL_BYTES || !DECIMAL.matcher(word.toUtf8()).matches()) {
+      throw new ErrorReplyException(error);
+    }
+    return new BigDecimal(word.toUtf8());
+  }
+
+  private static Reply addDecimal(Cell cell, BigDecimal amount, long endIfNew, String noFloat) {
+    return cell.atomically(draft -> {
+      BigDecimal sum =
+          draft.bytes().map(old -> decimal(old, noFloat)).orElse(BigDecimal.ZERO).add(amount);
+      Bytes text =
+          Bytes.utf8(
+              sum.setScale(DECIMAL_PLACES, RoundingMode.HALF_EVEN)
+                  .stripTrailingZeros()
+                  .toPlainString());
+      draft.replace(text, endIfNew);
+      return Reply.of(text);
+    });
+  }
+}

@@ -1,0 +1,100 @@
+package network.wcn.gateway.command;
+
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import network.wcn.client.OperationException;
+import network.wcn.client.RecordHandle;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends short lifetimes at their millisecond. The network ends records at whole seconds, so the
+ * gateway that has written one lets that write expire itself. If it cannot, the record lives for
+ * less than a second more. Safe for use by many threads.
+ */
+final class ExactEnds {
+  private static final Logger log = LoggerFactory.getLogger(ExactEnds.class);
+
+  /** Each costs a second write, and to a longer lifetime a second adds less than a tenth. */
+  private static final long MAX_LIFETIME_MILLIS = 10_000;
+
+  /** Further ones, and those of longer keys, end at the whole second. */
+  private static final int MAX_TIMERS = 20_000;
+
+  private static final int MAX_KEY_BYTES = 512;
+
+  private record End(RecordVersion version, long unixMillis) {}
+
+  private final InstantSource clock;
+  private final Map<RecordKey, End> latest = new ConcurrentHashMap<>();
+  private final Semaphore timers = new Semaphore(MAX_TIMERS);
+
+  ExactEnds(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  long nowUnixMillis() {
+    return clock.millis();
+  }
+
+  boolean has(RecordKey key) {
+    return !latest.isEmpty() && latest.containsKey(key);
+  }
+
+  /** Returns what a record holds, unless its exact end has come. */
+  Optional<Value> valueOf(RecordKey key, LiveRecord record) {
+    End end = latest.isEmpty() ? null : latest.get(key);
+    if (end == null || !end.version.equals(record.version())) {
+      return Optional.of(new Value(record.value(), record.expiration().unixSeconds() * 1000));
+    }
+    return end.unixMillis > clock.millis()
+        ? Optional.of(new Value(record.value(), end.unixMillis))
+        : Optional.empty();
+  }
+
+  /** Notes a write that has been acknowledged. */
+  void add(RecordHandle record, RecordVersion version, long endUnixMillis) {
+    boolean isWanted =
+        endUnixMillis % 1000 != 0
+            && endUnixMillis - clock.millis() <= MAX_LIFETIME_MILLIS
+            && record.key().sizeBytes() <= MAX_KEY_BYTES
+            && !record.key().namespace().isVerified();
+    if (isWanted && timers.tryAcquire()) {
+      End end = new End(version, endUnixMillis);
+      latest.merge(record.key(), end, (other, _) -> other.version.isAfter(version) ? other : end);
+      setTimer(record, end);
+    }
+  }
+
+  private void setTimer(RecordHandle record, End end) {
+    CompletableFuture.delayedExecutor(
+            end.unixMillis - clock.millis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+        .execute(() -> onTimer(record, end));
+  }
+
+  private void onTimer(RecordHandle record, End end) {
+    boolean isLatest = end.equals(latest.get(record.key()));
+    if (isLatest && clock.millis() < end.unixMillis) {
+      setTimer(record, end);
+      return;
+    }
+    try {
+      if (isLatest) {
+        record.expire(end.version);
+      }
+    } catch (OperationException e) {
+      log.atDebug().setCause(e).log("A record ends at the next whole second");
+    } finally {
+      latest.remove(record.key(), end);
+      timers.release();
+    }
+  }
+}

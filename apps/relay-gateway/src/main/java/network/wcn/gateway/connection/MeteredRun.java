@@ -1,0 +1,68 @@
+package network.wcn.gateway.connection;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.gateway.command.Action;
+import network.wcn.gateway.resp.Reply;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one command, and counts the values that it reads for its reply. */
+final class MeteredRun {
+  private static final Logger log = LoggerFactory.getLogger(MeteredRun.class);
+
+  private final Action.Work work;
+  private final BufferBudget.Share memory;
+  private final long maxBytes;
+  private final boolean hasTurn;
+  private final AtomicLong readBytes = new AtomicLong();
+
+  /** With {@code hasTurn}, the reply may exceed the budget. */
+  MeteredRun(Action.Work work, BufferBudget.Share memory, long maxBytes, boolean hasTurn) {
+    this.work = work;
+    this.memory = memory;
+    this.maxBytes = maxBytes;
+    this.hasTurn = hasTurn;
+  }
+
+  /**
+   * Blocks; returns nothing if the command has changed nothing, and has to run again when there is
+   * memory.
+   */
+  Optional<Reply> reply() {
+    try {
+      return Optional.of(work.run(this::reserve));
+    } catch (NoRoomException _) {
+      if (readBytes.get() > maxBytes) {
+        return failure(
+            "ERR the reply has more than %d bytes; ask for fewer keys, or use HSCAN"
+                .formatted(maxBytes));
+      }
+      return work.writes()
+          ? failure(
+              "ERR GATEWAY_MAX_BUFFER_BYTES has no room for the reply; the write may take effect")
+          : Optional.empty();
+    } catch (RuntimeException e) {
+      log.atError().addKeyValue("command", work.command()).setCause(e).log("A command failed");
+      return failure("ERR the gateway has failed; its log says why");
+    } finally {
+      memory.release(readBytes.get());
+    }
+  }
+
+  private static Optional<Reply> failure(String text) {
+    return Optional.of(new Reply.Failure(text));
+  }
+
+  private void reserve(long bytes) {
+    memory.reserve(bytes);
+    boolean lacksRoom = work.writes() ? memory.isExhausted() : memory.isShort() && !hasTurn;
+    if (readBytes.addAndGet(bytes) > maxBytes || lacksRoom || memory.isClosed()) {
+      throw new NoRoomException();
+    }
+  }
+
+  private static final class NoRoomException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+}

@@ -1,0 +1,83 @@
+package network.wcn.gateway.connection;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends a connection's replies, and watches it while it holds much memory. If the budget is used up
+ * and it is the client that keeps the memory from being freed, the connection is closed: a client
+ * that writes a whole pipeline before it reads would wait for ever. Used on the connection's event
+ * loop.
+ */
+final class Outflow {
+  /** The memory of a reply that waits to be sent, beside its bytes. */
+  static final int REPLY_OVERHEAD_BYTES = 256;
+
+  private static final long CHECK_MILLIS = 20;
+  private static final long MAX_STALL_MILLIS = 5_000;
+
+  private final Channel channel;
+  private final BufferBudget.Share memory;
+  private final Runnable evict;
+  private int unsent;
+  private long stalledMillis;
+  private boolean isCheckDue;
+
+  Outflow(Channel channel, BufferBudget.Share memory, Runnable evict) {
+    this.channel = channel;
+    this.memory = memory;
+    this.evict = evict;
+  }
+
+  void send(byte[] reply) {
+    int bytes = reply.length + REPLY_OVERHEAD_BYTES;
+    unsent++;
+    var _ = channel.write(Unpooled.wrappedBuffer(reply)).addListener(_ -> onSent(bytes));
+  }
+
+  private void onSent(int bytes) {
+    memory.release(bytes);
+    stalledMillis = 0;
+    if (--unsent == 0) {
+      memory.endTurn();
+    }
+  }
+
+  boolean isEmpty() {
+    return unsent == 0;
+  }
+
+  /** Returns whether the connection may now take memory beyond the budget. */
+  boolean takeTurn() {
+    return isEmpty() && memory.takeTurn();
+  }
+
+  /** Runs a task that calls {@link #check}, unless one is due already. */
+  void soon(Runnable task) {
+    if (!isCheckDue) {
+      isCheckDue = true;
+      var _ = channel.eventLoop().schedule(task, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * Closes the connection if its client has stalled for too long.
+   *
+   * @param isIdle whether it has no command under way
+   * @param hasDeferred whether one of its reads waits for memory
+   */
+  void check(boolean isIdle, boolean hasDeferred) {
+    isCheckDue = false;
+    if (isIdle && !memory.isShort()) {
+      memory.endTurn();
+    }
+    boolean awaitsClient = !isEmpty() || (isIdle && memory.hasTurn());
+    boolean isInTheWay = hasDeferred || memory.hasTurn() || memory.isShort();
+    stalledMillis = awaitsClient && isInTheWay ? stalledMillis + CHECK_MILLIS : 0;
+    if (stalledMillis >= MAX_STALL_MILLIS) {
+      memory.close();
+      evict.run();
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package network.wcn.domain.replication.conditional;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Answer.Decided.Outcome;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
+
+/**
+ * What the replicas of a record agree on by Paxos: its latest conditional write, and the outcomes
+ * of its latest requests.
+ *
+ * @param decisions in the order of their requests' times
+ * @param horizon requests up to this time may have been decided, and are not listed
+ * @see "docs/conditional-writes.md#the-rule"
+ */
+public record DecisionLog(
+    Optional<StoredRecord> write, List<Decision> decisions, RecordVersion horizon) {
+  /** The log of a record that has had no conditional write lately. */
+  public static final DecisionLog EMPTY =
+      new DecisionLog(Optional.empty(), List.of(), RecordVersion.NONE);
+
+  /** How long a log outlives its last ballot, and how long its write is kept in it. */
+  static final long LIFETIME_SECONDS = 3_600;
+
+  static final int MAX_DECISIONS = 256;
+
+  /** How long a decision is listed: longer than the times of two admitted requests can differ. */
+  private static final long DECISION_SECONDS = 900;
+
+  /** A write's version is so much older than its request, so that plain writes beside it win. */
+  private static final long VERSION_LAG_MICROS = 300_000_000;
+
+  /**
+   * The outcome of one request.
+   *
+   * @param written the version of its write; {@link RecordVersion#NONE} after a conflict
+   */
+  public record Decision(long id, RecordVersion requested, RecordVersion written) {
+    Answer.Decided answer() {
+      return written.isNone()
+          ? Answer.Decided.CONFLICT
+          : new Answer.Decided(Outcome.APPLIED, written);
+    }
+  }
+
+  /** A log to propose, and what to answer once it is chosen and its write is committed. */
+  public record Proposal(DecisionLog log, Answer.Decided answer) {}
+
+  public DecisionLog {
+    decisions = List.copyOf(decisions);
+  }
+
+  /** Returns {@code record} with the hash of its value as the payload. */
+  public static StoredRecord digestOf(StoredRecord record) {
+    return record.header().kind() == PayloadKind.VALUE
+        ? new StoredRecord(record.header(), ReplicaMetadata.hash(record.payload()))
+        : record;
+  }
+
+  /** Returns this log without a write that could outlast the tombstone of a later deletion. */
+  public DecisionLog withoutOldWrite(long nowUnixSeconds) {
+    return withWrite(
+        write.filter(
+            record -> record.header().version().unixSeconds() + LIFETIME_SECONDS > nowUnixSeconds));
+  }
+
+  private DecisionLog withWrite(Optional<StoredRecord> next) {
+    return new DecisionLog(next, decisions, horizon);
+  }
+
+  /** Returns this log's write, unless {@code digest} is of that or of a later one. */
+  public Optional<StoredRecord> writeMissingIn(Optional<StoredRecord> digest) {
+    RecordVersion held =
+        digest.map(record -> record.header().payloadVersion()).orElse(RecordVersion.NONE);
+    return write.filter(record -> record.header().version().isAfter(held));
+  }
+
+  /** Returns what {@code digest} will be once this log's write is committed. */
+  public Optional<StoredRecord> appliedTo(Optional<StoredRecord> digest) {
+    return writeMissingIn(digest)
+        .map(DecisionLog::digestOf)
+        .map(own -> digest.map(own::merge).orElse(own))
+        .or(() -> digest);
+  }
+
+  /**
+   * Decides a request, unless it was decided before.
+   *
+   * @param digest of the record on a quorum, dead or alive
+   */
+  public Proposal decide(
+      Operation.Conditional request, Optional<StoredRecord> digest, long nowUnixSeconds) {
+    RecordVersion requested = request.write().version();
+    for (Decision earlier : decisions) {
+      if (earlier.id == request.id()) {
+        return new Proposal(this, earlier.answer());
+      }
+    }
+    if (!requested.isAfter(horizon)) {
+      RecordVersion latest = decisions.isEmpty() ? horizon : decisions.getLast().requested;
+      return new Proposal(this, new Answer.Decided(Outcome.UNKNOWN, latest));
+    }
+    Optional<StoredRecord> current = appliedTo(digest);
+    RecordVersion base =
+        current.map(record -> record.header().version()).orElse(RecordVersion.NONE);
+    RecordVersion next =
+        new RecordVersion(Math.max(base.micros() + 1, requested.micros() - VERSION_LAG_MICROS));
+    Optional<StoredRecord> live = current.filter(record -> record.isLive(nowUnixSeconds));
+    if (holds(request.condition(), live)) {
+      StoredRecord written =
+          request.write() instanceof Operation.Set set
+              ? StoredRecord.value(set.value(), set.expiration(), next)
+              : StoredRecord.tombstone(next);
+      return withWrite(Optional.of(written)).adding(new Decision(request.id(), requested, next));
+    }
+    RecordVersion expected = request.condition().version();
+    if (!expected.isNone() && base.isAfter(expected)) {
+      // Every retry fails as well, so the losers of a race need no room in the list.
+      return new Proposal(this, Answer.Decided.CONFLICT);
+    }
+    // A coordinator with a slower clock must not find it alive again.
+    boolean hasExpired = live.isEmpty() && base.equals(expected);
+    return withWrite(hasExpired ? Optional.of(StoredRecord.tombstone(next)) : write)
+        .adding(new Decision(request.id(), requested, RecordVersion.NONE));
+  }
+
+  private static boolean holds(Condition condition, Optional<StoredRecord> live) {
+    return live.map(digest ->
+            digest.header().version().equals(condition.version())
+                && condition.valueHash().stream().allMatch(digest.payload()::equals))
+        .orElse(condition.version().isNone());
+  }
+
+  private Proposal adding(Decision decision) {
+    List<Decision> kept = new ArrayList<>(decisions);
+    kept.add(decision);
+    kept.sort(Comparator.comparing(Decision::requested));
+    long oldestSeconds = decision.requested.unixSeconds() - DECISION_SECONDS;
+    RecordVersion dropped = horizon;
+    while (kept.size() > MAX_DECISIONS || kept.getFirst().requested.unixSeconds() < oldestSeconds) {
+      dropped = kept.removeFirst().requested;
+    }
+    return new Proposal(new DecisionLog(write, kept, dropped), decision.answer());
+  }
+}

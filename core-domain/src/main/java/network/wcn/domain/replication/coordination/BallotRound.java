@@ -1,0 +1,107 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.ReplicaMetadata.Vote;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.Quorum;
+
+/** Asks the nearest quorum for its votes, and all replicas if one of these fails or is slow. */
+final class BallotRound {
+  /** What the votes amount to so far. */
+  sealed interface Result {
+    record Open() implements Result {}
+
+    record Granted(Map<Integer, Vote> votes) implements Result {}
+
+    record Outbid(RecordVersion ballot) implements Result {}
+
+    record Failed(Refusal refusal) implements Result {}
+  }
+
+  private final PendingCalls calls;
+  private final Quorum quorum;
+  private final StorageRequest request;
+  private final int round;
+  private final Failures failures;
+  private final Set<Integer> asked = new HashSet<>();
+  private final Set<Integer> possible;
+  private final Set<Integer> capable;
+  private final Map<Integer, Vote> granted = new LinkedHashMap<>();
+
+  BallotRound(PendingCalls calls, StorageRequest request) {
+    this.calls = calls;
+    this.quorum = calls.context().quorum();
+    this.request = request;
+    this.round = calls.newRound();
+    this.failures = new Failures(quorum.replicas().size());
+    this.possible = new HashSet<>(quorum.replicas());
+    this.capable = new HashSet<>(possible);
+  }
+
+  /** Returns the number of its calls' round, and of its timer. */
+  int round() {
+    return round;
+  }
+
+  void begin(Collection<Integer> first) {
+    ask(first);
+    if (quorum.isReachedBy(asked)) {
+      calls.wakeAfter(round, calls.context().plan().hedgeDelay());
+    } else {
+      askAll();
+    }
+  }
+
+  void askAll() {
+    ask(quorum.replicas());
+  }
+
+  private void ask(Collection<Integer> replicas) {
+    for (int replica : replicas) {
+      if (asked.add(replica)) {
+        calls.ask(replica, Purpose.QUERY, round, request);
+      }
+    }
+  }
+
+  Result onReply(int replica, ReplicaReply reply) {
+    if (!(reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(_, var metadata)))) {
+      return failed(replica, reply);
+    }
+    if (!(metadata.orElse(null) instanceof Vote vote)) {
+      capable.remove(replica);
+      return failed(replica, reply);
+    }
+    if (!vote.outbidBy().isNone()) {
+      return new Result.Outbid(vote.outbidBy());
+    }
+    // A joiner has lost nothing: the old replica set knows what came before it.
+    if (!vote.isComplete() && quorum.primary().replicas().contains(replica)) {
+      return failed(replica, new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
+    }
+    granted.put(replica, vote);
+    return quorum.isReachedBy(granted.keySet()) ? new Result.Granted(granted) : new Result.Open();
+  }
+
+  private Result failed(int replica, ReplicaReply reply) {
+    failures.add(reply);
+    possible.remove(replica);
+    if (quorum.isReachedBy(possible)) {
+      askAll();
+      return new Result.Open();
+    }
+    return new Result.Failed(
+        quorum.isReachedBy(capable)
+            ? failures.refusal()
+            : Failures.ofEarlierReplicas("a conditional write"));
+  }
+}

@@ -1,0 +1,147 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.Migration;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.ListedKey;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.listing.KeyPages;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+
+/**
+ * Coordinates a page of a listing. Every operator is asked, and the page ends where the shortest of
+ * their answers does, once these are a quorum of every shard.
+ *
+ * <p>A live key is shown by at least one replica of any quorum. It is sure to live if a whole
+ * quorum shows the same record. Any other key is passed on as unsure, and the client reads it.
+ *
+ * @see "docs/consistency.md#listing"
+ */
+final class ListCoordination extends Coordination {
+  private final Operation.ListKeys list;
+  private final Keyspace primary;
+
+  /** The keyspace to which shards move, once operations need a joint quorum. */
+  private final Optional<Keyspace> target;
+
+  private final Set<Integer> members = new TreeSet<>();
+  private final Map<Integer, Answer.Keys> pages = new LinkedHashMap<>();
+  private final Set<Integer> ofEarlierRelease = new HashSet<>();
+
+  ListCoordination(Operation.ListKeys list, CoordinationContext context, ClusterView view) {
+    super(context);
+    this.list = list;
+    this.primary = view.primary();
+    this.target =
+        view.migration()
+            .filter(_ -> context.keyspaceVersion() == view.schedule().newVersion())
+            .map(Migration::target);
+    keyspaces().forEach(keyspace -> members.addAll(keyspace.members()));
+  }
+
+  private Stream<Keyspace> keyspaces() {
+    return Stream.concat(Stream.of(primary), target.stream());
+  }
+
+  @Override
+  void askFirst() {
+    int share =
+        Math.ceilDiv(KeyPages.countOf(list) * primary.replicaCount(), primary.members().size());
+    calls.askAll(
+        members,
+        Purpose.QUERY,
+        0,
+        calls.request(
+            new Operation.ListKeys(list.namespace(), list.prefix(), list.from(), share),
+            Optional.of(
+                new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, context.nowUnixSeconds()))));
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (calls.isAnswered()) {
+      return;
+    }
+    if (reply instanceof ReplicaReply.Answered(StorageResponse response)) {
+      note(call.replica(), response);
+    }
+    boolean isLast = calls.outstanding(Purpose.QUERY, 0) == 0;
+    if (keyspaces().allMatch(this::lacksOnlyAMinority)
+        || (isLast && haveQuorumsWithout(slot -> !pages.containsKey(slot)))) {
+      calls.answer(merge());
+    } else if (isLast) {
+      refuse(
+          haveQuorumsWithout(ofEarlierRelease::contains)
+              ? Refusal.network(
+                  "a listing needs a majority of every shard's replicas, and only %d of %d operators answered"
+                      .formatted(pages.size(), members.size()))
+              : Failures.ofEarlierReplicas("a listing"));
+    }
+  }
+
+  private void note(int replica, StorageResponse response) {
+    switch (response) {
+      case StorageResponse.Succeeded(Answer.Keys page, _)
+          when page.endShard() > list.from().index() ->
+          pages.put(replica, page);
+      case StorageResponse.Succeeded _ -> ofEarlierRelease.add(replica);
+      case StorageResponse.Refused(Refusal refusal) when refusal.equals(KeyPages.TOO_LARGE) ->
+          refuse(refusal);
+      case StorageResponse.Refused(Refusal refusal) -> {
+        if (refusal.equals(Refusal.refilling()) && !primary.members().contains(replica)) {
+          // A joiner counts as empty, as in any read.
+          pages.put(replica, new Answer.Keys(List.of(), ShardId.COUNT));
+        }
+      }
+    }
+  }
+
+  /** Saves looking at every shard. */
+  private boolean lacksOnlyAMinority(Keyspace keyspace) {
+    return keyspace.members().stream().filter(slot -> !pages.containsKey(slot)).count()
+        <= keyspace.replicaCount() / 2;
+  }
+
+  private boolean haveQuorumsWithout(IntPredicate isDown) {
+    return keyspaces().allMatch(keyspace -> keyspace.outage(isDown).shardsWithoutQuorum() == 0);
+  }
+
+  private StorageResponse merge() {
+    Map<ListedKey, Set<Integer>> witnesses = new LinkedHashMap<>();
+    pages.forEach((replica, page) ->
+        page.keys()
+            .forEach(key -> witnesses.computeIfAbsent(key, _ -> new HashSet<>()).add(replica)));
+    Map<ListedKey, ListedKey> byName = new LinkedHashMap<>();
+    witnesses.forEach((key, replicas) -> {
+      ShardId shard = ShardId.of(key.key());
+      if (keyspaces()
+          .allMatch(keyspace ->
+              new MajorityQuorum(keyspace.replicas(shard).slots()).isReachedBy(replicas))) {
+        byName.put(key.unsure(), key);
+      } else {
+        byName.putIfAbsent(key.unsure(), key.unsure());
+      }
+    });
+    int endShard = pages.values().stream().mapToInt(Answer.Keys::endShard).min().orElseThrow();
+    return KeyPages.cut(list, byName.values(), endShard);
+  }
+
+  @Override
+  void wakeUp(int wake) {}
+}

@@ -1,0 +1,162 @@
+package network.wcn.domain.replication.listing;
+
+import com.dynatrace.hash4j.hashing.Hashing;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.ListedKey;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a page of a namespace's keys in one database. Records are stored in the order of their
+ * shards, so it passes those of all namespaces, in runs of shards that grow until the page has cost
+ * enough.
+ */
+public final class KeyScan {
+  /** No further run begins after so many records. The last may pass as many again. */
+  static final long MAX_COST = 10_000;
+
+  /** So many bytes cost as much as a record. */
+  private static final int BYTES_PER_COST = 1_024;
+
+  /** Then it is cheaper to seek behind the map. */
+  static final int MAX_FIELDS_PASSED = 64;
+
+  /** A database's records, dead ones included. */
+  @FunctionalInterface
+  public interface Records {
+    /**
+     * Shows those of {@code shards} in {@link network.wcn.domain.record.RecordOrder}, while {@code
+     * visitor} returns true.
+     *
+     * @param from where to begin, which need not exist
+     */
+    void walk(
+        ShardSet.Range shards,
+        Optional<RecordKey> from,
+        BiPredicate<RecordKey, StoredRecord> visitor);
+
+    /** Returns the records of a map in memory, which has that order. */
+    static Records of(SortedMap<RecordKey, StoredRecord> all) {
+      return (shards, from, visitor) -> {
+        for (Map.Entry<RecordKey, StoredRecord> entry :
+            from.map(all::tailMap).orElse(all).entrySet()) {
+          int shard = ShardId.of(entry.getKey().key()).index();
+          if (shard >= shards.first().index()
+              && shard <= shards.last().index()
+              && !visitor.test(entry.getKey(), entry.getValue())) {
+            return;
+          }
+        }
+      };
+    }
+  }
+
+  private final Operation.ListKeys list;
+  private final long nowUnixSeconds;
+  private final Map<ListedKey, ListedKey> byName = new LinkedHashMap<>();
+  private long cost;
+  private @Nullable MapKey map;
+  private int fieldsPassed;
+  private Optional<RecordKey> behindMap = Optional.empty();
+
+  private KeyScan(Operation.ListKeys list, long nowUnixSeconds) {
+    this.list = list;
+    this.nowUnixSeconds = nowUnixSeconds;
+  }
+
+  /** Returns a database's answer to {@code list}. */
+  public static StorageResponse answer(
+      Operation.ListKeys list,
+      Records records,
+      Supplier<MissingShards> missing,
+      long nowUnixSeconds) {
+    if (missing.get().shards().isEmpty()) {
+      StorageResponse page = new KeyScan(list, nowUnixSeconds).scan(records);
+      // A backup may have been restored meanwhile.
+      if (missing.get().shards().isEmpty()) {
+        return page;
+      }
+    }
+    return StorageResponse.of(Refusal.refilling());
+  }
+
+  private StorageResponse scan(Records records) {
+    int next = list.from().index();
+    for (int width = 1;
+        next < ShardId.COUNT && cost < MAX_COST && byName.size() < KeyPages.countOf(list);
+        width *= 2) {
+      int end = Math.min(next + width, ShardId.COUNT);
+      ShardSet.Range shards = new ShardSet.Range(new ShardId(next), new ShardId(end - 1));
+      do {
+        Optional<RecordKey> from = behindMap;
+        behindMap = Optional.empty();
+        records.walk(shards, from, this::visit);
+      } while (behindMap.isPresent());
+      next = end;
+    }
+    return KeyPages.cut(list, byName.values(), next);
+  }
+
+  private boolean visit(RecordKey key, StoredRecord record) {
+    cost += 1 + (key.sizeBytes() + record.payload().size()) / BYTES_PER_COST;
+    if (key instanceof RecordKey.Field field) {
+      fieldsPassed = field.map().equals(map) ? fieldsPassed + 1 : 1;
+      map = field.map();
+      behindMap = fieldsPassed == MAX_FIELDS_PASSED ? behind(field) : Optional.empty();
+    }
+    if (key.namespace().equals(list.namespace()) && key.key().startsWith(list.prefix())) {
+      note(key, record.header());
+    }
+    return behindMap.isEmpty();
+  }
+
+  private void note(RecordKey key, RecordHeader header) {
+    ListedKey name = new ListedKey(key.key(), key instanceof RecordKey.Field, ListedKey.UNSURE);
+    if (header.isLive(nowUnixSeconds)) {
+      ListedKey sure = new ListedKey(name.key(), name.isMap(), evidenceOf(key, header));
+      byName.merge(name, sure, (first, _) -> first.isSure() ? first : sure);
+    } else if (behindMap.isPresent() || mayProlongValue(header)) {
+      byName.putIfAbsent(name, name);
+    }
+  }
+
+  /** The replicas that have the value may all have missed this change of its expiration. */
+  private boolean mayProlongValue(RecordHeader header) {
+    return header.version().isAfter(header.payloadVersion())
+        && !header.expiration().isPast(nowUnixSeconds);
+  }
+
+  private static long evidenceOf(RecordKey key, RecordHeader header) {
+    Bytes field = key instanceof RecordKey.Field ofMap ? ofMap.field() : Bytes.empty();
+    return Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()) ^ header.version().micros();
+  }
+
+  /** Returns the first place behind a map: the same key in the next namespace, if there is one. */
+  private static Optional<RecordKey> behind(RecordKey.Field field) {
+    byte[] namespace = field.namespace().toBytes().toArray();
+    for (int i = namespace.length - 1; i >= 0; i--) {
+      if (++namespace[i] != 0) {
+        return Optional.of(
+            new RecordKey.Field(
+                Namespace.fromBytes(Bytes.wrap(namespace)), field.key(), Bytes.empty()));
+      }
+    }
+    return Optional.empty();
+  }
+}

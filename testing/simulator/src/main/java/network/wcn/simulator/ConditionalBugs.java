@@ -1,0 +1,61 @@
+package network.wcn.simulator;
+
+import java.util.List;
+
+/** Lists the {@link SeededBugs} of conditional writes and listings. */
+final class ConditionalBugs {
+  static final List<SeededBug> ALL =
+      List.of(
+          bug("aPromiseIsNotKept", 0, "Acceptor", "? promised.isAfter(number)", "? false"),
+          bug(
+              "oneBallotIsPromisedTwice",
+              2,
+              "Acceptor",
+              "!number.isAfter(promised)",
+              "promised.isAfter(number)"),
+          bug(
+              "anyAcceptedLogIsTaken",
+              0,
+              "ConditionalCoordination",
+              ".reduce(StoredRecord::merge)",
+              ".findFirst()"),
+          bug("aRetryIsDecidedAgain", 0, "DecisionLog", "earlier.id == request.id()", "false"),
+          bug(
+              "aChosenWriteIsNotCommitted",
+              0,
+              "ConditionalCoordination",
+              "chosen.uncommitted.isEmpty()",
+              "true"),
+          bug(
+              "differingRecordsAreNotRead",
+              8,
+              "ConditionalCoordination",
+              ".count() == 1",
+              ".count() >= 1"),
+          bug(
+              "aRefusalIsNotLogged",
+              1,
+              "DecisionLog",
+              "!expected.isNone() && base.isAfter(expected)",
+              "true"),
+          bug("anOldWriteStaysInTheLog", 6, "ConditionalCoordination", ".withoutOldWrite(now)", ""),
+          bug(
+              "oneReplicaMakesAKeySure",
+              0,
+              "ListCoordination",
+              "byName.putIfAbsent(key.unsure(), key.unsure());",
+              "byName.put(key.unsure(), key);"),
+          bug(
+              "aListingHearsAMinority",
+              6,
+              "ListCoordination",
+              "keyspace.replicaCount() / 2",
+              "keyspace.replicaCount() - 1"));
+
+  private ConditionalBugs() {}
+
+  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
+    return new SeededBug(
+        name, seed, file, line, broken, SimulationSettings.DEFAULT, World.Kind.CONDITIONAL);
+  }
+}

@@ -1,0 +1,70 @@
+package network.wcn.simulator;
+
+import network.wcn.domain.keyspace.ShardSet;
+
+/**
+ * Simulates clients that race with conditional writes and list keys, under the faults, migrations
+ * and days of rest of {@link Simulation}. {@link ConditionalHistory} checks every answer.
+ */
+public final class ConditionalSimulation {
+  private static final long HOUR_NANOS = 3_600 * World.SECOND;
+
+  private final World world;
+  private final ConditionalWorkload workload;
+  private final SimulatedOwner owner;
+  private final Faults faults;
+
+  private ConditionalSimulation(long seed, SimulationSettings settings) {
+    this.world = new World(seed, settings, World.Kind.CONDITIONAL);
+    this.workload = new ConditionalWorkload(world);
+    this.owner = new SimulatedOwner(world);
+    this.faults = new Faults(world);
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    return new ConditionalSimulation(seed, settings).run();
+  }
+
+  private SimulationReport run() {
+    new SimulatedAntiEntropy(world).begin();
+    for (int hours : world.traits.pauseHours()) {
+      faults.sendAway();
+      work();
+      pass(Recovery.SETTLING_NANOS);
+      faults.rest(hours);
+      world.restFor(hours * HOUR_NANOS);
+      pass(hours * HOUR_NANOS);
+      faults.bringBack();
+      work();
+      heal();
+    }
+    return workload.report();
+  }
+
+  private void work() {
+    long length = world.settings.faultSeconds() * World.SECOND / 4;
+    owner.workFor(length);
+    pass(owner.headStartNanos());
+    workload.workFor(length);
+    faults.workFor(length);
+    pass(length);
+  }
+
+  private void heal() {
+    faults.heal();
+    int waits = 0;
+    do {
+      pass(Recovery.SETTLING_NANOS);
+    } while (waits++ < Recovery.MAX_REFILL_WAITS
+        && world.operators.stream().anyMatch(operator -> operator.database.lacks(ShardSet.ALL)));
+    if (!world.traits.isMixed()) {
+      workload.requireProgress();
+      pass(2 * Recovery.SETTLING_NANOS);
+    }
+  }
+
+  private void pass(long nanos) {
+    world.queue.runUntil(world.nowNanos() + nanos, () -> {});
+  }
+}

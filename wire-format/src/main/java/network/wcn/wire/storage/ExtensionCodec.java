@@ -1,0 +1,106 @@
+package network.wcn.wire.storage;
+
+import java.util.List;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Answer.Decided.Outcome;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.ListedKey;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.wire.postcard.PostcardReader;
+import network.wcn.wire.postcard.PostcardWriter;
+
+/**
+ * Encodes conditional writes and listings, and their answers. Each travels as the trailer of a
+ * {@code get_exp}. So every node passes it on, and who does not know it changes nothing, and shows
+ * so by a plain answer.
+ *
+ * @see "docs/protocol.md#conditional-writes-and-listing"
+ */
+final class ExtensionCodec {
+  static final int CONDITIONAL = 4;
+  static final int LIST_KEYS = 5;
+
+  static final int DECIDED = 5;
+  static final int KEYS = 6;
+
+  /** The index of an outcome is its number on the wire. */
+  private static final List<Outcome> OUTCOMES =
+      List.of(Outcome.APPLIED, Outcome.CONFLICT, Outcome.UNKNOWN);
+
+  private static final int MIN_KEY_SIZE_BYTES = 3;
+
+  private ExtensionCodec() {}
+
+  static Operation.GetExp carrierOf(Operation.Extension operation) {
+    return switch (operation) {
+      case Operation.Conditional conditional -> new Operation.GetExp(conditional.recordKey());
+      case Operation.ListKeys list -> new Operation.GetExp(list.namespace(), list.prefix());
+    };
+  }
+
+  static void write(PostcardWriter out, Operation.Extension operation) {
+    switch (operation) {
+      case Operation.Conditional(Operation.Write write, Condition condition, long id) -> {
+        out.variant(CONDITIONAL);
+        out.u64(write.version().micros());
+        out.bool(write instanceof Operation.Set);
+        if (write instanceof Operation.Set set) {
+          out.bytes(set.value());
+          out.u64(set.expiration().unixSeconds());
+        }
+        out.u64(condition.version().micros());
+        out.option(condition.valueHash(), PostcardWriter::bytes);
+        out.u64(id);
+      }
+      case Operation.ListKeys list -> {
+        out.variant(LIST_KEYS);
+        out.u32(list.from().index());
+        out.u32(list.count());
+      }
+    }
+  }
+
+  static Operation.Extension readOperation(PostcardReader in, int kind, RecordKey key) {
+    if (kind == LIST_KEYS) {
+      return new Operation.ListKeys(key.namespace(), key.key(), new ShardId(in.u32()), in.u32());
+    }
+    RecordVersion version = RecordCodec.readVersion(in);
+    Operation.Write write =
+        in.bool()
+            ? new Operation.Set(key, in.bytes(), RecordCodec.readExpiration(in), version)
+            : new Operation.Del(key, version);
+    return new Operation.Conditional(
+        write,
+        new Condition(RecordCodec.readVersion(in), in.option(PostcardReader::bytes)),
+        in.u64());
+  }
+
+  static void writeDecided(PostcardWriter out, Answer.Decided decided) {
+    out.variant(DECIDED);
+    out.variant(OUTCOMES.indexOf(decided.outcome()));
+    out.u64(decided.version().micros());
+  }
+
+  static void writeKeys(PostcardWriter out, Answer.Keys page) {
+    out.variant(KEYS);
+    out.list(
+        page.keys(),
+        (to, key) -> {
+          to.bytes(key.key());
+          to.bool(key.isMap());
+          to.u64(key.evidence());
+        });
+    out.u32(page.endShard());
+  }
+
+  static Answer readAnswer(PostcardReader in, int kind) {
+    return kind == DECIDED
+        ? new Answer.Decided(OUTCOMES.get(in.variant(OUTCOMES.size())), RecordCodec.readVersion(in))
+        : new Answer.Keys(
+            in.list(MIN_KEY_SIZE_BYTES, key -> new ListedKey(key.bytes(), key.bool(), key.u64())),
+            in.variant(ShardId.COUNT + 1));
+  }
+}
