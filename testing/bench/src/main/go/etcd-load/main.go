@@ -11,11 +11,13 @@ import (
 	"math/rand"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	etcd "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"
 )
 
 const callTimeout = 10 * time.Second
@@ -28,6 +30,7 @@ var (
 	valueBytes  = flag.Int("value-size", 1024, "size of each value")
 	duration    = flag.Duration("duration", 10*time.Second, "length of the load")
 	fills       = flag.Bool("fill", false, "write each key once instead")
+	counts      = flag.Bool("count", false, "add to one key by transactions instead")
 )
 
 // tally collects the outcomes of all callers.
@@ -60,6 +63,16 @@ func (t *tally) millisAt(percent int) float64 {
 	return t.latencies[len(t.latencies)*percent/100].Seconds() * 1e3
 }
 
+// addOne reads a counter, and writes it unless it has changed; etcd's library repeats that.
+func addOne(ctx context.Context, client *etcd.Client) error {
+	_, err := concurrency.NewSTM(client, func(transaction concurrency.STM) error {
+		count, _ := strconv.Atoi(transaction.Get("counter"))
+		transaction.Put("counter", strconv.Itoa(count+1))
+		return nil
+	}, concurrency.WithAbortContext(ctx))
+	return err
+}
+
 func runCaller(number int, client *etcd.Client, end time.Time, outcomes *tally) {
 	random := rand.New(rand.NewSource(time.Now().UnixNano() + int64(number)))
 	value := make([]byte, *valueBytes)
@@ -67,7 +80,9 @@ func runCaller(number int, client *etcd.Client, end time.Time, outcomes *tally) 
 	call := func(key int, isRead bool) {
 		name := fmt.Sprint("key-", key)
 		outcomes.measure(func(ctx context.Context) (err error) {
-			if isRead {
+			if *counts {
+				err = addOne(ctx, client)
+			} else if isRead {
 				_, err = client.Get(ctx, name)
 			} else {
 				_, err = client.Put(ctx, name, string(value))

@@ -1,4 +1,4 @@
-// Checker tells whether a recorded history is one that last-write-wins registers can have.
+// Checker tells whether a recorded history is one that registers, locks and counters can have.
 //
 // Usage: checker HISTORY PAGE. HISTORY has one operation in JSON on each line. The exit status
 // is 0 if Porcupine finds an order that explains all answers, 1 if there is none, and 2 if that
@@ -19,7 +19,7 @@ import (
 
 const searchTimeout = 5 * time.Minute
 
-// An operation is a set, del or get. Every write has its own version, and a set stores that
+// An operation is a set, del or get, or conditional. Every plain write has its own version, and a set stores that
 // version as its value.
 type operation struct {
 	Caller  int
@@ -31,7 +31,7 @@ type operation struct {
 	Failed  bool
 }
 
-// A register is the whole model: the write with the greatest version so far.
+// A register is the model of a record: the write with the greatest version so far.
 type register struct {
 	version int64
 	value   int64
@@ -40,6 +40,9 @@ type register struct {
 func step(state, input, _ any) (bool, any) {
 	current, op := state.(register), input.(operation)
 	switch {
+	case isConditional(op):
+		isLegal, value := stepConditional(current.value, op)
+		return isLegal, register{value: value}
 	case op.Kind == "get":
 		return op.Version == current.value, current
 	case op.Version < current.version:

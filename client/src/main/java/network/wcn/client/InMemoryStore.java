@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
@@ -67,8 +66,8 @@ final class InMemoryStore {
     return chosen.answer();
   }
 
-  private SortedMap<RecordKey, StoredRecord> inOrder() {
-    SortedMap<RecordKey, StoredRecord> all = new TreeMap<>(RecordOrder.INSTANCE);
+  private NavigableMap<RecordKey, StoredRecord> inOrder() {
+    NavigableMap<RecordKey, StoredRecord> all = new TreeMap<>(RecordOrder.INSTANCE);
     all.putAll(singles);
     maps.forEach(
         (map, fields) -> fields.forEach((field, record) -> all.put(map.field(field), record)));

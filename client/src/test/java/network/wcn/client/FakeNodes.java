@@ -18,6 +18,7 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
@@ -108,7 +109,9 @@ final class FakeNodes implements RpcTransport {
     if (api != Api.CLUSTER) {
       return StorageCodec.encodeResponse(
           store.apply(
-              StorageCodec.decodeRequest(method, request).operation(), clock.unixSeconds()));
+              StorageCodec.decodeRequest(method, request).operation(),
+              TimeToLive.MAX,
+              clock.unixSeconds()));
     }
     ContractView current = view;
     if (current == null) {

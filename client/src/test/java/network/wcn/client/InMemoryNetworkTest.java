@@ -121,7 +121,7 @@ class InMemoryNetworkTest extends RecordsSuite {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"NO_NODE", "OVERLOADED", "CLOSED", "THROTTLED"})
+      names = {"NO_NODE", "OVERLOADED", "CLOSED", "THROTTLED", "UNKNOWN_OUTCOME"})
   void aStagedFailureHitsOneRequestAndChangesNothing(Kind kind) {
     Records ours = client.privateNamespace(SecretKey.random());
     network.failNext(kind);

@@ -39,6 +39,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
@@ -302,6 +303,10 @@ class FuzzTest {
         "DirectCodec.decodeRequest",
         again(r -> DirectCodec.decodeRequest(StorageMethod.GET, r), DirectCodec::encodeRequest),
         sample.apply("get"));
+    add(
+        "TimeCodec.decodeMaxTtl",
+        again(TimeCodec::decodeMaxTtl, max -> TimeCodec.encode(OptionalLong.empty(), max)),
+        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.UNLIMITED)));
     add(
         "TimeCodec.decode",
         again(TimeCodec::decode, TimeCodec::encode),

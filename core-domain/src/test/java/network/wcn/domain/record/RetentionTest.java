@@ -99,10 +99,8 @@ final class RetentionTest {
   }
 
   @Test
-  void aValueMayExpireThirtyDaysAheadAndSixMinutes() {
-    long latest = NOW + 30 * DAY + 360;
-    assertEquals(KEEP, verdictOn(value(latest, WRITTEN_NOW), NOW));
-    assertEquals(REMOVE, verdictOn(value(latest + 1, WRITTEN_NOW), NOW));
+  void aValueMayLiveForEverButHaveNoImpossibleExpiration() {
+    assertEquals(KEEP, verdictOn(value(Expiration.NEVER.unixSeconds(), WRITTEN_NOW), NOW));
     assertEquals(REMOVE, verdictOn(value(-1L, WRITTEN_NOW), NOW));
   }
 

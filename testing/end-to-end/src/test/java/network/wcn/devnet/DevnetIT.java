@@ -242,6 +242,19 @@ class DevnetIT {
   }
 
   @Test
+  void aLockIsTakenListedAndFreedFromAShell() {
+    String version =
+        network.owner("client", "set", "shell-lock", "mine", "--if-absent").out().strip();
+
+    assertEquals(
+        ExitStatus.CONFLICT,
+        network.tried("client", "set", "shell-lock", "yours", "--if-absent").status());
+    assertEquals("shell-lock\trecord\n", network.owner("client", "keys", "--prefix=shell-").out());
+    assertEquals(
+        "OK\n", network.owner("client", "del", "shell-lock", "--if-version=" + version).out());
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE)
   void serversAreSwitchedToTheProgramsOfTheReference(@TempDir Path programs) throws Exception {
     ReferenceStandIns.writeTo(programs);

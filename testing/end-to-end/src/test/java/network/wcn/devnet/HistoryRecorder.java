@@ -9,15 +9,18 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import network.wcn.bench.BenchCommand;
 import network.wcn.bench.load.CallFailedException;
 import network.wcn.bench.load.LoadClient;
+import network.wcn.client.OperationException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
@@ -38,6 +41,7 @@ final class HistoryRecorder implements AutoCloseable {
       int caller, String key, String kind, long version, long start, long end, boolean failed) {}
 
   private final LoadClient client;
+  private final List<LockAndCounter> rivals;
   private final Namespace namespace;
   private final Queue<Entry> entries = new ConcurrentLinkedQueue<>();
   private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
@@ -45,6 +49,7 @@ final class HistoryRecorder implements AutoCloseable {
 
   HistoryRecorder(TestDevnet network) {
     client = BenchCommand.connect(network.devnet().network().file()).withCallTimeout(CALL_TIMEOUT);
+    rivals = Stream.generate(() -> new LockAndCounter(network.file())).limit(3).toList();
     namespace = network.file().clientNamespaces().getFirst();
   }
 
@@ -58,7 +63,10 @@ final class HistoryRecorder implements AutoCloseable {
 
   private void callAtRandom(int caller) {
     SplittableRandom random = new SplittableRandom(caller);
-    List<String> kinds = List.of("get", "get", "get", "get", "set", "set", "set", "del");
+    List<String> kinds =
+        List.of(
+            "get", "get", "get", "get", "set", "set", "set", "del", "count", "count", "lock",
+            "unlock");
     while (!callers.isShutdown()) {
       if (call(caller, kinds.get(random.nextInt(kinds.size())), "key-" + random.nextInt(KEYS))
           .failed()) {
@@ -67,8 +75,41 @@ final class HistoryRecorder implements AutoCloseable {
     }
   }
 
-  /** Makes one operation: get, set or del. */
+  /** Makes one operation: get, set or del of {@code key}, or count, lock or unlock. */
   Entry call(int caller, String kind, String key) {
+    return List.of("get", "set", "del").contains(kind)
+        ? callPlain(caller, kind, key)
+        : callConditional(caller, kind);
+  }
+
+  /**
+   * A step that is said to have had no effect is left out, so the history is illegal if it had one.
+   */
+  private Entry callConditional(int caller, String kind) {
+    long start = System.nanoTime() - originNanos;
+    long answer = 0;
+    Optional<OperationException.Kind> failure = Optional.empty();
+    try {
+      answer = rivals.get(caller % rivals.size()).step(caller, kind);
+    } catch (OperationException e) {
+      failure = Optional.of(e.kind());
+    }
+    Entry entry =
+        new Entry(
+            caller,
+            LockAndCounter.keyOf(kind),
+            kind,
+            answer,
+            start,
+            System.nanoTime() - originNanos,
+            failure.isPresent());
+    if (failure.stream().allMatch(OperationException.Kind.UNKNOWN_OUTCOME::equals)) {
+      entries.add(entry);
+    }
+    return entry;
+  }
+
+  private Entry callPlain(int caller, String kind, String key) {
     long start = System.nanoTime() - originNanos;
     long version = kind.equals("get") ? 0 : nextVersion(caller);
     boolean failed = false;
@@ -122,5 +163,6 @@ final class HistoryRecorder implements AutoCloseable {
   public void close() {
     callers.close();
     client.close();
+    rivals.forEach(LockAndCounter::close);
   }
 }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Records what clients of real processes see under faults, and has Porcupine check it.
@@ -65,20 +67,21 @@ class PorcupineIT {
   }
 
   /** The seeded bug: a database that has lost an acknowledged write is made to vote. */
-  @Test
-  void anEmptyReplicaThatVotesIsCaught() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"set, get", "lock, lock"})
+  void anEmptyReplicaThatVotesIsCaught(String before, String after) throws Exception {
     try (TestDevnet network = new TestDevnet(directory, "--chain", "raft");
         HistoryRecorder history = new HistoryRecorder(network)) {
       each(network, "kill", "4/db", "5/db");
-      callUntilAnswered(history, "set");
+      callUntilAnswered(history, before);
       each(network, "kill", "1/db", "2/db", "3/db");
       ServerName emptied = ServerName.database(3);
       FileTree.remove(Program.JAVA.dataOf(network.file().find(emptied).server()));
       ChildProcess.run(network.process(emptied, Main.class, "db", "release", "--create"));
       each(network, "start", "3/db", "4/db", "5/db");
-      callUntilAnswered(history, "get");
+      callUntilAnswered(history, after);
 
-      assertEquals(ILLEGAL, check(history, "seeded-bug"));
+      assertEquals(ILLEGAL, check(history, "seeded-bug-" + before));
     }
   }
 

@@ -3,8 +3,8 @@ package network.wcn.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -22,7 +22,7 @@ import network.wcn.domain.replication.StorageResponse;
 
 /** The disk of a simulated database: only synced records survive a crash. */
 final class SimulatedStore implements RecordReader {
-  private final SortedMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
+  private final NavigableMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
   private final List<Runnable> unsynced = new ArrayList<>();
   private final BiFunction<Optional<StoredRecord>, StoredRecord, Optional<StoredRecord>> merge;
 
@@ -57,7 +57,7 @@ final class SimulatedStore implements RecordReader {
     unsynced.clear();
   }
 
-  SortedMap<RecordKey, StoredRecord> content() {
+  NavigableMap<RecordKey, StoredRecord> content() {
     return synced;
   }
 

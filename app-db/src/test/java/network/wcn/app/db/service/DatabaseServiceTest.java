@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
@@ -304,5 +305,39 @@ class DatabaseServiceTest {
 
     assertEquals(new Admission.Accepted(PeerClass.NODE), service.admit(Samples.PEER, address));
     assertEquals(new Admission.Rejected(1), forOthers.admit(Samples.PEER, address));
+  }
+
+  @Test
+  void aLongLifetimeNeedsTheWordOfANodeOfOurs() {
+    Operation forever = new Operation.Set(NAMESPACE, KEY, VALUE, Expiration.NEVER, VERSION);
+    assertTrue(refusalOf(forever).isInvalid());
+    assertEquals(
+        StorageResponse.of(Answer.Done.INSTANCE),
+        ask(withTrailer(forever, new RequestTrailer.LongLifetime())));
+  }
+
+  @Test
+  void aBallotIsPromisedOnceAlsoWithinOneBatch() {
+    StorageRequest prepare =
+        withTrailer(
+            new Operation.GetExp(NAMESPACE, KEY),
+            new RequestTrailer.Ballot(VERSION, Optional.empty()));
+    List<RecordedCall> calls =
+        Stream.generate(() -> RecordedCall.of(Samples.PEER, prepare, Samples.soon()))
+            .limit(2)
+            .toList();
+
+    synchronized (committer) {
+      calls.forEach(service::serve);
+    }
+
+    assertEquals(
+        List.of(RecordVersion.NONE, VERSION),
+        calls.stream()
+            .map(call ->
+                ((ReplicaMetadata.Vote)
+                        ((StorageResponse.Succeeded) call.response()).metadata().orElseThrow())
+                    .outbidBy())
+            .toList());
   }
 }

@@ -308,4 +308,11 @@ class PlacementCommandsTest {
     network.update(network.readable(2).withLabels(Labels.NONE));
     assertRefused("slots [1] have none", "admin migration plan --replicas 3");
   }
+
+  @Test
+  void longLifetimesAreRefusedWhileAServerWouldDropThem() {
+    assertRefused(
+        "or its database runs the reference or a release before 0.5.0",
+        "admin settings set --max-ttl unlimited --yes");
+  }
 }

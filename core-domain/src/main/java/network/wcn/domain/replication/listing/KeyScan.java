@@ -3,8 +3,8 @@ package network.wcn.domain.replication.listing;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
@@ -52,10 +52,10 @@ public final class KeyScan {
         BiPredicate<RecordKey, StoredRecord> visitor);
 
     /** Returns the records of a map in memory, which has that order. */
-    static Records of(SortedMap<RecordKey, StoredRecord> all) {
+    static Records of(NavigableMap<RecordKey, StoredRecord> all) {
       return (shards, from, visitor) -> {
         for (Map.Entry<RecordKey, StoredRecord> entry :
-            from.map(all::tailMap).orElse(all).entrySet()) {
+            from.map(first -> all.tailMap(first, true)).orElse(all).entrySet()) {
           int shard = ShardId.of(entry.getKey().key()).index();
           if (shard >= shards.first().index()
               && shard <= shards.last().index()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.wcn.bench.load.Mix;
 import network.wcn.bench.load.OperationKind;
 import network.wcn.devnet.ProjectDirectory;
@@ -39,7 +40,7 @@ final class EtcdStore implements Store {
   }
 
   /** Starts the members. The client waits until they have a leader. */
-  static Store start(Workplace place, String program, int basePort) throws IOException {
+  static EtcdStore start(Workplace place, String program, int basePort) throws IOException {
     EtcdStore store = new EtcdStore(place, basePort);
     for (int member = 0; member < Comparison.REPLICAS; member++) {
       store.members.add(place.startServer(name(member), store.command(program, member)));
@@ -92,15 +93,26 @@ final class EtcdStore implements Store {
     return generate(load, "-duration=" + duration.toMillis() + "ms", "-callers=" + load.callers());
   }
 
+  /** Lets callers add to one key, by transactions. */
+  Outcome count(int callers, Duration duration) throws IOException, InterruptedException {
+    return generate(
+        Stream.of("-count", "-duration=" + duration.toMillis() + "ms", "-callers=" + callers));
+  }
+
   private Outcome generate(Load load, String... options) throws IOException, InterruptedException {
+    return generate(
+        Stream.concat(
+            Stream.of(options),
+            Stream.of(
+                "-keys=" + load.mix().keys().records(),
+                "-reads=" + load.mix().percents().getOrDefault(OperationKind.GET, 0),
+                "-value-size=" + Mix.VALUE_BYTES)));
+  }
+
+  private Outcome generate(Stream<String> options) throws IOException, InterruptedException {
     ProcessBuilder command =
-        new ProcessBuilder(
-            GENERATOR.toString(),
-            "-endpoints=" + ofAll(this::clientUrl),
-            "-keys=" + load.mix().keys().records(),
-            "-reads=" + load.mix().percents().getOrDefault(OperationKind.GET, 0),
-            "-value-size=" + Mix.VALUE_BYTES);
-    command.command().addAll(List.of(options));
+        new ProcessBuilder(GENERATOR.toString(), "-endpoints=" + ofAll(this::clientUrl));
+    options.forEach(command.command()::add);
     return new ObjectMapper().readValue(place.run(command), Outcome.class);
   }
 

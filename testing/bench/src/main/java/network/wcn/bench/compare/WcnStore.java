@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.bench.load.SharedKeyCallers;
 import network.wcn.cli.file.NetworkFile;
@@ -19,9 +18,6 @@ import network.wcn.domain.identity.Namespace;
 final class WcnStore implements Store {
   /** After this time the reference's client gives up a call, and asks another node. */
   private static final Duration REFERENCE_CALL_TIMEOUT = Duration.ofSeconds(2);
-
-  /** As in a devnet. By default each server would take the machine's memory for its own. */
-  private static final long CACHE_BYTES = 200 << 20;
 
   private final List<ProcessHandle> processes;
   private final Namespace namespace;
@@ -60,26 +56,8 @@ final class WcnStore implements Store {
   /** Makes a network of machines on loopback addresses, and starts {@code wcn server} for each. */
   static Store startServers(Workplace place, int basePort, Comparison.Clients clients)
       throws IOException, InterruptedException {
-    Path directory = place.resolve("network");
-    List<String> hosts =
-        IntStream.rangeClosed(1, Comparison.REPLICAS).mapToObj(i -> "127.0.0." + i).toList();
-    ProcessBuilder init =
-        Workplace.wcn("network", "init", "--out=" + directory, "--base-port=" + basePort);
-    hosts.forEach(host -> init.command().add("--host=" + host));
-    String _ = place.run(init);
-    int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / hosts.size());
-    List<ProcessHandle> servers = new ArrayList<>();
-    for (String host : hosts) {
-      ProcessBuilder server = Workplace.wcn("server", "--dir=" + directory.resolve(host));
-      server.environment().putIfAbsent("EVENT_LOOPS", String.valueOf(loops));
-      server.environment().putIfAbsent("ROCKSDB_BLOCK_CACHE_SIZE", String.valueOf(CACHE_BYTES));
-      // For the calls without the library, which cannot open the client's private namespace.
-      server.environment().put("AUTH_SHARED_NAMESPACE", "allow");
-      servers.add(place.startServer(host, server));
-    }
-    place.await(Workplace.wcn("network", "status", "--wait", "--dir=" + directory), servers);
-    Path config = directory.resolve("client.json");
-    return new WcnStore(servers, config, clients);
+    Machines machines = Machines.start(place, Comparison.REPLICAS, basePort);
+    return new WcnStore(machines.processes(), machines.clientFile(), clients);
   }
 
   @Override

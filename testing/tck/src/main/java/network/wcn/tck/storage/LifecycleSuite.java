@@ -112,7 +112,7 @@ public abstract class LifecycleSuite extends StoreSuite {
         List.of(0L, 99L, 100L, 3_600L, 3_699L, 3_700L, DAY - 1, DAY, DAY + 100, 40 * DAY);
     List<StoredRecord> rows = new ArrayList<>(Arbitraries.conflicts());
     rows.add(value("far", 30 * DAY + 120, 1));
-    rows.add(value("too far", 30 * DAY + 121, 1));
+    rows.add(value("years", 4_000 * DAY, 1));
     rows.add(value("future", 100, 120_000_000));
     rows.add(value("too much future", 100, 120_000_001));
     for (long moment : moments) {

@@ -1,0 +1,131 @@
+package network.wcn.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import network.wcn.client.OperationException.Kind;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+class RecordHandleTest {
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Bytes A = Bytes.utf8("a");
+
+  private final InMemoryNetwork network = new InMemoryNetwork(Records.UNLIMITED);
+  private final SecretKey key = SecretKey.random();
+  @AutoClose private final WcnClient client = network.connect();
+  private final Records records = client.privateNamespace(key);
+
+  private static Change append(Optional<LiveRecord> old) {
+    return new Change.Set(old.map(LiveRecord::value).orElse(Bytes.empty()).concat(A), HOUR);
+  }
+
+  private static Kind kindOf(Executable call) {
+    return assertThrows(OperationException.class, call).kind();
+  }
+
+  @Test
+  void anEncryptedLockIsRenewedAndFreedOnlyByItsLatestVersion() {
+    RecordHandle lock = records.at("locks", "one");
+    RecordVersion taken = lock.setIfAbsent(A, HOUR).orElseThrow();
+    assertEquals(Optional.empty(), lock.setIfAbsent(A, HOUR));
+    RecordVersion renewed = lock.setIfVersion(taken, A, HOUR).orElseThrow();
+
+    assertEquals(renewed, records.hget("locks", "one").orElseThrow().version());
+    assertFalse(lock.delIfVersion(taken));
+    assertTrue(lock.delIfVersion(renewed));
+    assertTrue(lock.setIfAbsent(A, HOUR).orElseThrow().isAfter(renewed));
+  }
+
+  @Test
+  void updatesThatWaitTogetherKeepTheirOrderAndFailAlone() {
+    CompletableFuture<Change> gate = new CompletableFuture<>();
+    RecordHandle record = records.at("k");
+    var first = record.updateAsync(_ -> gate.join());
+    var second = record.updateAsync(RecordHandleTest::append);
+    var tooLarge = record.updateAsync(_ -> new Change.Set(Bytes.wrap(new byte[8 << 20]), HOUR));
+    var last = record.updateAsync(RecordHandleTest::append);
+    gate.complete(Change.NONE);
+
+    assertFalse(first.join().hasChanged());
+    assertEquals(A, second.join().after().orElseThrow().value());
+    assertEquals(Kind.INVALID, kindOf(() -> Futures.await(tooLarge)));
+    assertEquals(last.join().after(), records.get("k"));
+    assertEquals(Optional.of("aa"), records.getString("k"));
+  }
+
+  @Test
+  void anUpdateRunsAgainIfAnotherWriteWasFaster() {
+    records
+        .at("k")
+        .update(old -> {
+          if (old.isEmpty()) {
+            records.set("k", "b", HOUR);
+          }
+          return append(old);
+        });
+    assertEquals(Optional.of("ba"), records.getString("k"));
+  }
+
+  @Test
+  void aLostAnswerIsUnknownWithoutARetryAndAppliedOnceWithOne() {
+    network.failNextWriteAfterApplying(Kind.TIMEOUT);
+    assertEquals(
+        Kind.UNKNOWN_OUTCOME, kindOf(() -> records.at("k").update(RecordHandleTest::append)));
+    try (WcnClient patient = network.builder().maxRetries(1).connect()) {
+      network.failNextWriteAfterApplying(Kind.TIMEOUT);
+      patient.privateNamespace(key).at("k").update(RecordHandleTest::append);
+    }
+    assertEquals(Optional.of("aa"), records.getString("k"));
+  }
+
+  @Test
+  void onlyAWriteThatMayHaveArrivedIsUnknown() {
+    Executable write = () -> records.at("k").delIfVersion(new RecordVersion(1));
+    network.failNext(Kind.NETWORK);
+    assertEquals(Kind.NETWORK, kindOf(write));
+    network.failNext(Kind.CONNECTION);
+    assertEquals(Kind.UNKNOWN_OUTCOME, kindOf(write));
+  }
+
+  @Test
+  void expiringAWriteLeavesALaterOneAlone() {
+    RecordHandle record = records.at("k");
+    RecordVersion first = record.set(A, Expiration.NEVER);
+    RecordVersion second = record.setIfVersion(first, A, HOUR).orElseThrow();
+
+    record.expire(first);
+    assertTrue(record.get().isPresent());
+    record.expire(second);
+    assertFalse(record.get().isPresent());
+  }
+
+  @Test
+  void aRecordWithoutALifetimeIsListedAfterYears() {
+    records.set("k1", "v", Records.UNLIMITED);
+    records.hset("k2", "f", "v", Duration.ofDays(31));
+    assertEquals(2, records.keys("k").count());
+    network.advance(Duration.ofDays(4_000));
+    assertEquals(List.of(new KeyPage.Entry(Bytes.utf8("k1"), false)), records.keys("k").toList());
+  }
+
+  @Test
+  void aVerifiedNamespaceRefusesAllThree() {
+    Records verified = client.verifiedNamespace(key);
+    assertEquals(Kind.INVALID, kindOf(() -> verified.at("k").setIfAbsent(A, HOUR)));
+    assertEquals(Kind.INVALID, kindOf(() -> verified.keys("")));
+    assertEquals(Kind.INVALID, kindOf(() -> verified.set("k", "v", Records.UNLIMITED)));
+  }
+}

@@ -1,0 +1,63 @@
+package network.wcn.bench.compare;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+
+/** A connection to a gateway, for inline commands whose replies are lines of text. */
+record GatewayLine(Socket socket, BufferedReader replies) implements AutoCloseable {
+  /** Connects as soon as the gateway listens. */
+  static GatewayLine to(int port) {
+    Deadline end = Deadline.after(Ticker.system(), Duration.ofMinutes(2));
+    while (true) {
+      try {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        return new GatewayLine(
+            socket,
+            new BufferedReader(
+                new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)));
+      } catch (IOException e) {
+        if (end.hasPassed(Ticker.system())) {
+          throw new UncheckedIOException(e);
+        }
+        LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+      }
+    }
+  }
+
+  /** Sends a pipeline, and returns the last line of each reply. */
+  List<String> call(List<String> requests) {
+    try {
+      socket
+          .getOutputStream()
+          .write((String.join("\r\n", requests) + "\r\n").getBytes(StandardCharsets.US_ASCII));
+      List<String> lines = new ArrayList<>();
+      while (lines.size() < requests.size()) {
+        String line = replies.readLine();
+        lines.add(line.startsWith("$") && !line.equals("$-1") ? replies.readLine() : line);
+      }
+      return lines;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

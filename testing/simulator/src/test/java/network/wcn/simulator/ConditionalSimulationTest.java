@@ -1,0 +1,36 @@
+package network.wcn.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs simulated networks with conditional writes and listings, and checks that they keep their
+ * promises.
+ */
+class ConditionalSimulationTest {
+  private static final int SEEDS =
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 25);
+
+  @Test
+  void everySeedKeepsAllPromises() {
+    long answered = 0;
+    for (long seed = 0; seed < SEEDS; seed++) {
+      try {
+        answered += ConditionalSimulation.run(seed, SimulationSettings.DEFAULT).answered();
+      } catch (RuntimeException e) {
+        throw new AssertionError("./wcn simulate --conditional --seeds 1 --from " + seed, e);
+      }
+    }
+
+    assertTrue(answered > 100L * SEEDS, "clients have to work despite the faults");
+  }
+
+  @Test
+  void aSeedReplaysExactly() {
+    assertEquals(
+        ConditionalSimulation.run(7, SimulationSettings.DEFAULT),
+        ConditionalSimulation.run(7, SimulationSettings.DEFAULT));
+  }
+}

@@ -1,0 +1,105 @@
+package network.wcn.wire.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Answer.Decided.Outcome;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.ListedKey;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import org.junit.jupiter.api.Test;
+
+/** The bytes are written from docs/protocol.md. */
+class ExtensionCodecTest {
+  private static final RecordKey KEY = new RecordKey.Single(Namespace.SHARED, Bytes.utf8("k"));
+  private static final RecordVersion FIVE = new RecordVersion(5);
+
+  private static String trailer(String body) {
+    String hex = body.replace(" ", "");
+    return "f757434e01%02x%s".formatted(hex.length() / 2, hex);
+  }
+
+  private static void assertRequest(String body, Operation operation, RequestTrailer... trailer) {
+    StorageRequest request =
+        new StorageRequest(operation, OptionalLong.empty(), Stream.of(trailer).findAny());
+    Bytes bytes =
+        StorageCodec.encodeRequest(StorageRequest.ofClient(new Operation.GetExp(KEY)))
+            .concat(Bytes.fromHex(trailer(body)));
+    assertEquals(StorageMethod.GET_EXP, StorageCodec.method(operation));
+    assertEquals(bytes.toHex(), StorageCodec.encodeRequest(request).toHex());
+    assertEquals(request, StorageCodec.decodeRequest(StorageMethod.GET_EXP, bytes));
+  }
+
+  private static void assertResponse(String body, Answer answer, ReplicaMetadata... metadata) {
+    StorageResponse response = new StorageResponse.Succeeded(answer, Stream.of(metadata).findAny());
+    assertEquals("0000" + trailer(body), StorageCodec.encodeResponse(response).toHex());
+    assertEquals(
+        response,
+        StorageCodec.decodeResponse(StorageMethod.GET_EXP, Bytes.fromHex("0000" + trailer(body))));
+  }
+
+  @Test
+  void requestsAreAPlainReadToWhoKnowsNoTrailer() {
+    assertRequest(
+        "04 05 01 0176 06 00 00 07 00",
+        new Operation.Conditional(
+            new Operation.Set(KEY, Bytes.utf8("v"), new Expiration(6), FIVE), Condition.ABSENT, 7));
+    assertRequest(
+        "04 05 00 04 010168 07 00",
+        new Operation.Conditional(
+            new Operation.Del(KEY, FIVE),
+            new Condition(new RecordVersion(4), Optional.of(Bytes.utf8("h"))),
+            7));
+    assertRequest(
+        "05 02 03 01 000109",
+        new Operation.ListKeys(Namespace.SHARED, KEY.key(), new ShardId(2), 3),
+        new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, 9));
+    assertRequest(
+        "02 05 01016c",
+        new Operation.GetExp(KEY),
+        new RequestTrailer.Ballot(FIVE, Optional.of(Bytes.utf8("l"))));
+    assertRequest("03", new Operation.GetExp(KEY), new RequestTrailer.LongLifetime());
+  }
+
+  @Test
+  void answersFollowAnAbsentExpiration() {
+    assertResponse("05 00 05", new Answer.Decided(Outcome.APPLIED, FIVE));
+    assertResponse("05 01 00", Answer.Decided.CONFLICT);
+    assertResponse(
+        "06 01 016b0109 808004",
+        new Answer.Keys(List.of(new ListedKey(KEY.key(), true, 9)), ShardId.COUNT));
+    assertResponse(
+        "04 00 01 01 01060500 016c 00",
+        new Answer.Expires(Optional.empty()),
+        new ReplicaMetadata.Vote(
+            RecordVersion.NONE,
+            true,
+            Optional.of(StoredRecord.value(Bytes.utf8("l"), new Expiration(6), FIVE)),
+            Optional.empty()));
+  }
+
+  @Test
+  void theTimeTellsALimitOnlyIfItIsNotThirtyDays() {
+    Bytes unlimited = Bytes.fromHex("0105ffffffffffffffff7f");
+    assertEquals(unlimited, TimeCodec.encode(OptionalLong.of(5), TimeToLive.UNLIMITED));
+    assertEquals(TimeToLive.UNLIMITED, TimeCodec.decodeMaxTtl(unlimited));
+    assertEquals(TimeToLive.MAX, TimeCodec.decodeMaxTtl(Bytes.fromHex("0105")));
+  }
+}
