@@ -2,6 +2,8 @@ package network.wcn.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -120,13 +122,21 @@ public final class RecordHandle {
       case Change.Set(Bytes value, Duration ttl) ->
           apply(new Change.SetUntil(value, operations.clock().expiration(ttl)), stored);
       case Change.SetUntil(Bytes value, Expiration expiration) -> {
-        Operation.Set set = operations.newSet(key, value, expiration);
+        Operation.Set set = operations.newSet(key, value, allowed(expiration, stored));
         // Here, so that a value that is too large fails no other update.
         Operation _ =
             NamespaceOperations.checked(new Operation.Conditional(set, Condition.ABSENT, 0));
-        yield Optional.of(new LiveRecord(set.value(), expiration, RecordVersion.NONE));
+        yield Optional.of(new LiveRecord(set.value(), set.expiration(), RecordVersion.NONE));
       }
     };
+  }
+
+  /** An expiration that is kept is shortened if the network's owner has lowered the limit since. */
+  private Expiration allowed(Expiration wanted, Optional<LiveRecord> stored) {
+    WriteClock clock = operations.clock();
+    return stored.filter(old -> old.expiration().equals(wanted)).isPresent()
+        ? Collections.min(List.of(wanted, clock.expiration(clock.maxTtl())))
+        : wanted;
   }
 
   /** Stores a value by a plain write, and returns its version. */

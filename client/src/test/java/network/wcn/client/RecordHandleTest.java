@@ -14,6 +14,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -127,5 +128,19 @@ class RecordHandleTest {
     assertEquals(Kind.INVALID, kindOf(() -> verified.at("k").setIfAbsent(A, HOUR)));
     assertEquals(Kind.INVALID, kindOf(() -> verified.keys("")));
     assertEquals(Kind.INVALID, kindOf(() -> verified.set("k", "v", Records.UNLIMITED)));
+  }
+
+  @Test
+  void anExpirationThatIsKeptIsShortenedToTheLimit() {
+    InMemoryNetwork limited = new InMemoryNetwork();
+    try (WcnClient other = limited.connect()) {
+      RecordHandle record = other.namespace(key).at("k");
+      Expiration beyond = new Expiration(limited.now().plus(TimeToLive.MAX).getEpochSecond() + 100);
+      record.set(A, beyond);
+
+      Updated updated = record.update(_ -> new Change.SetUntil(A, beyond));
+
+      assertTrue(updated.after().orElseThrow().expiration().compareTo(beyond) < 0);
+    }
   }
 }

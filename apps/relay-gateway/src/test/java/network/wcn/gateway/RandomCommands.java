@@ -76,6 +76,7 @@ final class RandomCommands {
     return any(
         "HSETNX " + hash() + " " + field() + " " + value(),
         "HINCRBY " + hash() + " " + field() + " " + amount(),
+        "PERSIST " + hash(),
         "HPERSIST " + hash() + " FIELDS 1 " + field(),
         "HSETEX " + hash() + any(" FNX", " FXX", " KEEPTTL") + " FIELDS 1 " + field() + " 1",
         "HEXPIRE " + hash() + " " + seconds() + any(" NX", " XX") + " FIELDS 1 " + field());
@@ -96,7 +97,7 @@ final class RandomCommands {
         "SELECT " + any("0", "1", "16"),
         "DBSIZE",
         "KEYS " + any("*", "s*", "h?"),
-        any("FLUSHDB", "FLUSHDB x"),
+        any("FLUSHDB", "FLUSHALL", "FLUSHDB x"),
         "RENAME " + string() + " " + string(),
         "RENAME " + hash() + " " + hash());
   }

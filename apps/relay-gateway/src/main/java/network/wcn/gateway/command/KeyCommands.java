@@ -64,9 +64,9 @@ final class KeyCommands {
               store
                   .possibleHash(key)
                   .filter(hash ->
-                      condition.flags().isEmpty()
-                          ? hash.exists()
-                          : hash.end().filter(old -> condition.allows(old, end)).isPresent());
+                      hash.exists()
+                          && (condition.flags().isEmpty()
+                              || condition.allows(hash.ownEnd().orElse(Value.NEVER), end)));
           changed.ifPresent(hash -> hash.expire(end));
           return changed.isPresent();
         });

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.client.KeyPage;
 import network.wcn.domain.Bytes;
@@ -50,18 +52,29 @@ final class ListingCommands {
   }
 
   static Reply flushdb(Store store, Arguments arguments) {
+    return flush(store, arguments, List.of(store.database()));
+  }
+
+  static Reply flushall(Store store, Arguments arguments) {
+    return flush(
+        store, arguments, IntStream.range(0, Database.COUNT).mapToObj(Database::new).toList());
+  }
+
+  private static Reply flush(Store store, Arguments arguments, List<Database> databases) {
     if (arguments.count() > 2
         || (arguments.count() == 2 && !Set.of("sync", "async").contains(arguments.option(1)))) {
       throw ErrorReplyException.syntax();
     }
-    forEachPage(store, ANY, page -> Store.forEach(page, entry -> delete(store, entry)));
-    return Reply.OK;
-  }
-
-  static Reply flushall(Store store, Arguments arguments) {
-    for (int index = 0; index < Database.COUNT; index++) {
-      Reply _ = flushdb(store.in(new Database(index)), arguments);
-    }
+    // The first database has no prefix, so its listing has the keys of all.
+    store
+        .records()
+        .keys(databases.getFirst().stored(Bytes.empty()))
+        .gather(Gatherers.windowFixed(PAGE_KEYS))
+        .forEach(page ->
+            databases.forEach(database ->
+                Store.forEach(
+                    entriesOf(database, page).toList(),
+                    entry -> delete(store.in(database), entry))));
     return Reply.OK;
   }
 
@@ -91,14 +104,13 @@ final class ListingCommands {
     Database database = store.database();
     KeyPage stored = store.records().listKeys(database.stored(match.prefix()), count, cursor);
     return new KeyPage(
-        stored.keys().stream()
-            .flatMap(entry ->
-                database
-                    .keyOf(entry.key())
-                    .filter(match::matches)
-                    .map(key -> new KeyPage.Entry(key, entry.isMap()))
-                    .stream())
-            .toList(),
+        entriesOf(database, stored.keys()).filter(entry -> match.matches(entry.key())).toList(),
         stored.cursor());
+  }
+
+  private static Stream<KeyPage.Entry> entriesOf(Database database, List<KeyPage.Entry> stored) {
+    return stored.stream()
+        .flatMap(entry ->
+            database.keyOf(entry.key()).map(key -> new KeyPage.Entry(key, entry.isMap())).stream());
   }
 }
