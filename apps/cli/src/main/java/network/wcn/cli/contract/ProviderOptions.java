@@ -70,7 +70,7 @@ final class ProviderOptions {
             ? sources.inFile("/chain/rpc_provider_url_fallbacks")
             : sources.variables().find(ContractVariables.FALLBACKS);
     return given
-        .filter(_ -> url == null)
+        .filter(text -> url == null && !text.isEmpty())
         .map(text ->
             sources.read(
                 text, SettingType.listOf(SettingType.PROVIDER_URL), ContractVariables.FALLBACKS))
