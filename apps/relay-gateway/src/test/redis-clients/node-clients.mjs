@@ -28,7 +28,7 @@ async function checkIoredis() {
   const replies = await client.pipeline().set("io", "hello", "EX", 100).get("io").hset("io-hash", fields).exec();
   assert.deepEqual(replies, [[null, "OK"], [null, "hello"], [null, 300]]);
   assert.deepEqual(await client.hgetall("io-hash"), fields);
-  await assert.rejects(client.incr("io"), /not supported/);
+  await assert.rejects(client.lpush("io", "a"), /not supported/);
   await client.quit();
 }
 

@@ -160,11 +160,9 @@ class CommandLineTest {
     Path full = Files.write(directory.resolve("full"), new byte[RequestLimits.MAX_RECORD_BYTES]);
     Map.of(
             "set key value --ttl 0",
-            "1 second to 30 days",
+            "a time to live is 1 second to",
             "set-exp key --ttl 900ms",
-            "1 second to 30 days",
-            "hset key field value --ttl 31d",
-            "1 second to 30 days",
+            "a time to live is 1 second to",
             "get key --timeout 0",
             "a timeout is",
             "hscan key --count -1",

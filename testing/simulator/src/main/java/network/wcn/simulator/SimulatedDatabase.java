@@ -252,7 +252,8 @@ final class SimulatedDatabase {
           return;
         }
         incoming.ifPresent(record -> store.write(write.recordKey(), record));
-        waitingForSync.add(() -> answer.accept(StorageResponse.of(Answer.Done.INSTANCE)));
+        StorageResponse done = StorageResponse.of(Answer.Done.INSTANCE);
+        waitingForSync.add(() -> answer.accept(done));
         scheduleSync();
       }
     }

@@ -208,7 +208,7 @@ class SessionTest {
         DISCARD => +OK
         PING => +PONG
         MULTI => +OK
-        EXEC => -EXECABORT Transaction discarded because of: the network has no transactions...
+        EXEC => *0
         """);
   }
 
@@ -275,9 +275,9 @@ class SessionTest {
     assertThat(call("COMMAND"))
         .startsWith("*" + count + " *10 get ")
         .isEqualTo(call("COMMAND INFO"));
-    assertThat(call("INFO"))
-        .contains("redis_version:8.0.0", "role:master")
-        .isEqualTo(call("INFO all"));
+    assertThat(List.of(call("INFO"), call("INFO all")))
+        .allSatisfy(
+            info -> assertThat(info).contains("redis_version:8.0.0", "role:master", "# Keyspace"));
     assertThat(call("INFO replication")).contains("role:master").doesNotContain("redis_version");
   }
 
