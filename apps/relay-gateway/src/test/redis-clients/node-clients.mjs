@@ -19,8 +19,8 @@ async function checkNodeRedis(client) {
   for await (const page of client.hScanIterator("js-hash")) scanned += page.length;
   assert.equal(scanned, 300);
   assert.equal(await client.del(["js", "js-hash"]), 2);
-  await assert.rejects(client.multi().set("js", "a").exec(), /no transactions/);
-  assert.equal(await client.get("js"), null);
+  await assert.rejects(client.multi().set("js", "a").set("other", "b").exec(), /GATEWAY_ALLOW_NON_ATOMIC/);
+  assert.deepEqual(await client.multi().incr("js").getDel("js").exec(), [1, "1"]);
 }
 
 async function checkIoredis() {

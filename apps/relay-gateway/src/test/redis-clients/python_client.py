@@ -20,11 +20,11 @@ def check(client: redis.Redis) -> None:
     pipeline = client.pipeline(transaction=False)
     assert pipeline.set("py", "a").get("py").delete("py", "py-hash").execute() == [True, b"a", 2]
     try:
-        client.pipeline().set("py", "b").execute()
-        raise AssertionError("a transaction has run")
+        client.pipeline().set("py", "b").set("other", "c").execute()
+        raise AssertionError("a transaction on two keys has run")
     except redis.ResponseError as error:
-        assert "no transactions" in str(error), error
-    assert client.get("py") is None
+        assert "GATEWAY_ALLOW_NON_ATOMIC" in str(error), error
+    assert client.pipeline().incr("py").getdel("py").execute() == [1, b"1"]
 
 
 url = os.environ["REDIS_URL"]
