@@ -1,11 +1,10 @@
 package network.wcn.domain.identity;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Checks;
+import network.wcn.domain.Sha256;
 
 /**
  * A separate set of records, which keeps the data of different clients apart. It belongs to one
@@ -54,7 +53,7 @@ public record Namespace(OperatorId operator, int index) {
    * @see "docs/protocol.md#private-namespaces"
    */
   public static Namespace ofKey(Bytes publicKey) {
-    Bytes hash = sha256(Bytes.utf8("WCN-KEY-NS-V1").concat(publicKey));
+    Bytes hash = Sha256.of(Bytes.utf8("WCN-KEY-NS-V1"), publicKey);
     return new Namespace(new OperatorId(hash.slice(0, OperatorId.SIZE_BYTES)), PRIVATE_INDEX);
   }
 
@@ -65,7 +64,7 @@ public record Namespace(OperatorId operator, int index) {
    * @see "docs/protocol.md#verified-namespaces"
    */
   public static Namespace verifiedOfKey(Bytes publicKey) {
-    Bytes hash = sha256(Bytes.utf8("WCN-VERIFIED-NS-V1").concat(publicKey));
+    Bytes hash = Sha256.of(Bytes.utf8("WCN-VERIFIED-NS-V1"), publicKey);
     Bytes address = VERIFIED_PREFIX.concat(hash).slice(0, OperatorId.SIZE_BYTES);
     return new Namespace(new OperatorId(address), VERIFIED_INDEX);
   }
@@ -73,14 +72,6 @@ public record Namespace(OperatorId operator, int index) {
   /** Returns whether this namespace holds only records that its owner has signed. */
   public boolean isVerified() {
     return index == VERIFIED_INDEX && operator.address().startsWith(VERIFIED_PREFIX);
-  }
-
-  private static Bytes sha256(Bytes message) {
-    try {
-      return Bytes.wrap(MessageDigest.getInstance("SHA-256").digest(message.unsafeArray()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 
   /**

@@ -1,10 +1,9 @@
 package network.wcn.domain.instance;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Sha256;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 
@@ -19,13 +18,8 @@ public record NetworkId(OperatorId contract, long keyHash) {
   private static final Bytes PURPOSE = Bytes.utf8("WCN-NETWORK-ID-V1");
 
   public static NetworkId of(OperatorId contract, ClusterKey key) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(PURPOSE.concat(key.secretBytes()).toArray());
-      return new NetworkId(contract, ByteBuffer.wrap(hash).getLong());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    Bytes hash = Sha256.of(PURPOSE, key.secretBytes());
+    return new NetworkId(contract, ByteBuffer.wrap(hash.unsafeArray()).getLong());
   }
 
   /**

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Sha256;
 import network.wcn.domain.identity.Base58;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.WallClock;
@@ -19,7 +20,6 @@ import network.wcn.relay.delivery.Delivery;
 import network.wcn.relay.delivery.Notifier;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Content;
-import network.wcn.relay.rules.Sha256;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,7 @@
 package network.wcn.relay.rules;
 
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Sha256;
 
 /**
  * An app or a wallet, named by the key that signs its tokens.

@@ -2,6 +2,7 @@ package network.wcn.relay.rules;
 
 import java.nio.ByteBuffer;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Sha256;
 
 /**
  * Names a message by its topic, publisher and text, so that a repeated publication is the same

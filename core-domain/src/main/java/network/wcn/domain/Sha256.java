@@ -1,14 +1,15 @@
-package network.wcn.relay.rules;
+package network.wcn.domain;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import network.wcn.domain.Bytes;
 
-/** The hash function of the relay's IDs. */
+/** The hash function SHA-256. */
 public final class Sha256 {
+  public static final int SIZE_BYTES = 32;
+
   private Sha256() {}
 
-  /** Returns the 32 bytes of the hash of all parts, one after the other. */
+  /** Returns the hash of these parts, one after the other. */
   public static Bytes of(Bytes... parts) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -17,7 +18,7 @@ public final class Sha256 {
       }
       return Bytes.wrap(digest.digest());
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("every Java platform has SHA-256", e);
     }
   }
 }
