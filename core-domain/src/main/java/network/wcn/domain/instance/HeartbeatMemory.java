@@ -39,6 +39,12 @@ final class HeartbeatMemory {
     }
   }
 
+  /** Returns whether this heartbeat is known, or a later one of its run. */
+  boolean covers(OperatorId operator, Heartbeat heartbeat) {
+    Heard known = byOperator.getOrDefault(operator, Map.of()).get(heartbeat.run());
+    return known != null && known.count >= heartbeat.count();
+  }
+
   void addAll(Collection<Announcement> announcements, long atMillis) {
     announcements.forEach(each -> add(each.operator(), each.heartbeats(), atMillis));
   }

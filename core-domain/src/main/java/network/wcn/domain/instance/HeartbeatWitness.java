@@ -147,8 +147,14 @@ public final class HeartbeatWitness {
     Map<Long, Said> byRun = new HashMap<>();
     told.heartbeats().forEach(each -> byRun.put(each.run(), new Said(each, nowMillis)));
     testimonies.put(witness, byRun);
-    testimonies.keySet().retainAll(membersOf(view));
-    for (Heartbeat heartbeat : told.heartbeats()) {
+    // Nearly every testimony repeats what is known. Counting the witnesses each time would take
+    // time in proportion to the square of the operators.
+    List<Heartbeat> news =
+        told.heartbeats().stream().filter(each -> !memory.covers(own, each)).toList();
+    if (!news.isEmpty() || testimonies.size() > view.operators().size()) {
+      testimonies.keySet().retainAll(membersOf(view));
+    }
+    for (Heartbeat heartbeat : news) {
       testimonies.values().stream()
           .flatMap(testimony -> Stream.ofNullable(testimony.get(heartbeat.run())))
           .sorted((a, b) -> Long.compare(b.heartbeat().count(), a.heartbeat().count()))
