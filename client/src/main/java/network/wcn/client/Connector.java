@@ -161,6 +161,9 @@ final class Connector implements AutoCloseable {
           .ifPresent(calls -> calls.network().follow(view, selected.asked()));
     }
     first.complete(selected);
+    if (selected.isWholeNetwork()) {
+      dispatcher.holders().follow(view); // Last, since it may take a second.
+    }
     return selected.trusted();
   }
 

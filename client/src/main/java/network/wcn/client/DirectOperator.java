@@ -79,6 +79,13 @@ final class DirectOperator {
     }
 
     @Override
+    public boolean isCold() {
+      synchronized (nodes) {
+        return nodes.isCold();
+      }
+    }
+
+    @Override
     public ReadLatency readLatency() {
       return readLatency;
     }

@@ -54,6 +54,7 @@ final class Dispatcher implements AutoCloseable {
   private final Ticker ticker;
   private final ClientListeners listeners;
   private final UpdateQueues updates;
+  private final KeyHolders holders = new KeyHolders();
   private final Object lock = new Object();
 
   @GuardedBy("lock")
@@ -99,6 +100,10 @@ final class Dispatcher implements AutoCloseable {
       choice.install(nodesByOperator);
     }
     nodes = nodesByOperator.stream().flatMap(List::stream).toList();
+  }
+
+  KeyHolders holders() {
+    return holders;
   }
 
   ClientListeners listeners() {
@@ -187,6 +192,7 @@ final class Dispatcher implements AutoCloseable {
   private void start(PendingOperation pending, long now) {
     Operation operation = pending.operation();
     ClientCall<ClientNode> call = pending.call();
+    call.prefer(holders.of(operation.key()));
     Optional<DirectCalls.Running> own =
         direct.flatMap(calls ->
             calls.plan(operation, new Deadline(call.deadlineNanos()), listeners::attempted));

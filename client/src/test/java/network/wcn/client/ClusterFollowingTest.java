@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,11 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractMigration;
@@ -32,6 +37,7 @@ import network.wcn.domain.membership.SlotMask;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.json.ClusterStreamItem;
 import network.wcn.wire.onchain.OperatorDataCodec;
+import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,6 +92,34 @@ class ClusterFollowingTest {
               new ContractEvent.NodeOperatorAdded(2, joined, BigInteger.TWO)));
       while (client.openLinkCount() != 6) {
         Thread.onSpinWait();
+      }
+    }
+  }
+
+  @Test
+  void inALargeNetworkEachKeyGoesToAnOperatorThatHoldsIt() {
+    List<Integer> slots = IntStream.range(0, 12).boxed().toList();
+    List<OperatorId> operators =
+        slots.stream().map(slot -> operator("%x0".formatted(slot))).toList();
+    List<Optional<OperatorEntry>> entries =
+        operators.stream().map(id -> Optional.of(new OperatorEntry(id, Bytes.empty()))).toList();
+    network.show(view(entries, SlotMask.of(slots)));
+    Keyspace keyspace = Keyspace.of(slots);
+    try (WcnClient client = builder().connect()) {
+      while (client.dispatcher().holders().of(Bytes.empty()).test(FakeNodes.node(1))) {
+        assertFalse(Thread.interrupted(), "the keyspace is computed after connecting");
+      }
+      for (int number = 0; number < 50; number++) {
+        Bytes key = Bytes.utf8("key " + number);
+        network.asked.clear();
+
+        client.namespace(new Namespace(ALICE, 0)).get(key);
+
+        assertTrue(
+            keyspace.replicas(ShardId.of(key)).slots().stream()
+                .map(operators::get)
+                .flatMap(holder -> Stream.of(address(holder, 1), address(holder, 2)))
+                .anyMatch(network.asked::containsKey));
       }
     }
   }
@@ -231,10 +265,14 @@ class ClusterFollowingTest {
   }
 
   private static ContractView view(List<Optional<OperatorEntry>> slots) {
-    KeyspaceSpec keyspace = new KeyspaceSpec(SlotMask.EMPTY, 0);
+    return view(slots, SlotMask.EMPTY);
+  }
+
+  private static ContractView view(List<Optional<OperatorEntry>> slots, SlotMask members) {
+    KeyspaceSpec keyspace = new KeyspaceSpec(members, 0);
     return new ContractView(
         ALICE,
-        new ContractSettings(4096, 5, Bytes.empty()),
+        SettingsCodec.encode(NetworkSettings.DEFAULTS),
         slots,
         List.of(keyspace, keyspace),
         0,

@@ -65,6 +65,7 @@ public final class ClientCall<N> {
   private final long deadlineNanos;
   private final Map<Integer, Attempt<N>> inFlight = new HashMap<>();
   private final Set<N> tried = new HashSet<>();
+  private Predicate<N> holdsReplica = _ -> true;
   private long requestBytes;
 
   /** Whether the operation takes one round to the replicas, so that its time compares nodes. */
@@ -108,6 +109,11 @@ public final class ClientCall<N> {
     this.choice = choice;
     this.isOpen = isOpen;
     this.deadlineNanos = nowNanos + policy.operationTimeout().toNanos();
+  }
+
+  /** Names the nodes whose operators hold the operation's key; to be called before the start. */
+  public void prefer(Predicate<N> holders) {
+    holdsReplica = holders;
   }
 
   /** Returns when the call is given up, on the clock that it was started with. */
@@ -293,7 +299,7 @@ public final class ClientCall<N> {
       return wakeAt(nowNanos);
     }
     pausing = false;
-    Optional<N> next = choice.choose(tried, isOpen, roundTrip, nowNanos);
+    Optional<N> next = choice.choose(tried, isOpen, roundTrip, holdsReplica, nowNanos);
     if (next.isPresent()) {
       return send(next.get(), nowNanos);
     }

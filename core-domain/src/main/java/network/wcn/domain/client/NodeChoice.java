@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import network.wcn.domain.Backoff;
 
@@ -31,6 +32,9 @@ import network.wcn.domain.Backoff;
  * single ones. During its turn a node gets all calls, up to {@value #MAX_CALLS_PER_TURN} at once;
  * further ones go to the next node.
  *
+ * <p>Among the fastest nodes, one whose operator holds a replica of the key comes first, since it
+ * saves a call. A node that has just come back gets only a part of its calls ({@link SlowStart}).
+ *
  * <p>Only nodes with an open link are chosen, those that failed lately last. Not safe for use by
  * several threads at once.
  *
@@ -46,6 +50,12 @@ public final class NodeChoice<N> {
 
   /** A slower node counts as having so many calls more, and one for each millisecond it lags. */
   private static final int SLOW_NODE_CALLS = 3 * MAX_CALLS_PER_TURN;
+
+  /** A node that holds no replica counts as having so many calls more. */
+  private static final int NO_REPLICA_CALLS = MAX_CALLS_PER_TURN;
+
+  /** A cold node that has had its share counts as having so many more. */
+  private static final int COLD_NODE_CALLS = 2 * MAX_CALLS_PER_TURN;
 
   /** With a fifth of the fastest node's time: the difference that is taken for noise. */
   private static final long MARGIN_NANOS = 5_000_000;
@@ -159,33 +169,67 @@ public final class NodeChoice<N> {
     return choose(tried, isOpen, _ -> Duration.ZERO, nowNanos);
   }
 
+  /** Returns the node to ask next among nodes that all hold a replica, or of which none does. */
+  public Optional<N> choose(
+      Set<N> tried, Predicate<N> isOpen, Function<N, Duration> roundTrip, long nowNanos) {
+    return choose(tried, isOpen, roundTrip, _ -> true, nowNanos);
+  }
+
   /**
    * Returns the node to ask next: of an operator not tried yet if possible, and one that did not
    * fail lately if possible.
    *
    * @param tried nodes that are not to be chosen
    * @param roundTrip the measured round-trip time to a node
+   * @param holdsReplica whether a node's operator holds the key that is asked for
    */
   public Optional<N> choose(
-      Set<N> tried, Predicate<N> isOpen, Function<N, Duration> roundTrip, long nowNanos) {
+      Set<N> tried,
+      Predicate<N> isOpen,
+      Function<N, Duration> roundTrip,
+      Predicate<N> holdsReplica,
+      long nowNanos) {
     if (!hasTurnBegun || nowNanos - turnEndNanos >= 0) {
       estimate(isOpen, roundTrip, nowNanos);
       beginTurn(nowNanos);
     }
+    ToIntFunction<N> detour = node -> holdsReplica.test(node) ? 0 : NO_REPLICA_CALLS;
+    Optional<N> best = best(tried, isOpen, detour, nowNanos);
+    if (best.isPresent() && !healthOf(best.get()).slowStart.tryAdmit()) {
+      best =
+          best(
+              tried,
+              isOpen,
+              node -> detour.applyAsInt(node) + (isCold(node) ? COLD_NODE_CALLS : 0),
+              nowNanos);
+    }
+    return best.map(node -> probe(node, nowNanos));
+  }
+
+  /** Returns whether a node has come back so lately that it is still slow. */
+  public boolean isCold(N node) {
+    return healthOf(node).slowStart.isCold();
+  }
+
+  /** Returns the node with the lowest penalty; of equal ones, the first in turn. */
+  private Optional<N> best(
+      Set<N> tried, Predicate<N> isOpen, ToIntFunction<N> extraCalls, long nowNanos) {
     Set<Integer> triedOperators = operatorsOf(tried);
     Candidate<N> best = null;
     long minPenalty = Long.MAX_VALUE;
     for (int i = 0; i < candidates.size() && minPenalty >= MAX_CALLS_PER_TURN; i++) {
       Candidate<N> candidate = candidateAt(turn + i);
-      if (!tried.contains(candidate.node) && isOpen.test(candidate.node)) {
-        long penalty = penalty(candidate, triedOperators, nowNanos);
+      int extra = extraCalls.applyAsInt(candidate.node);
+      boolean mayBeBetter = extra + MAX_CALLS_PER_TURN - 1 < minPenalty;
+      if (mayBeBetter && !tried.contains(candidate.node) && isOpen.test(candidate.node)) {
+        long penalty = extra + penalty(candidate, triedOperators, nowNanos);
         if (penalty < minPenalty) {
           minPenalty = penalty;
           best = candidate;
         }
       }
     }
-    return best == null ? Optional.empty() : Optional.of(probe(best.node, nowNanos));
+    return best == null ? Optional.empty() : Optional.of(best.node);
   }
 
   private Candidate<N> candidateAt(int position) {
@@ -205,7 +249,9 @@ public final class NodeChoice<N> {
     for (Candidate<N> candidate : candidates) {
       Health known = healthOf(candidate.node);
       known.estimate(roundTrip.apply(candidate.node).toNanos(), bestServiceNanos, nowNanos);
-      if (isOpen.test(candidate.node) && !isAvoided(candidate.node, nowNanos)) {
+      boolean isConnected = isOpen.test(candidate.node);
+      known.slowStart.observe(isConnected, nowNanos);
+      if (isConnected && !isAvoided(candidate.node, nowNanos)) {
         fastestNanos = Math.min(fastestNanos, known.expectedNanos);
       }
     }
@@ -279,6 +325,7 @@ public final class NodeChoice<N> {
     private long avoidedUntilNanos;
     private int inFlight;
     private final ServiceTime serviceTime = new ServiceTime();
+    private final SlowStart slowStart = new SlowStart();
 
     /** When an answer is expected. */
     private long expectedNanos;

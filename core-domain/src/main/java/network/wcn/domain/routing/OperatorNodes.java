@@ -14,6 +14,8 @@ import network.wcn.domain.client.NodeChoice;
  */
 public final class OperatorNodes<N> {
   private final NodeChoice<N> choice = new NodeChoice<>();
+  private final List<N> nodes;
+  private boolean isCold;
 
   /** How a request to one node ended. */
   public enum Outcome {
@@ -28,7 +30,13 @@ public final class OperatorNodes<N> {
   }
 
   public OperatorNodes(List<N> nodes) {
+    this.nodes = List.copyOf(nodes);
     choice.install(List.of(nodes));
+  }
+
+  /** Returns whether, at the latest request, every connected node had only just come back. */
+  public boolean isCold() {
+    return isCold;
   }
 
   /** Returns the connected node whose turn it is, for work whose end is not reported. */
@@ -41,6 +49,8 @@ public final class OperatorNodes<N> {
     Optional<N> chosen = choice.choose(tried, isOpen, nowNanos);
     if (chosen.isPresent()) {
       choice.began(chosen.get());
+      isCold =
+          choice.isCold(chosen.get()) && nodes.stream().filter(isOpen).allMatch(choice::isCold);
     }
     return chosen;
   }

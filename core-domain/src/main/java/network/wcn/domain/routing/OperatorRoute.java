@@ -26,6 +26,9 @@ public interface OperatorRoute<N> {
 
   ReadLatency readLatency();
 
+  /** Calls {@link OperatorNodes#isCold}. */
+  boolean isCold();
+
   /** Calls {@link OperatorNodes#begin}. */
   Optional<N> begin(Set<N> tried, long nowNanos);
 

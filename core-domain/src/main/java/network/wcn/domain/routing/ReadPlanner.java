@@ -13,6 +13,9 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * the last of that majority takes much longer than it did lately ({@link ReadLatency}).
  */
 public final class ReadPlanner {
+  /** A replica that has just restarted comes behind its neighbours, but before distant ones. */
+  private static final long COLD_REPLICA_NANOS = 30_000_000;
+
   private ReadPlanner() {}
 
   /**
@@ -41,8 +44,10 @@ public final class ReadPlanner {
   }
 
   private static int latencyClass(OperatorRoute<?> operator) {
-    return operator.isReachable()
-        ? ReplicaOrder.latencyClass(operator.readLatency().expectedNanos(operator.roundTripNanos()))
-        : ReplicaOrder.UNREACHABLE;
+    if (!operator.isReachable()) {
+      return ReplicaOrder.UNREACHABLE;
+    }
+    long nanos = operator.readLatency().expectedNanos(operator.roundTripNanos());
+    return ReplicaOrder.latencyClass(operator.isCold() ? nanos + COLD_REPLICA_NANOS : nanos);
   }
 }

@@ -26,6 +26,10 @@ public final class FakeRoutes implements ForwardingRoutes<String> {
     disconnected.addAll(List.of(nodes));
   }
 
+  void connectAll() {
+    disconnected.clear();
+  }
+
   @Override
   public OperatorRoute<String> operator(int slot) {
     return operators.get(slot);
@@ -80,6 +84,11 @@ public final class FakeRoutes implements ForwardingRoutes<String> {
     @Override
     public long roundTripNanos() {
       return roundTripNanos;
+    }
+
+    @Override
+    public boolean isCold() {
+      return nodes.isCold();
     }
 
     @Override

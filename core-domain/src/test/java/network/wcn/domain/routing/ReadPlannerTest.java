@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
@@ -41,6 +42,36 @@ class ReadPlannerTest {
     routes.disconnect("A1", "A2");
 
     assertEquals(new ReadPlan(List.of(1, 2, 3, 4, 0), 3, Duration.ofMillis(320)), plan(GET));
+  }
+
+  private void callAAt(int second) {
+    var _ = routes.operator(0).begin(Set.of(), Duration.ofSeconds(second).toNanos());
+  }
+
+  @Test
+  void aReplicaThatHasRestartedComesBehindItsNeighboursForHalfAMinute() {
+    routes.disconnect("A1", "A2");
+    callAAt(0);
+    callAAt(3);
+    routes.connectAll();
+    callAAt(4);
+    assertEquals(List.of(1, 2, 0, 3, 4), plan(GET).order());
+
+    callAAt(34);
+    assertEquals(SLOTS, plan(GET).order());
+  }
+
+  @Test
+  void aReplicaWithAnotherWarmNodeKeepsItsPlace() {
+    routes.disconnect("A1");
+    callAAt(0);
+    callAAt(3);
+    routes.connectAll();
+
+    for (int second = 4; second < 34; second++) {
+      callAAt(second);
+      assertEquals(SLOTS, plan(GET).order());
+    }
   }
 
   @Test

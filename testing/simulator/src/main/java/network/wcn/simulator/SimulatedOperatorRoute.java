@@ -40,6 +40,11 @@ final class SimulatedOperatorRoute implements OperatorRoute<SimulatedConnection>
   }
 
   @Override
+  public boolean isCold() {
+    return choice.isCold();
+  }
+
+  @Override
   public ReadLatency readLatency() {
     return readLatency;
   }

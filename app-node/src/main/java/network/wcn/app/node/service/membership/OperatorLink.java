@@ -68,6 +68,13 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
   }
 
   @Override
+  public boolean isCold() {
+    synchronized (nodes) {
+      return nodes.isCold();
+    }
+  }
+
+  @Override
   public ReadLatency readLatency() {
     return readLatency;
   }
