@@ -1,7 +1,9 @@
 package network.wcn.domain.verified;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Checks;
 import network.wcn.domain.identity.Namespace;
@@ -9,10 +11,13 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /** Signs the records of one verified namespace. Safe for use by many threads, if its parts are. */
 public final class NamespaceOwner {
+  /** Larger writes gain little, and would keep small ones waiting. */
+  private static final int MAX_SHARING_BYTES = 64 << 10;
+
   private final Bytes publicKey;
   private final Namespace namespace;
   private final UnaryOperator<Bytes> signer;
@@ -38,20 +43,50 @@ public final class NamespaceOwner {
 
   /** Returns the record that stores a value, which expires after 30 days at the latest. */
   public SignedRecord sign(Operation.Set set) {
-    Expiration latest = SignedRecord.keptUntil(set.version());
-    Expiration expiration = set.expiration().compareTo(latest) > 0 ? latest : set.expiration();
-    return sign(
-        set.recordKey(),
-        set.version(),
-        new SignedRecord.Content(Optional.of(set.value()), set.version(), expiration));
+    return sign(draftOf(set));
   }
 
   /** Returns the record that stores a deletion. */
   public SignedRecord sign(Operation.Del del) {
-    return sign(
-        del.recordKey(),
-        del.version(),
-        new SignedRecord.Content(Optional.empty(), del.version(), new Expiration(0)));
+    return sign(draftOf(del));
+  }
+
+  /** Returns whether {@link #signTogether} takes {@code operation}. */
+  public static boolean mayShareSignature(Operation operation) {
+    return (operation instanceof Operation.Set || operation instanceof Operation.Del)
+        && RequestLimits.sizeBytes(operation) <= MAX_SHARING_BYTES;
+  }
+
+  /**
+   * Returns the records of these writes, in their order. Up to 64 share a signature; databases and
+   * clients before 0.5.0 take such a record for a forged one.
+   *
+   * @throws IllegalArgumentException if one {@linkplain #mayShareSignature may not share one}
+   */
+  public List<SignedRecord> signTogether(List<? extends Operation.Write> writes) {
+    if (!writes.stream().allMatch(NamespaceOwner::mayShareSignature)) {
+      throw new IllegalArgumentException("only small values and deletions share a signature");
+    }
+    return writes.stream()
+        .map(NamespaceOwner::draftOf)
+        .gather(Gatherers.windowFixed(BatchProof.MAX_RECORDS))
+        .flatMap(batch -> SignedRecord.sign(batch, publicKey, signer).stream())
+        .toList();
+  }
+
+  /** Returns the draft of a {@code set} or {@code del}. */
+  private static SignedRecord.Draft draftOf(Operation.Write write) {
+    Optional<Bytes> value = Optional.empty();
+    Expiration expiration = new Expiration(0);
+    if (write instanceof Operation.Set set) {
+      Expiration latest = SignedRecord.keptUntil(set.version());
+      value = Optional.of(set.value());
+      expiration = set.expiration().compareTo(latest) > 0 ? latest : set.expiration();
+    }
+    return new SignedRecord.Draft(
+        write.recordKey(),
+        write.version(),
+        new SignedRecord.Content(value, write.version(), expiration));
   }
 
   /**
@@ -60,9 +95,11 @@ public final class NamespaceOwner {
    */
   SignedRecord sign(Operation.SetExp change, SignedRecord record) {
     return sign(
-        record.key(),
-        record.version(),
-        new SignedRecord.Content(record.content().value(), change.version(), change.expiration()));
+        new SignedRecord.Draft(
+            record.key(),
+            record.version(),
+            new SignedRecord.Content(
+                record.content().value(), change.version(), change.expiration())));
   }
 
   /**
@@ -76,8 +113,8 @@ public final class NamespaceOwner {
         : kept;
   }
 
-  private SignedRecord sign(RecordKey key, RecordVersion version, SignedRecord.Content content) {
-    return SignedRecord.sign(key, version, content, publicKey, signer);
+  private SignedRecord sign(SignedRecord.Draft draft) {
+    return SignedRecord.sign(List.of(draft), publicKey, signer).getFirst();
   }
 
   /** Returns what a replica has shown, if this owner has signed it. */

@@ -1,6 +1,8 @@
 package network.wcn.domain.verified;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import network.wcn.domain.Bytes;
@@ -20,7 +22,8 @@ import network.wcn.domain.record.TimeToLive;
  * itself expires is inside the envelope.
  *
  * <p>Of two records with one version, replicas keep the greater bytes. The envelope is laid out for
- * that order: a deletion beats a value, and a later change of the expiration an earlier one.
+ * that order: a deletion beats a value, and a later change of the expiration an earlier one. A
+ * {@link BatchProof} comes last, so that it changes nothing about that.
  *
  * @see "docs/protocol.md#verified-namespaces"
  */
@@ -32,10 +35,12 @@ public final class SignedRecord {
   private static final byte VALUE = 0;
   private static final byte DELETION = 1;
 
-  /** Format, public key, kind and the value's length. */
-  private static final int HEAD_SIZE_BYTES = 1 + PUBLIC_KEY_SIZE_BYTES + 1 + Integer.BYTES;
+  private static final int KIND_OFFSET = 1 + PUBLIC_KEY_SIZE_BYTES;
 
-  /** How much larger an envelope is than its value. */
+  /** Format, public key, kind and the value's length. */
+  private static final int HEAD_SIZE_BYTES = KIND_OFFSET + 1 + Integer.BYTES;
+
+  /** How much larger an envelope is than its value, without a {@link BatchProof}. */
   public static final int OVERHEAD_BYTES = HEAD_SIZE_BYTES + 2 * Long.BYTES + SIGNATURE_SIZE_BYTES;
 
   private static final Bytes PURPOSE = Bytes.utf8("WCN-VERIFIED-RECORD-V1\0");
@@ -60,24 +65,44 @@ public final class SignedRecord {
     this.envelope = envelope;
   }
 
-  static SignedRecord sign(
-      RecordKey key,
-      RecordVersion version,
-      Content content,
-      Bytes publicKey,
-      UnaryOperator<Bytes> signer) {
-    Bytes value = content.value().orElse(Bytes.empty());
-    ByteBuffer out =
-        ByteBuffer.allocate(OVERHEAD_BYTES + value.size())
-            .put(FORMAT)
-            .put(publicKey.unsafeArray())
-            .put(content.value().isPresent() ? VALUE : DELETION)
-            .putInt(value.size())
-            .put(value.unsafeArray())
-            .putLong(content.changed().micros())
-            .putLong(content.expiration().unixSeconds());
-    out.put(signer.apply(message(key, version, out.array())).unsafeArray());
-    return new SignedRecord(key, version, content, Bytes.wrap(out.array()));
+  /** A record that is still to be signed. */
+  record Draft(RecordKey key, RecordVersion version, Content content) {
+    /** Returns its envelope up to the signature. */
+    Bytes body(Bytes publicKey) {
+      Bytes value = content.value().orElse(Bytes.empty());
+      return Bytes.wrap(
+          ByteBuffer.allocate(bodySize(value.size()))
+              .put(FORMAT)
+              .put(publicKey.unsafeArray())
+              .put(content.value().isPresent() ? VALUE : DELETION)
+              .putInt(value.size())
+              .put(value.unsafeArray())
+              .putLong(content.changed().micros())
+              .putLong(content.expiration().unixSeconds())
+              .array());
+    }
+  }
+
+  /** Signs 1 to {@link BatchProof#MAX_RECORDS} records with one signature. */
+  static List<SignedRecord> sign(List<Draft> drafts, Bytes publicKey, UnaryOperator<Bytes> signer) {
+    List<Bytes> bodies = new ArrayList<>();
+    List<Bytes> messages = new ArrayList<>();
+    for (Draft draft : drafts) {
+      bodies.add(draft.body(publicKey));
+      messages.add(message(draft.key, draft.version, bodies.getLast()));
+    }
+    BatchProof.Tree tree =
+        drafts.size() == 1
+            ? new BatchProof.Tree(messages.getFirst(), List.of(Bytes.empty()))
+            : BatchProof.treeOf(messages);
+    Bytes signature = signer.apply(tree.signed());
+    List<SignedRecord> signed = new ArrayList<>();
+    for (int i = 0; i < drafts.size(); i++) {
+      Draft draft = drafts.get(i);
+      Bytes envelope = bodies.get(i).concat(signature.concat(tree.proofs().get(i)));
+      signed.add(new SignedRecord(draft.key, draft.version, draft.content, envelope));
+    }
+    return signed;
   }
 
   /**
@@ -85,45 +110,63 @@ public final class SignedRecord {
    */
   public static Optional<SignedRecord> verify(
       RecordKey key, RecordVersion version, Bytes envelope, Signatures signatures) {
+    return bodyOf(envelope)
+        .filter(body -> isSigned(key, version, body, envelope, signatures))
+        .map(body -> new SignedRecord(key, version, contentOf(body), envelope));
+  }
+
+  private static boolean isSigned(
+      RecordKey key, RecordVersion version, Bytes body, Bytes envelope, Signatures signatures) {
+    Bytes publicKey = body.slice(1, KIND_OFFSET);
+    Bytes message = message(key, version, body);
+    int proofOffset = body.size() + SIGNATURE_SIZE_BYTES;
+    Bytes signature = envelope.slice(body.size(), proofOffset);
+    Bytes proof = envelope.slice(proofOffset, envelope.size());
+    return Namespace.verifiedOfKey(publicKey).equals(key.namespace())
+        && (proof.size() == 0
+            ? signatures.verify(publicKey, message, signature)
+            : BatchProof.signedOf(message, proof)
+                .filter(signed -> signatures.verifyShared(publicKey, signed, signature))
+                .isPresent());
+  }
+
+  private static int bodySize(int valueSizeBytes) {
+    return OVERHEAD_BYTES - SIGNATURE_SIZE_BYTES + valueSizeBytes;
+  }
+
+  /** Returns an envelope up to its signature, unless it is malformed. */
+  private static Optional<Bytes> bodyOf(Bytes envelope) {
     if (envelope.size() < OVERHEAD_BYTES || envelope.at(0) != FORMAT) {
       return Optional.empty();
     }
-    Bytes publicKey = envelope.slice(1, 1 + PUBLIC_KEY_SIZE_BYTES);
-    Bytes signature = envelope.slice(envelope.size() - SIGNATURE_SIZE_BYTES, envelope.size());
-    boolean isSigned =
-        Namespace.verifiedOfKey(publicKey).equals(key.namespace())
-            && signatures.verify(
-                publicKey, message(key, version, envelope.unsafeArray()), signature);
-    return isSigned
-        ? contentOf(envelope).map(content -> new SignedRecord(key, version, content, envelope))
+    ByteBuffer in = ByteBuffer.wrap(envelope.unsafeArray()).position(KIND_OFFSET);
+    byte kind = in.get();
+    int size = in.getInt();
+    boolean fits = size >= 0 && size <= envelope.size() - OVERHEAD_BYTES;
+    return fits && (kind == VALUE || kind == DELETION)
+        ? Optional.of(envelope.slice(0, bodySize(size)))
         : Optional.empty();
   }
 
-  private static Optional<Content> contentOf(Bytes envelope) {
-    ByteBuffer in = ByteBuffer.wrap(envelope.unsafeArray()).position(1 + PUBLIC_KEY_SIZE_BYTES);
-    byte kind = in.get();
-    int size = in.getInt();
-    if (size != envelope.size() - OVERHEAD_BYTES || (kind != VALUE && kind != DELETION)) {
-      return Optional.empty();
-    }
-    Bytes value = envelope.slice(HEAD_SIZE_BYTES, HEAD_SIZE_BYTES + size);
-    in.position(HEAD_SIZE_BYTES + size);
-    return Optional.of(
-        new Content(
-            kind == VALUE ? Optional.of(value) : Optional.empty(),
-            new RecordVersion(in.getLong()),
-            new Expiration(in.getLong())));
+  private static Content contentOf(Bytes body) {
+    int valueEnd = body.size() - 2 * Long.BYTES;
+    ByteBuffer in = ByteBuffer.wrap(body.unsafeArray()).position(valueEnd);
+    return new Content(
+        body.at(KIND_OFFSET) == VALUE
+            ? Optional.of(body.slice(HEAD_SIZE_BYTES, valueEnd))
+            : Optional.empty(),
+        new RecordVersion(in.getLong()),
+        new Expiration(in.getLong()));
   }
 
   /**
    * Returns what is signed: the record's place and version, and its envelope up to the signature.
    */
-  private static Bytes message(RecordKey key, RecordVersion version, byte[] envelope) {
+  private static Bytes message(RecordKey key, RecordVersion version, Bytes body) {
     Bytes field = key instanceof RecordKey.Field ofMap ? ofMap.field() : Bytes.empty();
-    int signedBytes = envelope.length - SIGNATURE_SIZE_BYTES;
     int placeBytes = Namespace.SIZE_BYTES + 1 + 2 * Integer.BYTES + key.sizeBytes();
     return Bytes.wrap(
-        ByteBuffer.allocate(PURPOSE.size() + placeBytes + Long.BYTES + signedBytes)
+        ByteBuffer.allocate(PURPOSE.size() + placeBytes + Long.BYTES + body.size())
             .put(PURPOSE.unsafeArray())
             .put(key.namespace().toBytes().unsafeArray())
             .put((byte) (key instanceof RecordKey.Field ? 1 : 0))
@@ -132,7 +175,7 @@ public final class SignedRecord {
             .putInt(field.size())
             .put(field.unsafeArray())
             .putLong(version.micros())
-            .put(envelope, 0, signedBytes)
+            .put(body.unsafeArray())
             .array());
   }
 
@@ -146,14 +189,16 @@ public final class SignedRecord {
 
   /** Returns the same of two envelopes. */
   static boolean lacksChange(Bytes kept, Bytes other) {
-    return Math.min(kept.size(), other.size()) >= OVERHEAD_BYTES
-        && kept.at(1 + PUBLIC_KEY_SIZE_BYTES) == VALUE
-        && changedOf(other).isAfter(changedOf(kept));
+    Optional<RecordVersion> ofValue = changedOf(kept).filter(_ -> kept.at(KIND_OFFSET) == VALUE);
+    return ofValue
+        .flatMap(own -> changedOf(other).filter(change -> change.isAfter(own)))
+        .isPresent();
   }
 
-  private static RecordVersion changedOf(Bytes envelope) {
-    int at = envelope.size() - SIGNATURE_SIZE_BYTES - 2 * Long.BYTES;
-    return new RecordVersion(ByteBuffer.wrap(envelope.unsafeArray()).getLong(at));
+  private static Optional<RecordVersion> changedOf(Bytes envelope) {
+    return bodyOf(envelope)
+        .map(body -> ByteBuffer.wrap(body.unsafeArray()).getLong(body.size() - 2 * Long.BYTES))
+        .map(RecordVersion::new);
   }
 
   /** Returns until when replicas keep a record of {@code version}. */

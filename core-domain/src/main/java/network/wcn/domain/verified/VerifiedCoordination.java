@@ -114,6 +114,12 @@ public final class VerifiedCoordination {
     return advance();
   }
 
+  /** Starts the attempt instead, at a write that the owner has {@code signed} already. */
+  public List<CoordinatorEffect> begin(SignedRecord signed) {
+    refusalOf(view).ifPresentOrElse(this::refuse, () -> write(signed));
+    return advance();
+  }
+
   private void start() {
     switch (operation) {
       case Operation.Set set -> write(owner.sign(set));

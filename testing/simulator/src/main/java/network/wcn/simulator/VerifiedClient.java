@@ -23,6 +23,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.domain.verified.AgreedClock;
+import network.wcn.domain.verified.NamespaceOwner;
 import network.wcn.domain.verified.VerifiedCoordination;
 import network.wcn.domain.verified.VerifiedRetry;
 import network.wcn.domain.verified.ViewRefresh;
@@ -144,7 +145,16 @@ final class VerifiedClient {
     }
 
     void begin() {
-      carryOut(machine.begin());
+      // Every other write shares its signature, here with itself.
+      if (operation instanceof Operation.Write write
+          && NamespaceOwner.mayShareSignature(write)
+          && write.version().micros() % 2 == 0) {
+        carryOut(
+            machine.begin(
+                SimulatedSignatures.OWNER.signTogether(List.of(write, write)).getFirst()));
+      } else {
+        carryOut(machine.begin());
+      }
     }
 
     private void carryOut(List<CoordinatorEffect> effects) {

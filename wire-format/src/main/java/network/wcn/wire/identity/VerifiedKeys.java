@@ -6,6 +6,7 @@ import javax.crypto.spec.SecretKeySpec;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.verified.NamespaceOwner;
+import network.wcn.domain.verified.Signatures;
 
 /**
  * Derives the key that signs the records of a verified namespace.
@@ -15,6 +16,9 @@ import network.wcn.domain.verified.NamespaceOwner;
 public final class VerifiedKeys {
   private static final String HMAC = "HmacSHA256";
   private static final Bytes PURPOSE = Bytes.utf8("WCN-VERIFIED-KEY-V1");
+
+  /** Checks the records of all verified namespaces of this process. */
+  public static final Signatures SIGNATURES = new CachingSignatures(SecretKey::verify);
 
   private VerifiedKeys() {}
 
@@ -28,7 +32,7 @@ public final class VerifiedKeys {
       mac.init(new SecretKeySpec(key.secretBytes().unsafeArray(), HMAC));
       byte[] seed = mac.doFinal(PURPOSE.concat(network.secretBytes()).unsafeArray());
       SecretKey signer = new SecretKey(Bytes.wrap(seed));
-      return new NamespaceOwner(signer.publicKey(), signer::sign, SecretKey::verify);
+      return new NamespaceOwner(signer.publicKey(), signer::sign, SIGNATURES);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java platform has " + HMAC, e);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
@@ -41,9 +42,7 @@ class VerifiedKeysTest {
     assertNotEquals(OWNER.namespace(), VerifiedKeys.ownerOf(KEY, other).namespace());
   }
 
-  @ParameterizedTest
-  @MethodSource("records")
-  void recordsAreSignedAsTheProtocolSays(JsonNode vector) {
+  private static Operation.Write writeOf(JsonNode vector) {
     MapKey map = new MapKey(OWNER.namespace(), Vectors.hex(vector, "key"));
     RecordKey key =
         Vectors.optionalHex(vector, "field")
@@ -51,16 +50,41 @@ class VerifiedKeysTest {
             .orElse(new RecordKey.Single(map.namespace(), map.key()));
     RecordVersion version = new RecordVersion(vector.get("version").asLong());
     Expiration expiration = new Expiration(vector.get("expiration").asLong());
-    Bytes envelope = Vectors.hex(vector, "envelope");
+    return Vectors.optionalHex(vector, "value")
+        .<Operation.Write>map(value -> new Operation.Set(key, value, expiration, version))
+        .orElseGet(() -> new Operation.Del(key, version));
+  }
 
-    SignedRecord signed =
-        Vectors.optionalHex(vector, "value")
-            .map(value -> OWNER.sign(new Operation.Set(key, value, expiration, version)))
-            .orElseGet(() -> OWNER.sign(new Operation.Del(key, version)));
+  private static void assertSigned(JsonNode vector, SignedRecord signed) {
+    Bytes envelope = Vectors.hex(vector, "envelope");
 
     assertEquals(envelope, signed.toWrite().value());
     assertEquals(
         Optional.of(signed.content()),
-        SignedRecord.verify(key, version, envelope, SecretKey::verify).map(SignedRecord::content));
+        SignedRecord.verify(signed.key(), signed.version(), envelope, VerifiedKeys.SIGNATURES)
+            .map(SignedRecord::content));
+  }
+
+  @ParameterizedTest
+  @MethodSource("records")
+  void recordsAreSignedAsTheProtocolSays(JsonNode vector) {
+    Operation.Write write = writeOf(vector);
+
+    assertSigned(
+        vector,
+        write instanceof Operation.Set set ? OWNER.sign(set) : OWNER.sign((Operation.Del) write));
+  }
+
+  @Test
+  void aBatchIsSignedAsTheProtocolSays() {
+    List<JsonNode> batch = Vectors.cases(FILE, "batch").toList();
+
+    List<SignedRecord> signed =
+        OWNER.signTogether(batch.stream().map(VerifiedKeysTest::writeOf).toList());
+
+    assertEquals(3, signed.size());
+    for (int i = 0; i < batch.size(); i++) {
+      assertSigned(batch.get(i), signed.get(i));
+    }
   }
 }

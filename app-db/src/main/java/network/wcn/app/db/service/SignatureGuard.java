@@ -3,14 +3,14 @@ package network.wcn.app.db.service;
 import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
-import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.identity.VerifiedKeys;
 
 /**
  * Runs the {@link SignatureCheck} for writes and copies, and counts what it refuses. A signature
  * takes too long for a thread of the transport.
  */
 final class SignatureGuard {
-  private final SignatureCheck check = new SignatureCheck(SecretKey::verify);
+  private final SignatureCheck check = new SignatureCheck(VerifiedKeys.SIGNATURES);
   private final Metrics.Counter forged;
 
   SignatureGuard(Metrics metrics) {
