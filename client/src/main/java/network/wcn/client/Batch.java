@@ -6,36 +6,38 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Operation;
 
 /**
  * Runs many operations, a limited number at once, and collects their answers in order. After the
  * first failure no further operation begins.
+ *
+ * @param <O> an operation
+ * @param <A> its answer
  */
-final class Batch {
-  private final List<Operation> operations;
-  private final Function<Operation, CompletableFuture<Answer>> submit;
-  private final AtomicReferenceArray<Answer> answers;
+final class Batch<O, A> {
+  /** So many travel together, and share a signature in a verified namespace. */
+  private static final int MAX_IN_FLIGHT = 64;
+
+  private final List<O> operations;
+  private final Function<O, CompletableFuture<A>> submit;
+  private final AtomicReferenceArray<A> answers;
   private final AtomicInteger nextIndex = new AtomicInteger();
   private final AtomicInteger answeredCount = new AtomicInteger();
-  private final CompletableFuture<List<Answer>> result = new CompletableFuture<>();
+  private final CompletableFuture<List<A>> result = new CompletableFuture<>();
 
-  private Batch(List<Operation> operations, Function<Operation, CompletableFuture<Answer>> submit) {
+  private Batch(List<O> operations, Function<O, CompletableFuture<A>> submit) {
     this.operations = operations;
     this.submit = submit;
     this.answers = new AtomicReferenceArray<>(operations.size());
   }
 
-  static CompletableFuture<List<Answer>> run(
-      List<Operation> operations,
-      int maxInFlight,
-      Function<Operation, CompletableFuture<Answer>> submit) {
+  static <O, A> CompletableFuture<List<A>> run(
+      List<O> operations, int maxInFlight, Function<O, CompletableFuture<A>> submit) {
     if (operations.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
-    Batch batch = new Batch(operations, submit);
-    for (int i = 0; i < Math.min(maxInFlight, operations.size()); i++) {
+    Batch<O, A> batch = new Batch<>(operations, submit);
+    for (int i = 0; i < Math.min(Math.min(MAX_IN_FLIGHT, maxInFlight), operations.size()); i++) {
       batch.advance();
     }
     return batch.result;
@@ -63,7 +65,7 @@ final class Batch {
     }
   }
 
-  private void answered(int index, Answer answer) {
+  private void answered(int index, A answer) {
     answers.set(index, answer);
     if (answeredCount.incrementAndGet() == operations.size()) {
       result.complete(IntStream.range(0, operations.size()).mapToObj(answers::get).toList());

@@ -16,6 +16,7 @@ import network.wcn.port.rpc.LinkSettings;
  * @param ignored whose nodes are never asked
  * @param maxConcurrentOperations if so many are in flight, further ones fail at once
  * @param makesDirectCalls whether the client calls replicas itself where it can
+ * @param sharesSignatures whether concurrent writes of a verified namespace share a signature
  */
 record ClientSettings(
     Optional<PeerId> identity,
@@ -27,7 +28,8 @@ record ClientSettings(
     Encryption encryption,
     Optional<AttemptObserver> observer,
     int maxConcurrentOperations,
-    boolean makesDirectCalls) {
+    boolean makesDirectCalls,
+    boolean sharesSignatures) {
   ClientSettings {
     trusted = Set.copyOf(trusted);
     ignored = Set.copyOf(ignored);

@@ -37,9 +37,6 @@ import network.wcn.wire.encryption.UnreadableValueException;
  * reads their answers. Its futures complete on threads of the transport.
  */
 final class NamespaceOperations {
-  /** Operations of one call with several keys that are in flight at once. */
-  private static final int MAX_BATCH_IN_FLIGHT = 64;
-
   private final OperationRunner runner;
   private final WriteClock clock;
   private final Namespace namespace;
@@ -66,6 +63,22 @@ final class NamespaceOperations {
 
   NamespaceOperations skippingUnreadable(Consumer<? super UnreadableValueException> listener) {
     return new NamespaceOperations(runner, clock, namespace, cipher, Optional.of(listener));
+  }
+
+  /** See {@link Records#batch}; blocks. */
+  <T> T batch(Function<NamespaceOperations, T> calls) {
+    CallQueue queue = new CallQueue(runner);
+    T results;
+    try {
+      results =
+          calls.apply(
+              new NamespaceOperations(queue.runner(), clock, namespace, cipher, whenSkipped));
+    } catch (RuntimeException e) {
+      queue.discard(e);
+      throw e;
+    }
+    Futures.await(queue.send());
+    return results;
   }
 
   Namespace namespace() {
@@ -283,8 +296,7 @@ final class NamespaceOperations {
     try {
       List<Operation> operations =
           names.stream().map(operationOf).map(NamespaceOperations::checked).toList();
-      int maxInFlight = Math.min(MAX_BATCH_IN_FLIGHT, runner.maxInFlight());
-      return Batch.run(operations, maxInFlight, this::submit);
+      return Batch.run(operations, runner.maxInFlight(), this::submit);
     } catch (OperationException invalid) {
       return CompletableFuture.failedFuture(invalid);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
@@ -52,6 +53,20 @@ public final class Records {
   /** Returns the same operations without waiting. */
   public AsyncRecords async() {
     return async;
+  }
+
+  /**
+   * Reads and writes several records at once, each with its own result. {@code calls} names them,
+   * and returns the futures that it needs. It must not wait for one: nothing is sent until it
+   * returns, and nothing at all if it throws.
+   *
+   * <p>The operations run in any order, 64 at once, and are not atomic. One that fails stops no
+   * other. This method returns when the network has answered each, and does not throw for them.
+   *
+   * @param <T> holds the futures
+   */
+  public <T> T batch(Function<? super AsyncRecords, T> calls) {
+    return operations.batch(queued -> calls.apply(new AsyncRecords(queued)));
   }
 
   /**

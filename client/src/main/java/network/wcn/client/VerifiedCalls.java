@@ -21,6 +21,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.domain.verified.NamespaceOwner;
+import network.wcn.domain.verified.SignedRecord;
 import network.wcn.domain.verified.VerifiedCoordination;
 import network.wcn.domain.verified.VerifiedRetry;
 import network.wcn.port.time.Deadline;
@@ -76,13 +77,16 @@ final class VerifiedCalls implements AutoCloseable {
 
   /** Returns what carries out the operations in the namespace of {@code owner}. */
   OperationRunner runnerOf(NamespaceOwner owner) {
+    BatchSigner signer = new BatchSigner(owner, Futures.CALLBACKS);
     return new OperationRunner(
-        operation -> dispatcher.listeners().observed(operation, () -> begin(operation, owner)),
+        operation ->
+            dispatcher.listeners().observed(operation, () -> begin(operation, owner, signer)),
         settings.maxConcurrentOperations(),
         Optional.empty());
   }
 
-  private CompletableFuture<Answer> begin(Operation operation, NamespaceOwner owner) {
+  private CompletableFuture<Answer> begin(
+      Operation operation, NamespaceOwner owner, BatchSigner signer) {
     if (!permits.tryAcquire()) {
       return CompletableFuture.failedFuture(
           OperationException.of(
@@ -93,6 +97,8 @@ final class VerifiedCalls implements AutoCloseable {
     inFlight.add(running);
     if (isClosed) {
       failAll();
+    } else if (settings.sharesSignatures() && NamespaceOwner.mayShareSignature(operation)) {
+      signer.sign((Operation.Write) operation, running::beginSigned);
     } else {
       running.attempt(1);
     }
@@ -143,9 +149,18 @@ final class VerifiedCalls implements AutoCloseable {
         Deadline.after(ticker, settings.retryPolicy().operationTimeout());
     private final CompletableFuture<Answer> outcome = new CompletableFuture<>();
 
+    private volatile Function<VerifiedCoordination, List<CoordinatorEffect>> start =
+        VerifiedCoordination::begin;
+
     Running(Operation operation, NamespaceOwner owner) {
       this.operation = operation;
       this.owner = owner;
+    }
+
+    /** Every attempt then sends the same record. */
+    void beginSigned(SignedRecord record) {
+      start = machine -> machine.begin(record);
+      attempt(1);
     }
 
     void attempt(int number) {
@@ -155,7 +170,7 @@ final class VerifiedCalls implements AutoCloseable {
         refused(number, Refusal.network("the operators agree on no valid view, or on no time"));
       } else {
         long unixNanos = KeyspaceSchedule.unixNanos(unixMicros.getAsLong());
-        new Attempt(number, replicas.get(), unixNanos).feed(VerifiedCoordination::begin);
+        new Attempt(number, replicas.get(), unixNanos).feed(start);
       }
     }
 

@@ -52,6 +52,7 @@ public final class WcnClientBuilder {
   private Optional<AttemptObserver> observer = Optional.empty();
   private Optional<ClientConfig> config = Optional.empty();
   private boolean directCalls;
+  private boolean sharedSignatures;
   private WallClock clock = WallClock.system();
 
   WcnClientBuilder() {}
@@ -206,6 +207,17 @@ public final class WcnClientBuilder {
   }
 
   /**
+   * Whether writes to a {@linkplain WcnClient#verifiedNamespace(SecretKey) verified namespace}
+   * share one signature when they are made at the same time; off if not set. That saves most of
+   * their extra CPU time. Turn it on once all databases, and all clients of the namespace, run
+   * 0.5.0 or later: earlier ones take such a record for a forged one.
+   */
+  public WcnClientBuilder sharedSignatures(boolean enabled) {
+    sharedSignatures = enabled;
+    return this;
+  }
+
+  /**
    * Encrypts the values of all namespaces under a key derived from {@code secret}, which nodes
    * never see.
    *
@@ -277,7 +289,8 @@ public final class WcnClientBuilder {
                 encryption,
                 observer,
                 maxConcurrentOperations,
-                directCalls),
+                directCalls,
+                sharedSignatures),
             openTransport(),
             contractData,
             config,

@@ -42,6 +42,7 @@ class DispatcherTest {
             Encryption.DEFAULT,
             Optional.empty(),
             10,
+            false,
             false);
     LinkPool<ClientNode> pool = new LinkPool<>(network, links, ClientNode::coordinator);
     return new Dispatcher(

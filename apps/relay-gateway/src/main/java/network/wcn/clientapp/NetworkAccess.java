@@ -29,6 +29,7 @@ public record NetworkAccess(
     SecretKey key,
     Optional<ClusterKey> clusterKey,
     boolean makesDirectCalls,
+    boolean sharesSignatures,
     Duration operationTimeout,
     NamespaceChoice namespace) {
   private static final String CONFIG = "WCN_CONFIG";
@@ -82,6 +83,12 @@ public record NetworkAccess(
           "needs the cluster key and nodes of several operators",
           CLUSTER_KEY + ", and three or more in WCN_NODES");
     }
+    boolean sharesSignatures =
+        in.optional(
+            "WCN_SHARED_SIGNATURES",
+            SettingType.FLAG,
+            "false",
+            "concurrent writes to a verified namespace share a signature; needs 0.5.0 everywhere");
     int timeoutMillis =
         in.optional(
             "WCN_OPERATION_TIMEOUT_MS",
@@ -93,6 +100,7 @@ public record NetworkAccess(
         key.orElseGet(SettingType.SECRET_KEY.placeholder()),
         clusterKey,
         isDirect,
+        sharesSignatures,
         Duration.ofMillis(timeoutMillis),
         namespace.orElseGet(
             () -> new NamespaceChoice.OfOperator(NamespaceChoice.NAMESPACE.placeholder().get())));
@@ -134,6 +142,7 @@ public record NetworkAccess(
             .secretKey(key)
             .bootstrap(nodes.toArray(String[]::new))
             .directCalls(makesDirectCalls)
+            .sharedSignatures(sharesSignatures)
             .operationTimeout(operationTimeout);
     clusterKey.ifPresent(builder::clusterKey);
     return builder.connect();

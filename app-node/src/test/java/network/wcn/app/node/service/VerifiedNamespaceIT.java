@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import network.wcn.client.ClientNode;
@@ -147,6 +148,29 @@ class VerifiedNamespaceIT {
       assertEquals(List.of(Bytes.utf8("b")), page.entries().stream().map(MapEntry::field).toList());
       assertTrue(page.hasNext());
       assertEquals(Optional.empty(), client.privateNamespace(key).get("greeting"));
+    }
+  }
+
+  @Test
+  void writesThatShareSignaturesAreReadAndChangedByAnotherClient() {
+    List<String> fields = IntStream.range(0, 150).mapToObj(number -> "field " + number).toList();
+    try (WcnClient writer = builder(CLIENT, 0, 1, 2).sharedSignatures(true).connect();
+        WcnClient reader = connect()) {
+      writer
+          .verifiedNamespace(key)
+          .batch(
+              each -> fields.stream().map(field -> each.hset("map", field, field, HOUR)).toList())
+          .forEach(CompletableFuture::join);
+      Records records = reader.verifiedNamespace(key);
+      Expiration before = records.hgetExp("map", "field 70").orElseThrow();
+      records.hsetExp("map", "field 70", Duration.ofDays(1));
+
+      assertEquals(
+          fields,
+          records.hscan("map", 200, Optional.empty()).entries().stream()
+              .map(entry -> entry.record().value().toUtf8())
+              .toList());
+      assertTrue(records.hgetExp("map", "field 70").orElseThrow().compareTo(before) > 0);
     }
   }
 
