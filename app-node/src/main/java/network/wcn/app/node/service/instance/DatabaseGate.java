@@ -3,6 +3,7 @@ package network.wcn.app.node.service.instance;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -155,22 +156,19 @@ public final class DatabaseGate {
       if (accepted.isEmpty()) {
         throw closed();
       }
-      FrameStream stream = link.open(method, deadline);
-      try {
-        Bytes _ =
-            callAndWait(
-                StorageCodec.method(PROBE),
-                StorageCodec.encodeRequest(StorageRequest.ofClient(PROBE)),
-                deadline);
-        return stream;
-      } catch (LinkException fault) {
-        stream.close();
-        throw fault;
-      } catch (InterruptedException e) {
-        stream.close();
-        Thread.currentThread().interrupt();
-        throw new LinkException(LinkException.Kind.CLOSED, "interrupted", e);
+      ProbedStream stream =
+          new ProbedStream(link.open(method, deadline), new CompletableFuture<>());
+      call(
+          StorageCodec.method(PROBE),
+          StorageCodec.encodeRequest(StorageRequest.ofClient(PROBE)),
+          deadline,
+          CallOutcome.completing(stream.probe()));
+      // A request for data changes nothing, so it may travel with the probe. A joiner that runs the
+      // reference makes one for each shard, and would wait for 65,536 more round trips.
+      if (!method.equals(StorageMethod.READ_DATA)) {
+        stream.awaitProbe();
       }
+      return stream;
     }
 
     @Override

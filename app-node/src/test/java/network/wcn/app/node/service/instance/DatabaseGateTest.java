@@ -27,6 +27,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.MigrationStatus.Writes;
 import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
@@ -34,7 +35,9 @@ import network.wcn.port.time.Ticker;
 import network.wcn.wire.storage.InstanceCodec;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(60)
 class DatabaseGateTest {
   private static final StorageRequest READ =
       StorageRequest.ofClient(new Operation.Get(TestNetwork.NAMESPACE, Bytes.utf8("key")));
@@ -91,6 +94,50 @@ class DatabaseGateTest {
 
     assertTrue(answer.isCompletedExceptionally());
     assertFalse(link.isOpen());
+  }
+
+  @Test
+  void aRequestForDataDoesNotWaitForTheProbeButItsAnswerDoes() {
+    gate.admit(OptionalLong.of(7));
+    FakeLink source = FakeLink.streamingAnew(OneFrame::new);
+
+    FrameStream ofThisRun = gate.guard(source).open(StorageMethod.READ_DATA, TestNetwork.soon());
+    FrameStream ofAnother = gate.guard(source).open(StorageMethod.READ_DATA, TestNetwork.soon());
+    source.calls().getFirst().answer(NOTHING);
+    source
+        .calls()
+        .getLast()
+        .answer(StorageCodec.encodeResponse(StorageResponse.of(DatabaseInstance.OTHER_RUN)));
+
+    assertEquals(Optional.of(NOTHING), ofThisRun.receive());
+    assertThrows(LinkException.class, ofAnother::receive);
+    assertFalse(ofAnother.canSend());
+  }
+
+  /** A stream that always has a frame. */
+  private static final class OneFrame implements FrameStream {
+    private boolean isClosed;
+
+    @Override
+    public Optional<Bytes> receive() {
+      return Optional.of(NOTHING);
+    }
+
+    @Override
+    public void send(Bytes frame) {}
+
+    @Override
+    public boolean canSend() {
+      return !isClosed;
+    }
+
+    @Override
+    public void finish() {}
+
+    @Override
+    public void close() {
+      isClosed = true;
+    }
   }
 
   private CompletableFuture<Bytes> write(Writes writes) {
