@@ -12,6 +12,7 @@ import network.wcn.bench.deprecated.StorageBenchCommand;
 import network.wcn.bench.load.Callers;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.bench.load.ServerLinks;
+import network.wcn.bench.scale.ScaleCommand;
 import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientConfig;
 import network.wcn.devnet.Devnet;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Option;
     subcommands = {
       CompareCommand.class,
       RegionsBenchCommand.class,
+      ScaleCommand.class,
       CapacityCommand.class,
       StorageBenchCommand.class,
       BackupBenchCommand.class

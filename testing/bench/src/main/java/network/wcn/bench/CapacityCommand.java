@@ -1,23 +1,29 @@
 package network.wcn.bench;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.bench.scale.MeasuredCosts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code wcn bench capacity}: prints what the {@link CapacityModel} makes of measured CPU times.
+ * {@code wcn bench capacity}: prints what follows from {@link MeasuredCosts}, or from the CPU times
+ * of a {@link CapacityModel}.
  */
 @Command(
     name = "capacity",
     description = {
       "Calculates how many operations a second larger networks carry.",
-      "Takes the CPU time of one operation in a network of five operators. Disks and bandwidth "
-          + "are not considered."
+      "Takes what wcn bench scale has measured, or the CPU times of one operation with five "
+          + "operators. Disks and bandwidth are not considered."
     },
     showDefaultValues = true,
     mixinStandardHelpOptions = true)
@@ -29,20 +35,32 @@ final class CapacityCommand implements Runnable {
   @Mixin private Output output = new Output();
 
   @Option(
+      names = "--measured",
+      paramLabel = "FILE",
+      showDefaultValue = Visibility.NEVER,
+      description = "The output of wcn bench scale --json. Prints how many machines carry --load.")
+  private Optional<Path> measured = Optional.empty();
+
+  @Option(
+      names = "--cores",
+      split = ",",
+      paramLabel = "N",
+      description = "With --measured: cores of a machine; a row for each.")
+  private List<Integer> cores = List.of(2, 4, 8);
+
+  @Option(
       names = "--node-cpu-us",
-      required = true,
       paramLabel = "MICROS",
       showDefaultValue = Visibility.NEVER,
       description = "CPU time of all nodes together for one operation.")
-  private double nodeMicros;
+  private Optional<Double> nodeMicros = Optional.empty();
 
   @Option(
       names = "--database-cpu-us",
-      required = true,
       paramLabel = "MICROS",
       showDefaultValue = Visibility.NEVER,
       description = "CPU time of all databases together for one operation.")
-  private double databaseMicros;
+  private Optional<Double> databaseMicros = Optional.empty();
 
   @Option(names = "--operators", split = ",", paramLabel = "N", description = "A row for each.")
   private List<Integer> operators = List.of(16, 24);
@@ -64,16 +82,53 @@ final class CapacityCommand implements Runnable {
 
   @Override
   public void run() {
+    output.requireRange("--load", load, 1, Integer.MAX_VALUE);
+    if (measured.isPresent() && nodeMicros.isEmpty() && databaseMicros.isEmpty()) {
+      showMachines(MeasuredCosts.read(measured.get()));
+    } else if (measured.isEmpty() && nodeMicros.isPresent() && databaseMicros.isPresent()) {
+      showOperators(nodeMicros.get(), databaseMicros.get());
+    } else {
+      throw output.wrongUsage("give either --measured, or --node-cpu-us and --database-cpu-us");
+    }
+  }
+
+  private void showMachines(List<MeasuredCosts> workloads) {
+    cores.forEach(count -> output.requireRange("--cores", count, 1, MAX_CORES));
+    List<JsonObject> rows = new ArrayList<>();
+    List<String> lines = new ArrayList<>();
+    lines.add("%-8s %5s %9s %20s".formatted("load", "cores", "machines", "ops/s of 256"));
+    for (MeasuredCosts costs : workloads) {
+      for (int count : cores) {
+        OptionalInt machines = costs.machinesFor(load, count);
+        long limit = Math.round(costs.operationsPerSecond(MAX_OPERATORS, count));
+        JsonObject row = new JsonObject().put("load", costs.workload()).put("cores", count);
+        machines.ifPresent(enough -> row.put("machines", enough));
+        rows.add(row.put("operations_per_second_of_256", limit));
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%-8s %5d %9s %,20d",
+                costs.workload(),
+                count,
+                machines.isPresent() ? machines.getAsInt() : "too many",
+                limit));
+      }
+    }
+    lines.add(
+        "Machines that carry %d operations a second with half of their CPU time.".formatted(load));
+    output.answer(String.join("\n", lines), new JsonObject().put("load", load).put("rows", rows));
+  }
+
+  private void showOperators(double ofNodes, double ofDatabases) {
     for (int count : operators) {
       output.requireRange("--operators", count, CapacityModel.MEASURED_OPERATORS, MAX_OPERATORS);
     }
     output.requireRange("--nodes-per-operator", nodes, 1, MAX_NODES);
     output.requireRange("--node-cores", nodeCores, 1, MAX_CORES);
     output.requireRange("--database-cores", databaseCores, 1, MAX_CORES);
-    output.requireRange("--load", load, 1, Integer.MAX_VALUE);
     CapacityModel model =
         output.checked(
-            () -> new CapacityModel(nodeMicros, databaseMicros, nodes * nodeCores, databaseCores));
+            () -> new CapacityModel(ofNodes, ofDatabases, nodes * nodeCores, databaseCores));
     if (output.isJson()) {
       List<JsonObject> rows = operators.stream().map(count -> json(model, count)).toList();
       output.answer(new JsonObject().put("load", load).put("rows", rows));

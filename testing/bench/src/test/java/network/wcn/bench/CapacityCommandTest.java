@@ -1,13 +1,18 @@
 package network.wcn.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.Main;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks {@code wcn bench capacity} against examples that were calculated by hand. */
 class CapacityCommandTest {
@@ -41,6 +46,35 @@ class CapacityCommandTest {
     CommandRun run = run("--node-cpu-us 400 --database-cpu-us 1000 --nodes-per-operator 8");
 
     assertTrue(run.out().matches("(?s).* 16 +128,000 +[0-9,]+ +128,000 +1\\.8\n.*"), run::told);
+  }
+
+  @Test
+  void measuredCostsAtTheHighestRateGiveTheFewestMachines(@TempDir Path directory)
+      throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("scale.json"),
+            """
+            {"rows": [
+              {"machines": 5, "load": "records", "operations_per_second": 2000, "cpu_us": 200},
+              {"machines": 5, "load": "records", "operations_per_second": 100, "cpu_us": 900},
+              {"machines": 20, "load": "records", "operations_per_second": 2000, "cpu_us": 300},
+              {"machines": 20, "load": "idle", "operations_per_second": 0, "cpu_us": 9000}]}
+            """);
+
+    // Ten machines are halfway: 250 µs, of which half a core each serves 20,000 a second.
+    assertEquals(10, firstRow("--cores 1 --load 19900 --measured " + file).get("machines").asInt());
+    JsonNode tooMuch = firstRow("--cores 3 --load 2000000 --measured " + file);
+    assertFalse(tooMuch.has("machines"));
+    assertEquals(1_280_000, tooMuch.get("operations_per_second_of_256").asLong());
+  }
+
+  @Test
+  void aFileWithoutMeasurementsIsRefused(@TempDir Path directory) throws IOException {
+    CommandRun run = run("--measured " + Files.writeString(directory.resolve("other.json"), "[]"));
+
+    assertTrue(run.err().contains("has no rows of wcn bench scale"), run::told);
+    assertEquals(ExitStatus.WRONG_USAGE, run("--node-cpu-us 400").status());
   }
 
   @Test

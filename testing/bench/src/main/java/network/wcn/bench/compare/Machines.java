@@ -1,38 +1,63 @@
 package network.wcn.bench.compare;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.base.metrics.PrometheusText;
+import network.wcn.cli.file.NetworkFile;
+import network.wcn.cli.wiring.GroupAccess;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.port.cluster.ClusterContract;
 
 /**
  * A private network of {@code wcn server} on loopback addresses, started by the commands that a
  * user types.
  */
 public final class Machines {
+  public static final String READY = "/health/ready";
+
   /** As in a devnet. By default each server would take the machine's memory for its own. */
   private static final long CACHE_BYTES = 200 << 20;
+
+  // As wcn network init gives ports to machines on loopback.
+  private static final int PORT_STEP = 100;
+  private static final int METRICS_OFFSET = 12;
+
+  private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Workplace place;
   private final Path directory;
   private final int count;
+  private final int basePort;
   private final SortedMap<Integer, ProcessHandle> running = new TreeMap<>();
 
-  private Machines(Workplace place, int count) {
+  private Machines(Workplace place, int count, int basePort) {
     this.place = place;
     this.directory = place.resolve("network");
     this.count = count;
+    this.basePort = basePort;
   }
 
   /** Makes the network's folders, and starts nothing. */
   public static Machines create(Workplace place, int count, int basePort)
       throws IOException, InterruptedException {
-    Machines machines = new Machines(place, count);
+    Machines machines = new Machines(place, count, basePort);
     ProcessBuilder init =
-        Workplace.wcn("network", "init", "--out=" + machines.directory, "--base-port=" + basePort);
+        place.wcn("network", "init", "--out=" + machines.directory, "--base-port=" + basePort);
     IntStream.range(0, count).forEach(machine -> init.command().add("--host=" + host(machine)));
     String _ = place.run(init);
     return machines;
@@ -55,7 +80,7 @@ public final class Machines {
   }
 
   public void startMachine(int machine) throws IOException {
-    ProcessBuilder server = Workplace.wcn("server", "--dir=" + directory.resolve(host(machine)));
+    ProcessBuilder server = place.wcn("server", "--dir=" + folder(machine));
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / count);
     server.environment().putIfAbsent("EVENT_LOOPS", String.valueOf(loops));
     server.environment().putIfAbsent("ROCKSDB_BLOCK_CACHE_SIZE", String.valueOf(CACHE_BYTES));
@@ -65,12 +90,69 @@ public final class Machines {
   }
 
   public void awaitReady() throws IOException, InterruptedException {
-    place.await(Workplace.wcn("network", "status", "--wait", "--dir=" + directory), processes());
+    place.await(place.wcn("network", "status", "--wait", "--dir=" + directory), processes());
   }
 
-  /** Starts the gateway of a checkout's {@code wcn}, which soon listens on {@code port}. */
-  public ProcessHandle startGateway(Path checkout, int port) throws IOException {
-    ProcessBuilder gateway = new ProcessBuilder(checkout.resolve("wcn").toString(), "gateway");
+  /** Waits until a page of one machine, such as {@link #READY}, answers with 200. */
+  public void awaitPage(int machine, String path) throws InterruptedException {
+    while (page(machine, path).isEmpty()) {
+      place.requireAlive(processes());
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /** Stops a machine as an upgrade does, and returns when it has ended. */
+  public void stopMachine(int machine) {
+    ProcessHandle server = Objects.requireNonNull(running.remove(machine));
+    server.destroy();
+    ProcessHandle _ = server.onExit().join();
+  }
+
+  /** Returns the metrics of each machine that runs. */
+  public List<PrometheusText> metrics() {
+    return running.keySet().stream()
+        .map(machine ->
+            page(machine, "/metrics")
+                .orElseThrow(() -> new CommandException(host(machine) + " shows no metrics")))
+        .map(PrometheusText::new)
+        .toList();
+  }
+
+  private Optional<String> page(int machine, String path) {
+    int port = basePort + machine * PORT_STEP + METRICS_OFFSET;
+    return HttpPage.ofLocalPort(port, path, PAGE_TIMEOUT)
+        .filter(HttpReply::isOk)
+        .map(reply -> reply.body().toUtf8());
+  }
+
+  /** Runs a command of the network's owner, such as {@code admin view}. */
+  public void asOwner(String... arguments) throws IOException, InterruptedException {
+    ProcessBuilder command = place.wcn(arguments);
+    command.command().addAll(List.of("--yes", "--config=" + ownerFile()));
+    String _ = place.run(command);
+  }
+
+  /** Returns the owner's connection to the first voter. */
+  public ClusterContract contractOfOwner() {
+    NetworkFile file = NetworkFile.read(ownerFile());
+    VoterAddress voter =
+        VoterAddress.of(URI.create(file.find("/chain/rpc_provider_url").orElseThrow()));
+    ChainSigner owner = ChainSigner.of(file.find("/chain/owner_private_key").orElseThrow());
+    return new GroupAccess(List.of(voter), Optional.of(owner))
+        .contract(OperatorId.parse(file.find("/chain/contract_address").orElseThrow()));
+  }
+
+  private Path ownerFile() {
+    return directory.resolve("owner").resolve("network.json");
+  }
+
+  public Path folder(int machine) {
+    return directory.resolve(host(machine));
+  }
+
+  /** Starts a gateway, which soon listens on {@code port}. */
+  public ProcessHandle startGateway(int port) throws IOException {
+    ProcessBuilder gateway = place.wcn("gateway");
     gateway
         .environment()
         .putAll(

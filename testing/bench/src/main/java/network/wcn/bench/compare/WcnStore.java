@@ -40,7 +40,7 @@ final class WcnStore implements Store {
     Devnet devnet = new Devnet(directory);
     place.adopt(() -> Files.exists(config) ? devnet.processes() : List.of());
     ProcessBuilder start =
-        Workplace.wcn(
+        place.wcn(
             "devnet",
             "--detach",
             "--dir=" + directory,

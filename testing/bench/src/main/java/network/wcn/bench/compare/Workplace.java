@@ -21,10 +21,17 @@ public final class Workplace implements AutoCloseable {
   private static final List<String> BATCH_SCHEDULING = List.of("chrt", "--batch", "0");
 
   private final Path directory;
+  private final Path checkout;
   private final List<Supplier<List<ProcessHandle>>> started = new CopyOnWriteArrayList<>();
   private final Thread atExit = Thread.ofPlatform().unstarted(this::killAll);
 
   public Workplace(Path directory) throws IOException {
+    this(directory, ProjectDirectory.root());
+  }
+
+  /** Makes one whose commands are those of another built checkout. */
+  public Workplace(Path directory, Path checkout) throws IOException {
+    this.checkout = checkout;
     this.directory = Files.createDirectories(directory);
     Runtime.getRuntime().addShutdownHook(atExit);
   }
@@ -33,10 +40,10 @@ public final class Workplace implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  /** Returns a command of this checkout's {@code wcn}. */
-  static ProcessBuilder wcn(String... arguments) {
+  /** Returns a command of the checkout's {@code wcn}. */
+  public ProcessBuilder wcn(String... arguments) {
     List<String> command = new ArrayList<>(List.of(arguments));
-    command.addFirst(ProjectDirectory.root().resolve("wcn").toString());
+    command.addFirst(checkout.resolve("wcn").toString());
     return new ProcessBuilder(command);
   }
 

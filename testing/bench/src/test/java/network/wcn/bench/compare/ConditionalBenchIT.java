@@ -17,7 +17,6 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
-import network.wcn.devnet.ProjectDirectory;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.tck.process.TestPorts;
@@ -108,7 +107,7 @@ class ConditionalBenchIT {
   private static void countOnOneKey(Machines machines) throws IOException {
     List<Integer> ports = List.of(TestPorts.reserve(), TestPorts.reserve());
     for (int port : ports) {
-      ProcessHandle _ = machines.startGateway(ProjectDirectory.root(), port);
+      ProcessHandle _ = machines.startGateway(port);
     }
     List<GatewayLine> lines =
         IntStream.range(0, RIVALS)

@@ -1,0 +1,206 @@
+package network.wcn.bench.scale;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import network.wcn.adapter.quic.QuicSettings;
+import network.wcn.adapter.quic.library.QuicLibrary;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.bench.compare.Machines;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.instance.Announcement;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.instance.Heartbeat;
+import network.wcn.domain.instance.HeartbeatRequest;
+import network.wcn.domain.instance.HeartbeatResponse;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.rpc.Admission;
+import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.FrameStream;
+import network.wcn.port.rpc.InboundCall;
+import network.wcn.port.rpc.InboundStream;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.Priority;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcService;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.ServerSettings;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.storage.DataItem;
+import network.wcn.wire.storage.DataTransferCodec;
+import network.wcn.wire.storage.InstanceCodec;
+import network.wcn.wire.storage.ReadDataMessage;
+import network.wcn.wire.storage.ReadDataRequest;
+import network.wcn.wire.storage.StorageCodec;
+
+/**
+ * Stands in for another machine at almost no cost. It has an identity and connections of its own,
+ * answers from memory, and knows only the one real machine. Whatever that asks of it in the
+ * background, it asks in return.
+ */
+final class Peer implements RpcService, AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final int MAX_CONNECTIONS = 100;
+  private static final int MAX_CALLS = 10_000;
+
+  private final SecretKey key = SecretKey.random();
+  private final OperatorId id = new OperatorId(key.publicKey().slice(0, OperatorId.SIZE_BYTES));
+  private final AtomicLong heartbeats = new AtomicLong();
+  private final PeerRecords records;
+  private final RpcTransport transport = QuicLibrary.chosen().open(QuicSettings.of(key));
+  private final int port;
+  private volatile Optional<RpcLink> machine = Optional.empty();
+
+  Peer(PeerRecords records) {
+    this.records = records;
+    ServerSettings settings =
+        new ServerSettings(
+            "primary",
+            0,
+            TIMEOUT,
+            MAX_CONNECTIONS,
+            MAX_CONNECTIONS,
+            MAX_CONNECTIONS,
+            MAX_CALLS,
+            TIMEOUT,
+            Priority.HIGH,
+            InetAddress.getLoopbackAddress());
+    this.port = transport.serve(settings, List.of(this)).port();
+  }
+
+  NodeOperator operator() {
+    NodeEndpoint node =
+        new NodeEndpoint(
+            key.peerId(), Ipv4Address.parse(Machines.host(0)), Optional.empty(), port, port);
+    return new NodeOperator(id, "peer-" + port, List.of(node), List.of());
+  }
+
+  /** Begins to connect to the real machine, and admits it from now on. */
+  void connect(LinkTarget target) {
+    machine = Optional.of(transport.dial(target, ClusterLinks.OPERATIONS));
+  }
+
+  RpcLink link() {
+    return machine.orElseThrow();
+  }
+
+  private static Deadline soon() {
+    return Deadline.after(Ticker.system(), TIMEOUT);
+  }
+
+  /** Sends a request, and returns whether it was served. */
+  static CompletableFuture<Boolean> call(RpcLink link, StorageRequest request) {
+    RpcMethod method = StorageCodec.method(request.operation());
+    return call(link, method, StorageCodec.encodeRequest(request))
+        .thenApply(answer ->
+            StorageCodec.decodeResponse(method, answer) instanceof StorageResponse.Succeeded);
+  }
+
+  private static CompletableFuture<Bytes> call(RpcLink link, RpcMethod method, Bytes request) {
+    CompletableFuture<Bytes> answer = new CompletableFuture<>();
+    link.call(method, request, soon(), CallOutcome.completing(answer));
+    return answer;
+  }
+
+  @Override
+  public Api api() {
+    return Api.REPLICA;
+  }
+
+  @Override
+  public Admission admit(PeerId peer, InetAddress address) {
+    return Admission.ofNode(machine.isPresent());
+  }
+
+  @Override
+  public void serve(InboundCall call) {
+    if (call.method().equals(StorageMethod.HEARTBEATS)) {
+      Announcement told = InstanceCodec.decodeRequest(call.request()).ofCaller();
+      call.answer(InstanceCodec.encodeResponse(new HeartbeatResponse(told, false)));
+      // Real machines tell theirs at times of their own.
+      long delay = ThreadLocalRandom.current().nextLong(DatabaseInstance.CLAIM_INTERVAL_MILLIS);
+      CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(() -> tellHeartbeat(told));
+    } else if (call.method().equals(StorageMethod.FORWARD)) {
+      call.fail();
+    } else {
+      StorageRequest request = StorageCodec.decodeRequest(call.method(), call.request());
+      call.answer(StorageCodec.encodeResponse(records.serve(request)));
+    }
+  }
+
+  private void tellHeartbeat(Announcement ofMachine) {
+    Announcement own =
+        new Announcement(id, List.of(new Heartbeat(port, heartbeats.incrementAndGet(), 0)));
+    Bytes request = InstanceCodec.encodeRequest(new HeartbeatRequest(own, Optional.of(ofMachine)));
+    var _ = call(link(), StorageMethod.HEARTBEATS, request);
+  }
+
+  /** Has no records to copy, and lets the machine itself answer its comparisons. */
+  @Override
+  public void serveStream(InboundStream stream) {
+    try (FrameStream caller = stream.frames()) {
+      if (stream.method().equals(StorageMethod.READ_DATA)) {
+        var _ = caller.receive();
+        caller.send(DataTransferCodec.encodeMessage(new ReadDataMessage.Accepted(true)));
+        caller.send(
+            DataTransferCodec.encodeMessage(new ReadDataMessage.Item(new DataItem.Done(0))));
+        caller.finish();
+      } else {
+        try (FrameStream back = link().open(stream.method(), soon())) {
+          pass(caller, back);
+          pass(back, caller);
+        }
+      }
+    } catch (LinkException _) {
+      // The machine asks again.
+    }
+  }
+
+  private static void pass(FrameStream from, FrameStream to) {
+    for (Optional<Bytes> next = from.receive(); next.isPresent(); next = from.receive()) {
+      to.send(next.get());
+    }
+    to.finish();
+  }
+
+  /** Reads the machine's records again and again, as fast as it lets a joiner; blocks. */
+  void copy(LinkTarget bulkPort, long keyspaceVersion, BooleanSupplier goesOn) {
+    try (RpcLink link = transport.dial(bulkPort, ClusterLinks.BULK)) {
+      while (goesOn.getAsBoolean() && link.awaitOpen(soon())) {
+        try (FrameStream frames = link.open(StorageMethod.READ_DATA, soon())) {
+          frames.send(DataTransferCodec.encodeRequest(new ReadDataRequest(0, -1, keyspaceVersion)));
+          frames.finish();
+          while (frames.receive().isPresent()) {
+            // Only the machine's work counts.
+          }
+        }
+      }
+    } catch (LinkException _) {
+      // The run has ended.
+    }
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+}

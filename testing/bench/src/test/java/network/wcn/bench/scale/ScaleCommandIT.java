@@ -1,0 +1,44 @@
+package network.wcn.bench.scale;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import network.wcn.bench.compare.Workplace;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+@Timeout(600)
+class ScaleCommandIT {
+  @Test
+  void aMachineServesTheTrafficOfSevenAlsoDuringAMigration(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    Path result = directory.resolve("scale.json");
+    try (Workplace place = new Workplace(directory)) {
+      ProcessBuilder command =
+          place.wcn(
+              "bench",
+              "scale",
+              "--machines=7",
+              "--rate=50",
+              "--warm-up=3",
+              "--duration=2",
+              "--json");
+      Files.writeString(result, place.run(command));
+    }
+
+    JsonNode rows = new ObjectMapper().readTree(result.toFile()).get("rows");
+    assertEquals(List.of("records", "relay", "idle", "migration"), rows.findValuesAsText("load"));
+    rows.forEach(row -> assertEquals(0, row.get("missed_percent").asDouble(), row::toString));
+    assertEquals(
+        List.of(Workload.values()),
+        MeasuredCosts.read(result).stream().map(MeasuredCosts::workload).toList());
+  }
+}
