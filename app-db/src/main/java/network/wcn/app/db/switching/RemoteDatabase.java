@@ -46,7 +46,7 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   /** As many as a database of the reference takes by default. */
   private static final int MAX_CALLS = 4_000;
 
-  /** Databases keep no record for longer than 30 days. */
+  /** Within the 30 days that every database allows. */
   private static final Duration CHECKPOINT_LIFETIME = Duration.ofDays(29);
 
   /** Databases do not look at it. */

@@ -38,7 +38,7 @@ public final class TransferRecords {
   private static final int FORM = 1;
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** Databases keep no record for longer than 30 days. */
+  /** Within the 30 days that every database allows. */
   private static final Duration LIFE = Duration.ofDays(29);
 
   private final RpcLink database;
