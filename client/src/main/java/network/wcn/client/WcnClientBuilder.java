@@ -64,8 +64,7 @@ public final class WcnClientBuilder {
   public WcnClientBuilder config(ClientConfig file) {
     config = Optional.of(file);
     bootstrap.addAll(file.nodes());
-    contractData =
-        file.clusterKey().<ContractDataReader>map(OnChainData::new).or(() -> contractData);
+    file.clusterKey().ifPresent(this::clusterKey);
     return secretKey(file.secretKey());
   }
 

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
@@ -275,6 +276,26 @@ class VerifiedNamespaceIT {
           String.valueOf(failed.getMessage())
               .contains(TestNetwork.operator(3) + " is not connected"),
           failed::getMessage);
+    }
+  }
+
+  @Test
+  void theKeysAndNodesOfAClientFileAreEnough() {
+    ClientConfig file =
+        new ClientConfig(
+            List.of(node(0), node(1), node(2)),
+            CLIENT,
+            Optional.of(LocalNetwork.CLUSTER_KEY),
+            Optional.empty(),
+            Optional.of(key));
+    try (WcnClient client =
+        WcnClient.builder()
+            .config(file)
+            .connectTimeout(Duration.ofMinutes(1))
+            .operationTimeout(Duration.ofMinutes(1))
+            .maxRetries(100)
+            .connect()) {
+      assertEquals(Optional.empty(), client.verifiedNamespace(key).get("greeting"));
     }
   }
 
