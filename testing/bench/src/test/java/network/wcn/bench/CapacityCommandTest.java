@@ -59,6 +59,8 @@ class CapacityCommandTest {
               {"machines": 5, "load": "records", "operations_per_second": 2000, "cpu_us": 200},
               {"machines": 5, "load": "records", "operations_per_second": 100, "cpu_us": 900},
               {"machines": 20, "load": "records", "operations_per_second": 2000, "cpu_us": 300},
+              {"machines": 20, "load": "records", "operations_per_second": 4000, "cpu_us": 900,
+               "missed_percent": 30},
               {"machines": 20, "load": "idle", "operations_per_second": 0, "cpu_us": 9000}]}
             """);
 

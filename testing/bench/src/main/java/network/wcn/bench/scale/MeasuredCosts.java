@@ -31,6 +31,9 @@ public record MeasuredCosts(Workload workload, NavigableMap<Integer, Double> cpu
   /** The rest is for peaks, failed machines and migrations. */
   private static final double UTILIZATION = 0.5;
 
+  /** A row that has missed more shows an overload, and not a cost. */
+  private static final double MAX_MISSED_PERCENT = 5;
+
   private static final double MICROS_PER_SECOND = 1e6;
 
   /**
@@ -47,6 +50,7 @@ public record MeasuredCosts(Workload workload, NavigableMap<Integer, Double> cpu
               .path("rows")
               .valueStream()
               .filter(row -> row.path("machines").asInt() > 0 && row.path("cpu_us").asDouble() > 0)
+              .filter(row -> row.path("missed_percent").asDouble() <= MAX_MISSED_PERCENT)
               .sorted(Comparator.comparingInt(row -> row.path("operations_per_second").asInt()))
               .toList();
     } catch (JsonProcessingException e) {
@@ -58,7 +62,8 @@ public record MeasuredCosts(Workload workload, NavigableMap<Integer, Double> cpu
             .filter(each -> !each.cpuMicros.isEmpty())
             .toList();
     if (costs.isEmpty()) {
-      throw new CommandException(file + " has no rows of wcn bench scale --json");
+      throw new CommandException(
+          file + " has no rows of wcn bench scale --json that kept up with their rate");
     }
     return costs;
   }
