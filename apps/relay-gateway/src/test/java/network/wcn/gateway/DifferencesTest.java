@@ -61,15 +61,16 @@ class DifferencesTest {
   }
 
   @Test
-  void aLifetimeIsRoundedUpToAWholeSecond() {
+  void aLongLifetimeIsExactAtItsGatewayAndRoundedUpInTheNetwork() {
     long end = gateway.network.now().getEpochSecond() + 100;
     expect(
         "SET s v EXAT " + end + " => +OK",
         "EXPIRETIME s => :" + end,
         "PEXPIREAT s " + end + "001 => :1",
-        "EXPIRETIME s => :" + (end + 1),
-        "SET s v PX 100 => +OK",
-        "GET s => $v");
+        "PEXPIRETIME s => :" + end + "001",
+        "EXPIRETIME s => :" + end);
+    assertEquals(end + 1, gateway.app.records().getExp("s").orElseThrow().unixSeconds());
+    expect("SET s v PX 100 => +OK", "GET s => $v");
     advance(2);
     expect("GET s => nil", "EXPIRE s 100 => :0", "GET s => nil");
   }
@@ -115,15 +116,38 @@ class DifferencesTest {
   }
 
   @Test
-  void aStringAndAHashOfOneNameLiveSideBySide() {
+  void aPlainSetLeavesAHashOfItsNameAndBothAreServed() {
     expect(
         "HSET k f v => :1",
-        "GET k => nil",
         "SET k v => +OK",
         "TYPE k => +string",
+        "APPEND k w => :2",
+        "HSET k g v => :1",
         "HGET k f => $v",
         "DEL k => :1",
         "TYPE k => +none");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "GET h",
+        "INCR h",
+        "GETSET h v",
+        "SET h v XX",
+        "HGETALL s",
+        "HMGET s f g",
+        "HTTL s FIELDS 1 f",
+        "HSET s f v"
+      })
+  void aCommandOnAKeyOfTheOtherTypeIsRefusedAndChangesNothing(String request) {
+    expect(
+        "SET s 1 => +OK",
+        "HSET h f 1 => :1",
+        request + " => -WRONGTYPE Operation against a key holding the wrong kind of value",
+        "SET h v NX => nil",
+        "TYPE h => +hash");
+    assertEquals(0, gateway.app.records().hcard("s"));
   }
 
   @ParameterizedTest
@@ -203,7 +227,9 @@ class DifferencesTest {
     List<String> keys = IntStream.range(0, 300).mapToObj(i -> "$k" + i).toList();
     keys.forEach(key -> expect("SET " + key.substring(1) + " v => +OK"));
     expect(
+        "DEL k1 => :1",
         "HSET k1 f v => :1",
+        "SET k1 v => +OK",
         "SET other v => +OK",
         "SELECT 1 => +OK",
         "SET k999 v => +OK",

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * Draws requests to which the gateway and Valkey give the same replies. It avoids what the table of
- * commands names as different: a key has one type, and a hash has a lifetime as a whole or in its
- * fields. {@link Replies} says how times are written.
+ * commands names as different: {@code SET} replaces no hash, and a hash has a lifetime as a whole
+ * or in its fields. {@link Replies} says how times are written.
  */
 final class RandomCommands {
   private final SplittableRandom random;
@@ -23,7 +23,7 @@ final class RandomCommands {
   List<String> draw(int count) {
     List<String> requests = new ArrayList<>();
     while (requests.size() < count) {
-      switch (random.nextInt(28)) {
+      switch (random.nextInt(30)) {
         case 0 -> requests.addAll(wholeHash());
         case 1 -> requests.add(ofConnection());
         case 2, 3, 4 -> requests.add(wrong());
@@ -32,8 +32,9 @@ final class RandomCommands {
         case 24, 25 -> requests.add(conditionalOfField());
         case 26 -> requests.addAll(transaction(string()));
         case 27 -> requests.add(ofDatabase());
+        case 28, 29 -> requests.addAll(ofOtherType());
         case 7, 8, 9, 10, 11 -> requests.add(ofString());
-        default -> requests.add(ofHash());
+        default -> requests.add(ofHash(hash()));
       }
     }
     return requests;
@@ -106,8 +107,19 @@ final class RandomCommands {
     return any("1", "-7", "x", "9223372036854775807", "-9223372036854775808");
   }
 
-  private String ofHash() {
-    String key = hash();
+  private List<String> ofOtherType() {
+    String ofString =
+        any(
+            any("GET", "MGET", "STRLEN", "GETEX", "GETDEL", "INCR") + " other",
+            any("SETNX", "GETSET", "DELIFEQ", "APPEND", "INCRBYFLOAT") + " other 1",
+            "SET other 1 " + any("NX", "GET", "NX GET", "IFEQ 1"));
+    String ofHash = any(ofHash("other"), any("HSETNX", "HINCRBY") + " other f 1");
+    return random.nextBoolean()
+        ? List.of("HSET other f 1", ofString, "TYPE other", "DEL other")
+        : List.of("SET other 1", ofHash, "DEL other");
+  }
+
+  private String ofHash(String key) {
     List<String> fields = Stream.generate(this::field).limit(1 + random.nextInt(3)).toList();
     String names = String.join(" ", fields);
     String pairs = fields.stream().map(f -> f + " " + value()).collect(Collectors.joining(" "));

@@ -59,6 +59,7 @@ final class CounterCommands {
     if (arguments.count() != 5 || arguments.integer(2) != 1 || !script.matches()) {
       throw Unsupported.SCRIPT.refusal("eval");
     }
+    KeyType.STRING.require(store, arguments.at(3));
     return store
         .string(arguments.at(3))
         .atomically(draft ->

@@ -22,6 +22,11 @@ final class ErrorReplyException extends RuntimeException {
     return new ErrorReplyException("ERR invalid expire time in '" + command + "' command");
   }
 
+  static ErrorReplyException wrongType() {
+    return new ErrorReplyException(
+        "WRONGTYPE Operation against a key holding the wrong kind of value");
+  }
+
   Reply reply() {
     return new Reply.Failure(String.valueOf(getMessage()));
   }

@@ -1,8 +1,10 @@
 package network.wcn.gateway.command;
 
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -16,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends short lifetimes at their millisecond. The network ends records at whole seconds, so the
- * gateway that has written one lets that write expire itself. If it cannot, the record lives for
- * less than a second more. Safe for use by many threads.
+ * Ends lifetimes at their millisecond. The network ends records at whole seconds, so a gateway
+ * remembers the ends of its latest writes, and lets those with a short lifetime expire itself. For
+ * other gateways the rest live for less than a second more. Safe for use by many threads.
  */
 final class ExactEnds {
   private static final Logger log = LoggerFactory.getLogger(ExactEnds.class);
@@ -26,9 +28,12 @@ final class ExactEnds {
   /** Each costs a second write, and to a longer lifetime a second adds less than a tenth. */
   private static final long MAX_LIFETIME_MILLIS = 10_000;
 
-  /** Further ones, and those of longer keys, end at the whole second. */
   private static final int MAX_TIMERS = 20_000;
 
+  /** Of ends without a timer; the oldest is forgotten first. */
+  private static final int MAX_REMEMBERED = 20_000;
+
+  /** Records of longer keys end at the whole second. */
   private static final int MAX_KEY_BYTES = 512;
 
   private record End(RecordVersion version, long unixMillis) {}
@@ -36,6 +41,7 @@ final class ExactEnds {
   private final InstantSource clock;
   private final Map<RecordKey, End> latest = new ConcurrentHashMap<>();
   private final Semaphore timers = new Semaphore(MAX_TIMERS);
+  private final Queue<Map.Entry<RecordKey, End>> remembered = new ArrayDeque<>();
 
   ExactEnds(InstantSource clock) {
     this.clock = clock;
@@ -62,15 +68,25 @@ final class ExactEnds {
 
   /** Notes a write that has been acknowledged. */
   void add(RecordHandle record, RecordVersion version, long endUnixMillis) {
-    boolean isWanted =
-        endUnixMillis % 1000 != 0
-            && endUnixMillis - clock.millis() <= MAX_LIFETIME_MILLIS
-            && record.key().sizeBytes() <= MAX_KEY_BYTES
-            && !record.key().namespace().isVerified();
-    if (isWanted && timers.tryAcquire()) {
-      End end = new End(version, endUnixMillis);
-      latest.merge(record.key(), end, (other, _) -> other.version.isAfter(version) ? other : end);
+    RecordKey key = record.key();
+    if (endUnixMillis % 1000 == 0 || key.sizeBytes() > MAX_KEY_BYTES) {
+      return;
+    }
+    End end = new End(version, endUnixMillis);
+    latest.merge(key, end, (other, _) -> other.version.isAfter(version) ? other : end);
+    boolean isShort = endUnixMillis - clock.millis() <= MAX_LIFETIME_MILLIS;
+    if (isShort && !key.namespace().isVerified() && timers.tryAcquire()) {
       setTimer(record, end);
+    } else {
+      remember(key, end);
+    }
+  }
+
+  private synchronized void remember(RecordKey key, End end) {
+    remembered.add(Map.entry(key, end));
+    if (remembered.size() > MAX_REMEMBERED) {
+      Map.Entry<RecordKey, End> oldest = remembered.remove();
+      latest.remove(oldest.getKey(), oldest.getValue());
     }
   }
 

@@ -3,12 +3,13 @@ package network.wcn.gateway.command;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 
 /**
- * The commands that take a key of any type. The network keeps a string and a hash of one name
- * apart: these commands take the string if there is one, and deletions take both.
+ * The commands that take a key of any {@link KeyType}. If it has both, they take the string, and
+ * deletions take both.
  */
 final class KeyCommands {
   private KeyCommands() {}
@@ -32,15 +33,11 @@ final class KeyCommands {
   }
 
   static Reply type(Store store, Arguments arguments) {
-    return new Reply.Status(typeOf(store, arguments.key()).orElse("none"));
+    return new Reply.Status(typeOf(store, arguments.key()).map(KeyType::word).orElse("none"));
   }
 
-  private static Optional<String> typeOf(Store store, Bytes key) {
-    return store
-        .string(key)
-        .end()
-        .map(_ -> "string")
-        .or(() -> store.possibleHash(key).filter(Hash::exists).map(_ -> "hash"));
+  private static Optional<KeyType> typeOf(Store store, Bytes key) {
+    return Stream.of(KeyType.values()).filter(type -> type.isStored(store, key)).findFirst();
   }
 
   static Command.Handler expire(TimeForm form) {

@@ -30,7 +30,8 @@ final class ListingCommands {
     Stream<KeyPage.Entry> wanted =
         page.keys().stream()
             .filter(entry ->
-                options.type().stream().allMatch((entry.isMap() ? "hash" : "string")::equals));
+                options.type().stream()
+                    .allMatch((entry.isMap() ? KeyType.HASH : KeyType.STRING).word()::equals));
     return Reply.array(
         Reply.of(Integer.toString(page.cursor())),
         new Reply.Array(names(wanted).map(store::reply).toList()));

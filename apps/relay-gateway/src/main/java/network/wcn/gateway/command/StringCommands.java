@@ -45,6 +45,12 @@ final class StringCommands {
       string.set(new Value(arguments.at(2), end));
       return Reply.OK;
     }
+    if (KeyType.STRING.isWrongFor(store, arguments.key())) {
+      if (options.flags().equals(Set.of("nx"))) {
+        return Reply.Nil.INSTANCE;
+      }
+      throw ErrorReplyException.wrongType();
+    }
     return string.atomically(draft -> {
       Optional<Bytes> old = draft.bytes();
       Reply done = options.set(draft, arguments.at(2), end) ? Reply.OK : Reply.Nil.INSTANCE;
