@@ -57,6 +57,17 @@ record PendingOperation(
         : decoded;
   }
 
+  /** Each has an outcome of its own, so sets need not hash the value. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PendingOperation pending && outcome.equals(pending.outcome);
+  }
+
+  @Override
+  public int hashCode() {
+    return outcome.hashCode();
+  }
+
   boolean isDue(long nowNanos) {
     return nowNanos - wakeAtNanos.get() >= 0;
   }
