@@ -9,7 +9,7 @@ import network.wcn.domain.verified.Signatures;
  * Checks a signature that several records share only once. It remembers the latest few thousand
  * results, and forgets all when it is full. Safe for use by many threads.
  */
-public final class CachingSignatures implements Signatures {
+final class CachingSignatures implements Signatures {
   static final int MAX_RESULTS = 4_096;
 
   private final Signatures scheme;
@@ -17,7 +17,7 @@ public final class CachingSignatures implements Signatures {
 
   private record Question(Bytes publicKey, Bytes message, Bytes signature) {}
 
-  public CachingSignatures(Signatures scheme) {
+  CachingSignatures(Signatures scheme) {
     this.scheme = scheme;
   }
 
