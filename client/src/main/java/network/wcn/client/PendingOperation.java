@@ -57,15 +57,15 @@ record PendingOperation(
         : decoded;
   }
 
-  /** Each has an outcome of its own, so sets need not hash the value. */
+  /** No two are alike, so a set need not hash the value. */
   @Override
   public boolean equals(Object other) {
-    return other instanceof PendingOperation pending && outcome.equals(pending.outcome);
+    return this == other;
   }
 
   @Override
   public int hashCode() {
-    return outcome.hashCode();
+    return System.identityHashCode(this);
   }
 
   boolean isDue(long nowNanos) {
