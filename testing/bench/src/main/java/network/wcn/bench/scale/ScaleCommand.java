@@ -44,7 +44,6 @@ public final class ScaleCommand implements Callable<Integer> {
 
   private static final int WARM_UP_ROUNDS = 3;
   private static final Duration LEAD_IN = Duration.ofSeconds(2);
-  private static final String COLUMNS = "%8s %-10s %7s %9s %9s %7s %9s %11s %8s";
 
   @Mixin private Output output = new Output();
 
@@ -60,7 +59,7 @@ public final class ScaleCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "OPS",
       description = "Operations a second that each machine coordinates; a row for each.")
-  private List<Integer> rates = List.of(1_000);
+  private List<Integer> rates = List.of(500, 2_000);
 
   @Option(
       names = "--loads",
@@ -109,16 +108,17 @@ public final class ScaleCommand implements Callable<Integer> {
     output.requireRange("--warm-up", warmUpSeconds, 0, MAX_SECONDS);
     output.requireRange("--duration", seconds, 1, MAX_SECONDS);
     show(
-        COLUMNS.formatted(
-            "machines",
-            "load",
-            "ops/s",
-            "calls",
-            "packets",
-            "syncs",
-            "CPU µs",
-            "compiling %",
-            "missed %"));
+        "%8s %-10s %7s %9s %9s %7s %9s %11s %8s"
+            .formatted(
+                "machines",
+                "load",
+                "ops/s",
+                "calls",
+                "packets",
+                "syncs",
+                "CPU µs",
+                "compiling %",
+                "missed %"));
     try {
       for (int size : sizes) {
         Path parent =
@@ -161,7 +161,7 @@ public final class ScaleCommand implements Callable<Integer> {
               scene.machines(), () -> LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos()));
       report(size, "idle", 0, idle, 0);
       if (scene.tryStartMigration()) {
-        measure(scene, size, "migration", workloads.getFirst(), rates.getLast());
+        measure(scene, size, "migration", workloads.getFirst(), rates.getFirst());
       }
     }
   }
