@@ -31,12 +31,18 @@ final class ExactEnds {
   private static final int MAX_TIMERS = 20_000;
 
   /** Of ends without a timer; the oldest is forgotten first. */
-  private static final int MAX_REMEMBERED = 20_000;
+  static final int MAX_REMEMBERED = 20_000;
 
   /** Records of longer keys end at the whole second. */
   private static final int MAX_KEY_BYTES = 512;
 
-  private record End(RecordVersion version, long unixMillis) {}
+  private record End(RecordVersion version, long unixMillis) {
+    /** A record may keep its version when another client changes its expiration. */
+    boolean isOf(LiveRecord record) {
+      return version.equals(record.version())
+          && Value.expirationOf(unixMillis).equals(record.expiration());
+    }
+  }
 
   private final InstantSource clock;
   private final Map<RecordKey, End> latest = new ConcurrentHashMap<>();
@@ -58,7 +64,7 @@ final class ExactEnds {
   /** Returns what a record holds, unless its exact end has come. */
   Optional<Value> valueOf(RecordKey key, LiveRecord record) {
     End end = latest.isEmpty() ? null : latest.get(key);
-    if (end == null || !end.version.equals(record.version())) {
+    if (end == null || !end.isOf(record)) {
       return Optional.of(new Value(record.value(), record.expiration().unixSeconds() * 1000));
     }
     return end.unixMillis > clock.millis()
