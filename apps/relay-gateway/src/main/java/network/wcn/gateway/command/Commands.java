@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.wcn.gateway.resp.Reply;
 
 /**
  * The table of the commands that are served. {@link Unsupported} has those that are refused.
@@ -118,6 +119,8 @@ final class Commands {
           new Command.OfSession("client", -2, SessionCommands::client),
           new Command.OfSession("select", 2, SessionCommands::select),
           new Command.OfSession("reset", 1, SessionCommands::reset),
+          new Command.OfSession("readonly", 1, (_, _) -> Reply.OK),
+          new Command.OfSession("readwrite", 1, (_, _) -> Reply.OK),
           new Command.OfSession("quit", -1, SessionCommands::quit),
           new Command.OfTransaction("multi", 1, Transaction::multi),
           new Command.OfTransaction("exec", 1, Transaction::exec),

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends lifetimes at their millisecond. The network ends records at whole seconds, so a gateway
- * remembers the ends of its latest writes, and lets those with a short lifetime expire itself. For
- * other gateways the rest live for less than a second more. Safe for use by many threads.
+ * Ends lifetimes at their millisecond, although the network rounds them up to a whole second. A
+ * short one gets a timer, which ends the record for all clients. A long one is only remembered, so
+ * other gateways see the record until that second. Safe for use by many threads.
  */
 final class ExactEnds {
   private static final Logger log = LoggerFactory.getLogger(ExactEnds.class);
@@ -30,7 +30,7 @@ final class ExactEnds {
 
   private static final int MAX_TIMERS = 20_000;
 
-  /** Of ends without a timer; the oldest is forgotten first. */
+  /** How many ends without a timer are kept; the oldest is forgotten first. */
   static final int MAX_REMEMBERED = 20_000;
 
   /** Records of longer keys end at the whole second. */

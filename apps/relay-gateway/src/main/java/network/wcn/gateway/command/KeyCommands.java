@@ -37,7 +37,9 @@ final class KeyCommands {
   }
 
   private static Optional<KeyType> typeOf(Store store, Bytes key) {
-    return Stream.of(KeyType.values()).filter(type -> type.isStored(store, key)).findFirst();
+    return Stream.of(KeyType.STRING, KeyType.HASH)
+        .filter(type -> type.isStored(store, key))
+        .findFirst();
   }
 
   static Command.Handler expire(TimeForm form) {

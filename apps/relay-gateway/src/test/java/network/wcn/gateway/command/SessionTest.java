@@ -108,6 +108,16 @@ class SessionTest {
   }
 
   @Test
+  void aToolMayAskForReadsFromReplicasBeforeItScans() {
+    expect(
+        """
+        READONLY => +OK
+        SET a 1 => +OK
+        READWRITE => +OK
+        """);
+  }
+
+  @Test
   void metricsGetOnlyTheNamesOfKnownCommands() {
     assertEquals(
         List.of("get", "get", "ping", "incr", "other"),
