@@ -29,28 +29,29 @@ type operation struct {
 	Start   int64
 	End     int64
 	Failed  bool
+	turn    int // Of a failed count: see giveTurns.
 }
 
 // A register is the model of a record: the write with the greatest version so far.
 type register struct {
-	version int64
-	value   int64
+	version      int64
+	value        int64
+	failedCounts int // How many have taken effect.
 }
 
 func step(state, input, _ any) (bool, any) {
 	current, op := state.(register), input.(operation)
 	switch {
 	case isConditional(op):
-		isLegal, value := stepConditional(current.value, op)
-		return isLegal, register{value: value}
+		return stepConditional(current, op)
 	case op.Kind == "get":
 		return op.Version == current.value, current
 	case op.Version < current.version:
 		return true, current
 	case op.Kind == "set":
-		return true, register{op.Version, op.Version}
+		return true, register{version: op.Version, value: op.Version}
 	default:
-		return true, register{op.Version, 0}
+		return true, register{version: op.Version}
 	}
 }
 
@@ -118,6 +119,7 @@ func main() {
 	if err != nil {
 		exitUndecided(err)
 	}
+	giveTurns(operations)
 	model := porcupine.Model{Partition: byKey, Init: func() any { return register{} }, Step: step, DescribeOperation: describe}
 	result, search := porcupine.CheckOperationsVerbose(model, toHistory(operations), searchTimeout)
 	fmt.Printf("%s: %d operations\n", result, len(operations))

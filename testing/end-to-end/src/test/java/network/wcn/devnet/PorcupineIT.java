@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import network.wcn.cli.Main;
@@ -85,6 +86,21 @@ class PorcupineIT {
     }
   }
 
+  /** Of 64 counts that have failed, any number may have taken effect, but no more. */
+  @ParameterizedTest
+  @CsvSource({"33, " + LEGAL, "65, " + LEGAL, "66, " + ILLEGAL})
+  void manyUnknownOutcomesAreDecided(int nextCount, int status) throws Exception {
+    String count =
+        "{\"key\":\"c\",\"kind\":\"count\",\"version\":%d,\"start\":%d,\"end\":%<d,\"failed\":%b}";
+    List<String> lines = new ArrayList<>();
+    for (int start = 0; start < 64; start++) {
+      lines.add(count.formatted(0, start, true));
+    }
+    lines.add(count.formatted(nextCount, 100, false));
+
+    assertEquals(status, check(Files.write(directory.resolve("unknown.jsonl"), lines)));
+  }
+
   private static void callUntilAnswered(HistoryRecorder history, String kind) {
     TestDevnet.await(
         () -> !history.call(0, kind, "key").failed(), TIMEOUT, "no " + kind + " works");
@@ -162,12 +178,17 @@ class PorcupineIT {
       throws IOException, InterruptedException {
     Path file = RESULTS.resolve(name + ".jsonl");
     history.finish(file);
-    Path page = RESULTS.resolve(name + ".html");
+    System.out.println(name + ": " + history.count(true) + " operations failed");
+    return check(file);
+  }
+
+  private static int check(Path file) throws IOException, InterruptedException {
+    Path page = Path.of(file.toString().replace(".jsonl", ".html"));
     try (ChildProcess checker =
         ChildProcess.start(
             new ProcessBuilder(CHECKER.toString(), file.toString(), page.toString()))) {
       int status = checker.awaitExit();
-      System.out.println(checker.lines() + ", of which " + history.count(true) + " failed");
+      System.out.println(checker.lines());
       return status;
     }
   }
