@@ -186,8 +186,7 @@ public final class ClientCall<N> {
       choice.ended(over.node);
       choice.onAnswer(over.node, nowNanos);
       if (isTimed) {
-        long tookNanos = nowNanos - over.sentNanos;
-        choice.served(over.node, tookNanos - roundTrip.apply(over.node).toNanos(), nowNanos);
+        choice.served(over.node, nowNanos - over.sentNanos, roundTrip.apply(over.node), nowNanos);
       }
     }
     return settle(new ClientResult.Answered(answer));

@@ -21,11 +21,11 @@ import network.wcn.domain.Backoff;
  * are within a fifth and 5 ms of the fastest take turns, operator by operator. Slower ones get
  * calls only if the fast ones fail or have many calls in flight. A node without a fresh service
  * time is probed, with one call at a time, if it would be the fastest with half of the best time
- * known.
+ * known, and with a round trip that is 25 ms shorter.
  *
  * <p>Example: a client in Europe has a round trip of 10 ms to node E, which answers after 100 ms.
- * Node A is 90 ms away, so it would answer after 90 + 45 ms at best, and is never asked. If E slows
- * down to 300 ms, A may answer after 90 + 145 ms: it is asked, and its own service time counts from
+ * Node A is 90 ms away, so it would answer after 65 + 45 ms at best, and is never asked. If E slows
+ * down to 300 ms, A may answer after 65 + 145 ms: it is asked, and its own service time counts from
  * then on.
  *
  * <p>A turn lasts a tenth of a second, because calls that are sent together cost much less than
@@ -61,6 +61,9 @@ public final class NodeChoice<N> {
   private static final long MARGIN_NANOS = 5_000_000;
 
   private static final int MARGIN_DIVISOR = 5;
+
+  /** The round trip of an idle link may seem so much longer: QUIC delays acknowledgements. */
+  private static final long IDLE_BIAS_NANOS = 25_000_000;
 
   /** More calls than are ever in flight. */
   private static final long PENALTY_STEP = 1L << 32;
@@ -148,9 +151,11 @@ public final class NodeChoice<N> {
     known.failures = 0;
   }
 
-  /** Notes how much longer than its round trip a node took for an ordinary operation. */
-  void served(N node, long serviceNanos, long nowNanos) {
-    healthOf(node).serviceTime.add(serviceNanos, nowNanos);
+  /** Notes how long a node took for an ordinary operation, with its round trip. */
+  void served(N node, long tookNanos, Duration roundTrip, long nowNanos) {
+    Health known = healthOf(node);
+    known.lastCallNanos = tookNanos;
+    known.serviceTime.add(tookNanos - roundTrip.toNanos(), nowNanos);
   }
 
   /** Notes that a node failed or seems dead. */
@@ -327,6 +332,9 @@ public final class NodeChoice<N> {
     private final ServiceTime serviceTime = new ServiceTime();
     private final SlowStart slowStart = new SlowStart();
 
+    /** No round trip is longer than this, whatever the link has measured while it was idle. */
+    private long lastCallNanos = Long.MAX_VALUE;
+
     /** When an answer is expected. */
     private long expectedNanos;
 
@@ -335,9 +343,12 @@ public final class NodeChoice<N> {
 
     void estimate(long roundTripNanos, long bestServiceNanos, long nowNanos) {
       expectedNanos =
-          roundTripNanos + (serviceTime.isKnown() ? serviceTime.nanos() : bestServiceNanos);
+          Math.min(roundTripNanos, lastCallNanos)
+              + (serviceTime.isKnown() ? serviceTime.nanos() : bestServiceNanos);
       optimisticNanos =
-          serviceTime.isFresh(nowNanos) ? expectedNanos : roundTripNanos + bestServiceNanos / 2;
+          serviceTime.isFresh(nowNanos)
+              ? expectedNanos
+              : Math.max(0, roundTripNanos - IDLE_BIAS_NANOS) + bestServiceNanos / 2;
     }
 
     /** Avoids the node for twice as long after every failure in a row. */

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +66,18 @@ class PreferredNodeTest {
     distant.addAll(Set.of("a", "b", "d"));
 
     assertEquals(Set.of("c"), Set.copyOf(during(1, "b", "d")));
+  }
+
+  @Test
+  void aHolderIsUsedAlthoughItsIdleLinkSeemsSlow() {
+    Function<String, Duration> roundTrip = node -> Duration.ofMillis(node.equals("a") ? 1 : 16);
+    choice.served("a", 3_000_000, roundTrip.apply("a"), now);
+
+    for (; now < SECOND; now += SECOND / 100) {
+      assertEquals(
+          Optional.of("c"), choice.choose(Set.of(), _ -> true, roundTrip, "c"::equals, now));
+      choice.served("c", 3_000_000, roundTrip.apply("c"), now);
+    }
   }
 
   @Test
