@@ -44,7 +44,7 @@ class FoundingAnswerIT {
   private static boolean finishesFounding(Participation voter, Replica replica) {
     try {
       voter.finishFounding(replica);
-      return true;
+      return !voter.isFounding();
     } catch (IOException _) {
       return false; // A new leader takes no command at first.
     }
