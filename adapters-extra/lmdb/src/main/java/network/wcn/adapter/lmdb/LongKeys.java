@@ -1,10 +1,9 @@
 package network.wcn.adapter.lmdb;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Sha256;
 import network.wcn.wire.stored.RowCodec;
 
 /**
@@ -18,7 +17,7 @@ import network.wcn.wire.stored.RowCodec;
  * <p>Keys that begin with the same 479 bytes are not in order then. {@link RowCursor} sorts them.
  */
 final class LongKeys {
-  static final int ORDERED_BYTES = LmdbTables.MAX_KEY_BYTES - 32;
+  static final int ORDERED_BYTES = LmdbTables.MAX_KEY_BYTES - Sha256.SIZE_BYTES;
 
   private static final Bytes MARK = Bytes.fromHex("ff".repeat(RowCodec.HEADER_BYTES));
   private static final int HEAD_BYTES = MARK.size() + Integer.BYTES;
@@ -30,15 +29,10 @@ final class LongKeys {
     if (!isLong(key)) {
       return key;
     }
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(key);
-      return ByteBuffer.allocate(LmdbTables.MAX_KEY_BYTES)
-          .put(key, 0, ORDERED_BYTES)
-          .put(hash)
-          .array();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return ByteBuffer.allocate(LmdbTables.MAX_KEY_BYTES)
+        .put(key, 0, ORDERED_BYTES)
+        .put(Sha256.of(Bytes.wrap(key)).unsafeArray())
+        .array();
   }
 
   /** Returns how many bytes stand before the row in its value. */
