@@ -46,7 +46,7 @@ class DamagedDirectoryIT {
     voter.deploy();
     for (int run = 0; run < 2; run++) {
       voter.awaitExport(0, voter.change(2).version());
-      LocalVoters.copy(voter.directory(0), home.resolve("older"));
+      voter.copyWhileRunning(0, home.resolve("older"));
       voter.stop(0);
       voter.start(0);
     }
@@ -58,7 +58,7 @@ class DamagedDirectoryIT {
     }
     acknowledged = voter.change(2);
     voter.awaitExport(0, acknowledged.version());
-    LocalVoters.copy(voter.directory(0), home.resolve("crashed"));
+    voter.copyWhileRunning(0, home.resolve("crashed"));
     voter.stop(0);
   }
 

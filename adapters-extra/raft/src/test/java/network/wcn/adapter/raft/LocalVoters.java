@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -193,6 +194,20 @@ final class LocalVoters implements AutoCloseable {
       Files.createDirectories(copy.getParent());
       Files.copy(file, copy);
     }
+  }
+
+  /** Copies what a crash of a running voter would leave. */
+  void copyWhileRunning(int number, Path to) {
+    await(() -> {
+      try {
+        copy(directory(number), to);
+        return true;
+      } catch (NoSuchFileException _) {
+        return false; // The voter has renamed or removed it meanwhile.
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   @Override
