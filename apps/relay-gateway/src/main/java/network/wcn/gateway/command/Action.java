@@ -55,6 +55,11 @@ public sealed interface Action {
       return command.equals("hdel") || command.equals("hgetdel");
     }
 
+    /** Returns whether {@code reply} says that the network has not answered. */
+    public static boolean isUnanswered(Reply reply) {
+      return reply instanceof Reply.Failure(String text) && text.startsWith("TRYAGAIN ");
+    }
+
     Reply runOn(Store given) {
       try {
         return steps.apply(given);

@@ -33,12 +33,16 @@ import org.slf4j.LoggerFactory;
  * in the order of the requests. A read for whose reply there is no memory is <i>deferred</i>, and
  * runs again when it is the next.
  *
- * <p>Like Redis, it runs what it has read even if the client has left. All but {@link Call#run}
- * happens on the connection's event loop.
+ * <p>Like Redis, it runs what it has read even if the client has left; but not after an outage,
+ * when it would overwrite what the client has written since. All but {@link Call#run} happens on
+ * the connection's event loop.
  */
 final class Connection extends SimpleChannelInboundHandler<Request> {
   private static final Logger log = LoggerFactory.getLogger(Connection.class);
   private static final Duration AUTH_TIMEOUT = Duration.ofSeconds(60);
+
+  private static final Reply NOT_RUN =
+      new Reply.Failure("TRYAGAIN not run: the network did not answer an earlier command");
 
   private final Channel channel;
   private final Session session;
@@ -53,6 +57,9 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
   private long callBytes;
   private int deferredCount;
   private boolean isEnding;
+
+  /** Whether the network has failed a command since the connection was last idle. */
+  private boolean hasMetOutage;
 
   Connection(
       Channel channel,
@@ -138,6 +145,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       sendReplies();
     }
     channel.flush();
+    hasMetOutage &= !calls.isEmpty() || !waiting.isEmpty();
     if (!calls.isEmpty()) {
       calls.element().resumeIfDeferred();
     }
@@ -231,8 +239,16 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     }
 
     KeyOrder.Turn newTurn(Action.Work work) {
-      turn = new KeyOrder.Turn(work, () -> workers.execute(() -> run(work, /* hasTurn= */ false)));
+      turn = new KeyOrder.Turn(work, () -> start(work));
       return turn;
+    }
+
+    private void start(Action.Work work) {
+      if ((isEnding && hasMetOutage) || (turn != null && turn.followsUnanswered())) {
+        channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
+      } else {
+        workers.execute(() -> run(work, /* hasTurn= */ false));
+      }
     }
 
     void resumeIfDeferred() {
@@ -247,10 +263,15 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
     /** Runs on a worker. */
     private void run(Action.Work work, boolean hasTurn) {
-      Optional<byte[]> encoded =
-          new MeteredRun(work, memory, limits.maxMessageBytes(), hasTurn).reply().map(this::encode);
+      Optional<Reply> result =
+          new MeteredRun(work, memory, limits.maxMessageBytes(), hasTurn).reply();
+      boolean isUnanswered = result.filter(Action.Work::isUnanswered).isPresent();
+      Optional<byte[]> encoded = result.map(this::encode);
       try {
-        channel.eventLoop().execute(() -> encoded.ifPresentOrElse(this::finish, () -> defer(work)));
+        channel
+            .eventLoop()
+            .execute(() ->
+                encoded.ifPresentOrElse(bytes -> finish(bytes, isUnanswered), () -> defer(work)));
       } catch (RejectedExecutionException _) {
         // The gateway has ended, and has closed this connection.
       }
@@ -270,10 +291,11 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       return encoded;
     }
 
-    private void finish(byte[] encoded) {
+    private void finish(byte[] encoded, boolean isUnanswered) {
       if (turn != null && !memory.isClosed()) {
         reply = encoded;
-        order.finish(turn);
+        hasMetOutage |= isUnanswered;
+        order.finish(turn, isUnanswered);
         proceed();
       }
     }

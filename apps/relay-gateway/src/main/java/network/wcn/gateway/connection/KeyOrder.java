@@ -29,6 +29,7 @@ final class KeyOrder {
     private final Runnable start;
     private final Set<Turn> followers = new LinkedHashSet<>();
     private int waitsFor;
+    private boolean followsUnanswered;
 
     /** {@code start} must not {@linkplain #finish finish} the command before it returns. */
     Turn(Action.Work work, Runnable start) {
@@ -37,6 +38,11 @@ final class KeyOrder {
       this.removes = work.removesFields();
       this.fields = work.fields();
       this.start = start;
+    }
+
+    /** Returns whether it has waited for a command that the network did not answer. */
+    boolean followsUnanswered() {
+      return followsUnanswered;
     }
 
     private void follow(Set<Turn> earlier) {
@@ -74,13 +80,14 @@ final class KeyOrder {
   }
 
   /** Notes the end of a command, and starts those that waited only for it. */
-  void finish(Turn turn) {
+  void finish(Turn turn, boolean isUnanswered) {
     ofAllKeys.remove(turn);
     for (Bytes key : turn.keys) {
       unfinished.computeIfPresent(
           key, (_, ofKey) -> ofKey.remove(turn) && ofKey.isEmpty() ? null : ofKey);
     }
     for (Turn follower : turn.followers) {
+      follower.followsUnanswered |= isUnanswered;
       if (--follower.waitsFor == 0) {
         follower.start.run();
       }

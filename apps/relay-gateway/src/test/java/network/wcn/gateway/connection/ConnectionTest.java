@@ -1,6 +1,7 @@
 package network.wcn.gateway.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -141,6 +142,46 @@ class ConnectionTest {
     var _ = channel.close();
     run(0);
     run(0);
+    assertTrue(records.get("b").isPresent());
+  }
+
+  @Test
+  void commandsThatWaitForOneThatMeetsAnOutageFailWithItUnrun() {
+    serve(open, 3);
+    send("SET a 1\r\nSET a 2\r\nGET a\r\nSET a 3\r\n");
+    network.setAvailable(false);
+    run(0);
+    network.setAvailable(true);
+    run(0);
+
+    assertThat(received())
+        .matches("-TRYAGAIN .*may take effect\r\n(-TRYAGAIN not run.*\r\n){2}\\+OK\r\n");
+  }
+
+  @Test
+  void writesOfAClientThatHasLeftDuringAnOutageAreNotMadeAfterIt() {
+    serve(open, 1);
+    send("SET a 1\r\nSET b 1\r\nSET c 1\r\n");
+    var _ = channel.close();
+    network.setAvailable(false);
+    run(0);
+
+    assertThat(started).isEmpty();
+  }
+
+  @Test
+  void anOutageThatIsOverDropsNoLaterWriteOfAClientThatLeaves() {
+    serve(open, 1);
+    send("SET a 1\r\n");
+    network.setAvailable(false);
+    run(0);
+    network.setAvailable(true);
+
+    send("SET a 1\r\nSET b 1\r\n");
+    var _ = channel.close();
+    run(0);
+    run(0);
+
     assertTrue(records.get("b").isPresent());
   }
 
