@@ -45,12 +45,11 @@ final class CounterCommands {
   }
 
   static Reply hincrby(Store store, Arguments arguments) {
-    Hash hash = store.hash(arguments.key());
-    return add(
-        hash.field(arguments.at(2)),
-        arguments.integer(3),
-        hash.defaultEnd(),
-        "ERR hash value is not an integer");
+    long amount = arguments.integer(3);
+    return HashCommands.writeField(
+        store,
+        arguments,
+        (field, end) -> add(field, amount, end, "ERR hash value is not an integer"));
   }
 
   /** No script is run. But django-redis hides the refusal of its counter's, and loses steps. */
@@ -91,9 +90,10 @@ final class CounterCommands {
 
   static Reply hincrbyfloat(Store store, Arguments arguments) {
     BigDecimal amount = amount(arguments, 3, "ERR value is NaN or Infinity");
-    Hash hash = store.hash(arguments.key());
-    return addDecimal(
-        hash.field(arguments.at(2)), amount, hash.defaultEnd(), "ERR hash value is not a float");
+    return HashCommands.writeField(
+        store,
+        arguments,
+        (field, end) -> addDecimal(field, amount, end, "ERR hash value is not a float"));
   }
 
   private static BigDecimal amount(Arguments arguments, int index, String infinite) {

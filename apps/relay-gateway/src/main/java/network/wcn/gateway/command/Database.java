@@ -31,7 +31,7 @@ record Database(int index) {
     return RESERVED.concat(Bytes.of((byte) index));
   }
 
-  /** Returns the key of the empty record that expires with a whole hash. */
+  /** Returns the key of the records of a {@link HashLifetime}. */
   Bytes endOfHash(Bytes key) {
     return END_OF_HASH.concat(stored(key));
   }

@@ -26,25 +26,29 @@ final class FieldExpiryCommands {
       List<Bytes> names = wordsBehindCount(arguments, start, 1);
       long end = form.read(store, arguments, 2, 0);
       Reply done = end > store.nowUnixMillis() ? CHANGED : DELETED;
-      return forEach(
-          store.hash(arguments.key()),
+      Hash hash = store.hash(arguments.key());
+      return writeEach(
+          hash,
           names,
-          (field, noEnd) ->
-              condition
-                  .expire(field, end, noEnd)
-                  .map(isAllowed -> isAllowed ? done : Reply.of(0))
-                  .orElse(MISSING));
+          (name, noEnd) -> {
+            Optional<Boolean> isAllowed = condition.expire(hash.field(name), end, noEnd);
+            if (isAllowed.orElse(false)) {
+              hash.lifetime().markOwnEnd(name, end);
+            }
+            return isAllowed.map(is -> is ? done : Reply.of(0)).orElse(MISSING);
+          });
     };
   }
 
   static Reply hpersist(Store store, Arguments arguments) {
     long end = store.allowedEnd(Value.NEVER);
-    return forEach(
-        store.hash(arguments.key()),
+    Hash hash = store.hash(arguments.key());
+    return writeEach(
+        hash,
         onlyFields(arguments),
-        (field, noEnd) ->
+        (name, noEnd) ->
             ExpiryCondition.HAS_LIFETIME
-                .expire(field, end, noEnd)
+                .expire(hash.field(name), end, noEnd)
                 .map(had -> had ? CHANGED : NO_LIFETIME)
                 .orElse(MISSING));
   }
@@ -53,21 +57,24 @@ final class FieldExpiryCommands {
     int start = indexOfFields(arguments, 2);
     List<Bytes> names = wordsBehindCount(arguments, start, 1);
     Optional<Long> end = WriteOptions.read(store, arguments, 2, start, Set.of("persist"), 0).end();
-    return forEach(
-        store.hash(arguments.key()),
+    Hash hash = store.hash(arguments.key());
+    return writeEach(
+        hash,
         names,
-        (field, noEnd) -> {
-          Optional<Bytes> value = field.bytes();
-          value.flatMap(_ -> end).ifPresent(wanted -> field.expire(Math.min(wanted, noEnd)));
+        (name, noEnd) -> {
+          Optional<Bytes> value = hash.field(name).bytes();
+          if (value.isPresent() && end.isPresent()) {
+            hash.field(name).expire(Math.min(end.get(), noEnd));
+            hash.lifetime().markOwnEnd(name, end.get());
+          }
           return store.reply(value);
         });
   }
 
   static Reply hgetdel(Store store, Arguments arguments) {
+    Hash hash = store.hash(arguments.key());
     return forEach(
-        store.hash(arguments.key()),
-        onlyFields(arguments),
-        (field, _) -> store.reply(field.atomically(Draft::take)));
+        onlyFields(arguments), name -> store.reply(hash.field(name).atomically(Draft::take)));
   }
 
   static Reply hsetex(Store store, Arguments arguments) {
@@ -83,43 +90,54 @@ final class FieldExpiryCommands {
       throw Unsupported.CONDITION.refusalOf("this condition");
     }
     Hash hash = store.hash(arguments.key());
-    long end =
-        options
-            .end()
-            .map(wanted -> Math.min(wanted, hash.ownEndForWrite().orElse(Value.NEVER)))
-            .orElseGet(hash::defaultEnd);
+    return hash.lifetime()
+        .write(
+            fields.keySet(),
+            noEnd -> {
+              long end = Math.min(noEnd, options.end().orElseGet(() -> store.orDefault(noEnd)));
+              List<Boolean> stored =
+                  Store.inParallel(
+                      fields.entrySet(),
+                      pair -> set(hash, pair.getKey(), new Value(pair.getValue(), end), options));
+              return Reply.of(stored.contains(true));
+            });
+  }
+
+  /** Returns whether the options allow it. */
+  private static boolean set(Hash hash, Bytes name, Value value, WriteOptions options) {
+    Cell field = hash.field(name);
     if (options.flags().isEmpty()) {
-      hash.set(fields, end);
-      return CHANGED;
+      field.set(value);
+    } else if (!field.atomically(
+        draft -> options.set(draft, value.bytes(), value.endUnixMillis()))) {
+      return false;
     }
-    List<Boolean> stored =
-        Store.inParallel(
-            fields.entrySet(),
-            pair ->
-                hash.field(pair.getKey())
-                    .atomically(draft -> options.set(draft, pair.getValue(), end)));
-    return Reply.of(stored.contains(true));
+    options.end().ifPresent(end -> hash.lifetime().markOwnEnd(name, end));
+    return true;
   }
 
   static Command.Handler httl(TimeForm form) {
-    return (store, arguments) ->
-        forEach(
-            store.hash(arguments.key()),
-            onlyFields(arguments),
-            (field, noEnd) ->
-                form.show(
-                    field.end().map(end -> end.equals(noEnd) ? Value.NEVER : end),
-                    store.nowUnixMillis()));
+    return (store, arguments) -> {
+      List<Bytes> names = onlyFields(arguments);
+      Hash hash = store.hash(arguments.key());
+      long noEnd = hash.lifetime().end();
+      return forEach(
+          names,
+          name ->
+              form.show(
+                  hash.field(name).end().map(end -> end == noEnd ? Value.NEVER : end),
+                  store.nowUnixMillis()));
+    };
   }
 
-  /**
-   * Returns the reply for each field. If one is named twice, they take turns.
-   *
-   * @param step also gets the end of the whole hash, which no field outlives
-   */
-  private static Reply forEach(Hash hash, List<Bytes> names, BiFunction<Cell, Long, Reply> step) {
-    long noEnd = hash.ownEnd().orElse(Value.NEVER);
-    Function<Bytes, Reply> replyOf = name -> step.apply(hash.field(name), noEnd);
+  /** {@code step} gets a field's name, and the end of the whole hash, which no field outlives. */
+  private static Reply writeEach(
+      Hash hash, List<Bytes> names, BiFunction<Bytes, Long, Reply> step) {
+    return hash.lifetime().write(names, noEnd -> forEach(names, name -> step.apply(name, noEnd)));
+  }
+
+  /** Returns the reply for each field. If one is named twice, they take turns. */
+  private static Reply forEach(List<Bytes> names, Function<Bytes, Reply> replyOf) {
     return new Reply.Array(
         Set.copyOf(names).size() == names.size()
             ? Store.inParallel(names, replyOf)

@@ -2,44 +2,45 @@ package network.wcn.gateway.command;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
+import network.wcn.gateway.resp.Reply;
 import network.wcn.wire.encryption.UnreadableValueException;
 
-/**
- * A hash, which is a map of the network. There only fields expire. So a lifetime of the whole hash
- * is given to each field, and noted in a record of its own for those that are written later. Its
- * methods block.
- */
+/** A hash, which is a map of the network. Its methods block. */
 final class Hash {
   private static final int PAGE_FIELDS = 1000;
 
   private final Store store;
   private final Bytes stored;
-  private final Cell ownEnd;
+  private final Bytes key;
 
   Hash(Store store, Bytes key) {
     this.store = store;
     this.stored = store.database().stored(key);
-    this.ownEnd = new StoredCell(store.records().at(store.database().endOfHash(key)), store.ends());
+    this.key = key;
+  }
+
+  HashLifetime lifetime() {
+    return new HashLifetime(store, this, store.database().endOfHash(key));
   }
 
   Cell field(Bytes name) {
     return new StoredCell(store.records().at(stored, name), store.ends());
   }
 
-  void set(Map<Bytes, Bytes> fields, long endUnixMillis) {
-    Store.forEach(
-        fields.entrySet(),
-        pair -> field(pair.getKey()).set(new Value(pair.getValue(), endUnixMillis)));
+  /** Runs a write of fields, which gets the end of one that is given no lifetime. */
+  Reply write(Collection<Bytes> names, LongFunction<Reply> write) {
+    return lifetime().write(names, end -> write.apply(store.orDefault(end)));
   }
 
   long size() {
@@ -78,38 +79,13 @@ final class Hash {
     return cursor.isPresent();
   }
 
-  /** Returns the end that the whole hash was given, if any. */
-  Optional<Long> ownEnd() {
-    return ownEnd.end();
-  }
-
-  /** Returns the same before a write: a hash that has lost its last field begins anew. */
-  Optional<Long> ownEndForWrite() {
-    Optional<Long> end = ownEnd();
-    if (end.isEmpty() || exists()) {
-      return end;
-    }
-    forgetOwnEnd();
-    return Optional.empty();
-  }
-
-  private void forgetOwnEnd() {
-    if (ownEnd.findsToChange()) {
-      ownEnd.delete();
-    }
-  }
-
-  /** Returns the end of a field that is written without a lifetime now. */
-  long defaultEnd() {
-    return ownEndForWrite().orElseGet(store::defaultEnd);
-  }
-
   /** Returns when it ends, if it exists: without an end of its own, with its last field. */
   Optional<Long> end() {
     if (!exists()) {
       return Optional.empty();
     }
-    return ownEnd()
+    return Optional.of(lifetime().end())
+        .filter(end -> end != Value.NEVER)
         .or(() -> {
           List<Long> endsOfPages = new ArrayList<>();
           forEachPage(
@@ -118,33 +94,21 @@ final class Hash {
         });
   }
 
-  private static long endOf(MapEntry entry) {
+  static long endOf(MapEntry entry) {
     return entry.record().expiration().unixSeconds() * 1000;
-  }
-
-  /** Gives a hash that exists another end. */
-  void expire(long endUnixMillis) {
-    setOwnEnd(endUnixMillis);
-    forEachPage(page -> Store.forEach(page, entry -> field(entry.field()).expire(endUnixMillis)));
-  }
-
-  private void setOwnEnd(long endUnixMillis) {
-    if (endUnixMillis == Value.NEVER) {
-      forgetOwnEnd();
-    } else {
-      boolean _ = ownEnd.findsToChange();
-      ownEnd.set(new Value(Bytes.empty(), endUnixMillis));
-    }
   }
 
   /** Copies all fields with their lifetimes into a hash that has none. */
   void copyTo(Hash other) {
-    forEachPage(page ->
-        Store.forEach(
-            page,
-            entry ->
-                other.field(entry.field()).set(new Value(entry.record().value(), endOf(entry)))));
-    other.setOwnEnd(ownEnd().orElse(Value.NEVER));
+    forEachPage(page -> Store.forEach(page, entry -> copy(entry, other)));
+    other.lifetime().setEnd(lifetime().end());
+  }
+
+  private void copy(MapEntry entry, Hash other) {
+    other.field(entry.field()).set(new Value(entry.record().value(), endOf(entry)));
+    if (lifetime().isOwnEnd(entry.field(), endOf(entry))) {
+      other.lifetime().markOwnEnd(entry.field(), endOf(entry));
+    }
   }
 
   /** Deletes all fields, also unreadable ones, and returns whether there were any. */
@@ -160,7 +124,7 @@ final class Hash {
       return false;
     }
     records.hmdel(stored, unreadable);
-    forgetOwnEnd();
+    lifetime().setEnd(Value.NEVER);
     return true;
   }
 }

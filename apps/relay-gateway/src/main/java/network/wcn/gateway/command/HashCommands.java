@@ -2,8 +2,10 @@ package network.wcn.gateway.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
@@ -50,20 +52,36 @@ final class HashCommands {
 
   static Reply hmset(Store store, Arguments arguments) {
     Hash hash = store.hash(arguments.key());
-    hash.set(arguments.pairs(2), hash.defaultEnd());
-    return Reply.OK;
+    Map<Bytes, Bytes> fields = arguments.pairs(2);
+    return hash.write(
+        fields.keySet(),
+        end -> {
+          Store.forEach(
+              fields.entrySet(),
+              pair -> hash.field(pair.getKey()).set(new Value(pair.getValue(), end)));
+          return Reply.OK;
+        });
+  }
+
+  /** Runs a write of the command's one field, which gets the end that a new field has. */
+  static Reply writeField(Store store, Arguments arguments, BiFunction<Cell, Long, Reply> write) {
+    return store
+        .hash(arguments.key())
+        .write(List.of(arguments.at(2)), end -> write.apply(field(store, arguments), end));
   }
 
   static Reply hsetnx(Store store, Arguments arguments) {
-    Value value = new Value(arguments.at(3), store.hash(arguments.key()).defaultEnd());
-    return field(store, arguments)
-        .atomically(draft -> {
-          boolean isNew = draft.get().isEmpty();
-          if (isNew) {
-            draft.set(value);
-          }
-          return Reply.of(isNew);
-        });
+    return writeField(
+        store,
+        arguments,
+        (field, end) ->
+            field.atomically(draft -> {
+              boolean isNew = draft.get().isEmpty();
+              if (isNew) {
+                draft.set(new Value(arguments.at(3), end));
+              }
+              return Reply.of(isNew);
+            }));
   }
 
   static Reply hdel(Store store, Arguments arguments) {
@@ -72,7 +90,7 @@ final class HashCommands {
     int present = Store.count(names, name -> hash.field(name).findsToChange());
     Store.forEach(names, name -> hash.field(name).delete());
     if (present > 0) {
-      var _ = hash.ownEndForWrite();
+      var _ = hash.lifetime().endForWrite();
     }
     return Reply.of(present);
   }

@@ -65,8 +65,8 @@ final class KeyCommands {
                   .filter(hash ->
                       hash.exists()
                           && (condition.flags().isEmpty()
-                              || condition.allows(hash.ownEnd().orElse(Value.NEVER), end)));
-          changed.ifPresent(hash -> hash.expire(end));
+                              || condition.allows(hash.lifetime().end(), end)));
+          changed.ifPresent(hash -> hash.lifetime().expire(end));
           return changed.isPresent();
         });
   }

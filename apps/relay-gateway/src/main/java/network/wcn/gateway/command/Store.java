@@ -141,6 +141,11 @@ public final class Store {
     return Math.min(endAfter(shared.options.defaultTtl), endAfter(records().maxTtl()));
   }
 
+  /** Returns the end of a field without a lifetime, in a hash with this end. */
+  long orDefault(long endOfHash) {
+    return endOfHash == Value.NEVER ? defaultEnd() : endOfHash;
+  }
+
   private long endAfter(Duration ttl) {
     return ttl.toSeconds() >= Expiration.NEVER.unixSeconds()
         ? Value.NEVER
