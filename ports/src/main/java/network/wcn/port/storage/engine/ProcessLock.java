@@ -22,38 +22,47 @@ public final class ProcessLock implements AutoCloseable {
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
   private final Path file;
-  private final Optional<FileChannel> channel;
+  private Optional<FileChannel> channel = Optional.empty();
+  private Optional<DirectoryLock> ofDirectory = Optional.empty();
 
-  private ProcessLock(Path file, Optional<FileChannel> channel) {
+  private ProcessLock(Path file) {
     this.file = file;
-    this.channel = channel;
   }
 
   /**
    * Takes the lock of the file {@code name} in {@code directory}, which is made if it is missing;
-   * or returns nothing if it is locked.
+   * or returns nothing if it is locked. {@link StoreDirectory#LOCK_FILE} stands for the whole
+   * directory, and holds even if the file is deleted.
    */
   public static Optional<ProcessLock> take(Path directory, String name) throws IOException {
-    Path file = directory.toRealPath().resolve(name);
-    if (!HELD.add(file)) {
-      return Optional.empty();
-    }
-    Optional<FileChannel> channel = Optional.empty();
+    Optional<ProcessLock> lock = takeInThisProcess(directory, name);
+    boolean isTaken = false;
     try {
-      channel = locked(file);
-      return channel.isPresent() ? Optional.of(new ProcessLock(file, channel)) : Optional.empty();
+      isTaken = lock.isPresent() && lock.get().excludeOthers(directory, name);
+      return isTaken ? lock : Optional.empty();
     } finally {
-      if (channel.isEmpty()) {
-        HELD.remove(file);
+      if (!isTaken) {
+        lock.ifPresent(ProcessLock::close);
       }
     }
+  }
+
+  private boolean excludeOthers(Path directory, String name) throws IOException {
+    if (name.equals(StoreDirectory.LOCK_FILE)) {
+      ofDirectory = DirectoryLock.take(directory);
+      if (ofDirectory.isEmpty()) {
+        return false;
+      }
+    }
+    channel = locked(file);
+    return channel.isPresent();
   }
 
   /** Takes the lock within this process only, and does not touch the file. */
   public static Optional<ProcessLock> takeInThisProcess(Path directory, String name)
       throws IOException {
     Path file = directory.toRealPath().resolve(name);
-    return HELD.add(file) ? Optional.of(new ProcessLock(file, Optional.empty())) : Optional.empty();
+    return HELD.add(file) ? Optional.of(new ProcessLock(file)) : Optional.empty();
   }
 
   private static Optional<FileChannel> locked(Path file) throws IOException {
@@ -93,6 +102,7 @@ public final class ProcessLock implements AutoCloseable {
     } catch (IOException e) {
       throw StoreDirectory.failed("releasing " + file, e);
     } finally {
+      ofDirectory.ifPresent(DirectoryLock::close);
       HELD.remove(file);
     }
   }

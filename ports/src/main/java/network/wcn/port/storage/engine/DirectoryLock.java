@@ -1,0 +1,97 @@
+package network.wcn.port.storage.engine;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The system's lock on a directory itself ({@code flock}), which the JDK does not offer. Unlike
+ * that of a file, it holds when somebody deletes what looks like a stale lock file. It holds
+ * nothing on a system or file system that lacks such locks.
+ */
+final class DirectoryLock implements AutoCloseable {
+  private static final int EXCLUSIVE_WITHOUT_WAITING = 2 | 4;
+  private static final int UNLOCK = 8;
+  private static final int EWOULDBLOCK = 11;
+  private static final MemoryLayout CALL_STATE = Linker.Option.captureStateLayout();
+  private static final long ERRNO_OFFSET =
+      CALL_STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
+
+  /** The C library's {@code DIR}; null if there is none. */
+  private MemorySegment stream;
+
+  private DirectoryLock(MemorySegment stream) {
+    this.stream = stream;
+  }
+
+  /** Returns nothing if another process has the lock. */
+  static Optional<DirectoryLock> take(Path directory) {
+    if (!System.getProperty("os.name", "").equals("Linux")) {
+      return Optional.of(new DirectoryLock(MemorySegment.NULL));
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment state = arena.allocate(CALL_STATE);
+      MemorySegment name = arena.allocateFrom(directory.toString());
+      DirectoryLock lock =
+          new DirectoryLock(
+              (MemorySegment)
+                  call("opendir", FunctionDescriptor.of(ADDRESS, ADDRESS), state, name));
+      if (lock.stream.equals(MemorySegment.NULL)
+          || lock.flock(EXCLUSIVE_WITHOUT_WAITING, state) != EWOULDBLOCK) {
+        return Optional.of(lock);
+      }
+      lock.close();
+      return Optional.empty();
+    }
+  }
+
+  /** Returns 0, or the number of the error. */
+  private int flock(int operation, MemorySegment state) {
+    Object descriptor = call("dirfd", FunctionDescriptor.of(JAVA_INT, ADDRESS), state, stream);
+    Object result =
+        call(
+            "flock",
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT),
+            state,
+            descriptor,
+            operation);
+    return result.equals(0) ? 0 : state.get(JAVA_INT, ERRNO_OFFSET);
+  }
+
+  /** The first argument is the memory for {@code errno}. */
+  @SuppressWarnings("restricted")
+  private static Object call(String function, FunctionDescriptor type, Object... arguments) {
+    Linker linker = Linker.nativeLinker();
+    try {
+      return linker
+          .downcallHandle(
+              linker.defaultLookup().findOrThrow(function),
+              type,
+              Linker.Option.captureCallState("errno"))
+          .invokeWithArguments(arguments);
+    } catch (Throwable e) {
+      throw new IllegalStateException("calling " + function + " failed", e);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (stream.equals(MemorySegment.NULL)) {
+      return;
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment state = arena.allocate(CALL_STATE);
+      // A process that is just being started has a copy of the descriptor, and would keep the lock.
+      var _ = flock(UNLOCK, state);
+      var _ = call("closedir", FunctionDescriptor.of(JAVA_INT, ADDRESS), state, stream);
+      stream = MemorySegment.NULL;
+    }
+  }
+}
