@@ -24,7 +24,7 @@ final class LogFiles {
       return;
     }
     Path current = data.resolve("CURRENT");
-    if (Files.exists(current)) {
+    if (!Files.notExists(current)) { // Reading also tells why it is out of reach.
       String named = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
       // A name of another form is for RocksDB to refuse.
       if (named.matches("MANIFEST-[0-9]+") && Files.exists(data.resolve(named))) {

@@ -48,11 +48,11 @@ final class Manifest {
   /** Reads the MANIFEST that {@code CURRENT} names; refuses a missing or damaged one. */
   static Manifest in(Path data) throws IOException {
     Path current = data.resolve("CURRENT");
-    if (!Files.exists(current)) {
+    if (Files.notExists(current)) {
       throw RocksFaults.damaged(current + " is missing");
     }
     String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
-    if (!name.matches(PREFIX + "[0-9]{1,18}") || !Files.exists(data.resolve(name))) {
+    if (!name.matches(PREFIX + "[0-9]{1,18}") || Files.notExists(data.resolve(name))) {
       throw RocksFaults.damaged(current + " names no MANIFEST that exists");
     }
     Manifest manifest =

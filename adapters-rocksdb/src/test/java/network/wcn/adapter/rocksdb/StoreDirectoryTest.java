@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.WallClock;
+import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,42 @@ final class StoreDirectoryTest {
     StoreException fault = refused(parent.resolve("missing").resolve("directory"));
     assertEquals(StoreException.Kind.IO, fault.kind());
     assertTrue(fault.toString().contains("missing"), fault.toString());
+  }
+
+  @Test
+  void aLinkToADiskThatIsNotMountedIsNamed() throws IOException {
+    Path link = Files.createSymbolicLink(parent.resolve("data"), parent.resolve("disk/data"));
+    String fault = refused(link).toString();
+    assertTrue(fault.contains("is a link to " + parent.resolve("disk/data")), fault);
+  }
+
+  /** Tests may run as root, whom only a link to itself keeps out. */
+  @Test
+  void aFileThatCannotBeReachedIsNoDamage() throws IOException {
+    Path current = made().resolve("db/CURRENT");
+    Files.delete(current);
+    Files.createSymbolicLink(current, current);
+    assertEquals(StoreException.Kind.IO, refused(parent.resolve("made")).kind());
+  }
+
+  @Test
+  void aSecondProcessIsRefusedAlsoAfterTheLockFilesWereDeleted() throws Exception {
+    try (RocksRecordStore _ = open(parent)) {
+      Files.delete(parent.resolve("LOCK"));
+      Files.delete(parent.resolve("db/LOCK"));
+      try (ChildProcess second = ChildProcess.start(Opener.class, parent.toString())) {
+        int _ = second.awaitExit();
+        assertTrue(second.lines().toString().contains("is open already"), second.lines()::toString);
+      }
+    }
+  }
+
+  static final class Opener {
+    private Opener() {}
+
+    public static void main(String[] arguments) {
+      open(Path.of(arguments[0])).close();
+    }
   }
 
   @Test

@@ -107,11 +107,16 @@ record DatabaseAccess(
 
   /** Refuses a directory without a database, where opening would create an empty one. */
   void requireDatabase() {
-    if (!Files.exists(directory.resolve("FORMAT"))) {
-      StoreDirectory.refuseReference(directory);
-      throw new CommandException(
-          "there is no database in " + directory + ": set ROCKSDB_DIR or give --dir");
+    Path format = directory.resolve(StoreDirectory.FORMAT_FILE);
+    if (Files.exists(format)) {
+      return;
     }
+    StoreDirectory.refuseReference(directory);
+    throw new CommandException(
+        Files.notExists(format) || Files.isRegularFile(directory)
+            ? "there is no database in " + directory + ": set ROCKSDB_DIR or give --dir"
+            : "user %s cannot look into %s: run this as root, or as the server's user"
+                .formatted(System.getProperty("user.name"), directory));
   }
 
   /** Does {@code work} with the database, or posts to {@code path} if a server has it open. */

@@ -92,6 +92,17 @@ class DatabaseCommandIT {
     assertEquals("old", valueOf(7));
   }
 
+  /** Tests may run as root, whom only a link to itself keeps out. */
+  @Test
+  void aDirectoryThatCannotBeEnteredIsNotCalledEmpty() throws IOException {
+    assertEquals(ExitStatus.FAILED, run("inspect"));
+    assertTrue(err.toString().contains("there is no database"), err::toString);
+
+    Files.createSymbolicLink(directory.resolve("rocksdb"), directory.resolve("rocksdb"));
+    assertEquals(ExitStatus.FAILED, run("inspect"));
+    assertTrue(err.toString().contains("cannot look into"), err::toString);
+  }
+
   @Test
   void aDumpIsRestoredWhereNoDatabaseIs() throws Exception {
     filled(10, "old", 1);

@@ -2,6 +2,7 @@ package network.wcn.port.storage.engine;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   public static <T> T open(Path directory, StoreFormat format, Opening<T> opening) {
     try {
       if (!Files.isDirectory(directory)) {
+        refuseBrokenLink(directory);
         Files.createDirectory(directory);
       }
       checkFormat(directory, FileTree.namesIn(directory), format);
@@ -72,6 +74,15 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
       }
     } catch (IOException e) {
       throw failed("opening " + directory, e);
+    }
+  }
+
+  private static void refuseBrokenLink(Path directory) throws IOException {
+    if (Files.isSymbolicLink(directory)) {
+      throw new StoreException(
+          StoreException.Kind.IO,
+          "%s is a link to %s, where no directory can be reached: is its disk mounted?"
+              .formatted(directory, Files.readSymbolicLink(directory)));
     }
   }
 
@@ -132,7 +143,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   /** Returns where the engine's files are in {@code directory}, which stays unlocked. */
   public static Path dataOf(Path directory, StoreFormat format) {
     try {
-      if (!Files.exists(directory.resolve(FORMAT_FILE))) {
+      if (Files.notExists(directory.resolve(FORMAT_FILE))) {
         throw new StoreException(
             StoreException.Kind.FOREIGN, directory + " holds no database: there is no FORMAT file");
       }
@@ -177,9 +188,15 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   /** Returns the fault of a file that could not be used while {@code doing}. */
   public static StoreException failed(String doing, IOException cause) {
     String text =
-        cause instanceof NoSuchFileException
-            ? "missing: " + cause.getMessage()
-            : cause.getClass().getSimpleName() + " " + cause.getMessage();
+        switch (cause) {
+          case NoSuchFileException _ -> "missing: " + cause.getMessage();
+          case AccessDeniedException _ ->
+              "user "
+                  + System.getProperty("user.name")
+                  + " has no permission for "
+                  + cause.getMessage();
+          default -> cause.getClass().getSimpleName() + " " + cause.getMessage();
+        };
     return new StoreException(
         ofSystem(String.valueOf(cause.getMessage())), doing + " failed, " + text, cause);
   }
