@@ -2,8 +2,10 @@ package network.wcn.port.rpc.transport;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -25,10 +27,12 @@ import network.wcn.port.time.Ticker;
  * A link to a host name. It is not open until the name resolves, and follows it when it moves.
  *
  * <p>An open connection is given up only for one that has opened, so a wrong answer of the resolver
- * interrupts nothing. Of several addresses, it takes one at which the peer answers.
+ * interrupts nothing. Of several addresses, it takes the first at which the peer answers; each has
+ * a head start before the next is dialled too (RFC 8305).
  */
 final class ResolvingLink implements RpcLink {
   private static final Duration TRIAL = Duration.ofSeconds(2);
+  private static final Duration HEAD_START = Duration.ofMillis(250);
 
   /** How soon a caller that waits for this link notices that it has another address. */
   private static final Duration WAIT_STEP = Duration.ofMillis(20);
@@ -41,6 +45,8 @@ final class ResolvingLink implements RpcLink {
 
   /** Changed under this object's lock. */
   private volatile Optional<RpcLink> current = Optional.empty();
+
+  private volatile boolean hasResolved;
 
   ResolvingLink(
       LinkTarget target,
@@ -70,17 +76,61 @@ final class ResolvingLink implements RpcLink {
         .get()
         .forEach(ip -> others.add(new InetSocketAddress(ip, target.address().getPort())));
     boolean isListed = current.map(link -> others.remove(link.target().address())).orElse(false);
-    for (InetSocketAddress address : others) {
-      if (isClosed() || (isListed && isOpen())) {
-        return;
-      }
-      RpcLink next = dialer.apply(new LinkTarget(target.peer(), address, target.api()));
-      if ((!isListed && !isOpen()) || next.awaitOpen(Deadline.after(ticker, TRIAL))) {
-        use(next);
-        return;
-      }
-      next.close();
+    if (others.isEmpty() || (isListed && isOpen())) {
+      return;
     }
+    hasResolved = true;
+    if (others.size() == 1 && !isListed && !isOpen()) {
+      use(dial(others.getFirst()));
+    } else {
+      tryAll(others, isListed);
+    }
+  }
+
+  private RpcLink dial(InetSocketAddress address) {
+    return dialer.apply(new LinkTarget(target.peer(), address, target.api()));
+  }
+
+  private void tryAll(List<InetSocketAddress> others, boolean isListed) {
+    List<RpcLink> trials = new ArrayList<>();
+    for (InetSocketAddress address : others) {
+      if (!isClosed() && trials.stream().noneMatch(RpcLink::isOpen)) {
+        trials.add(dial(address));
+        await(trials, trials.size() < others.size() ? HEAD_START : TRIAL);
+      }
+    }
+    Optional<RpcLink> best =
+        trials.stream()
+            .min(Comparator.comparingInt(ResolvingLink::rank))
+            .filter(link -> isListed ? link.isOpen() && !isOpen() : link.isOpen() || !isOpen());
+    best.ifPresent(trials::remove);
+    best.ifPresent(this::use);
+    trials.forEach(RpcLink::close);
+  }
+
+  /** Waits until one of {@code trials} is open, or all have failed. */
+  private void await(List<RpcLink> trials, Duration timeout) {
+    boolean _ =
+        Deadline.after(ticker, timeout)
+            .await(
+                ticker,
+                WAIT_STEP,
+                () ->
+                    isClosed()
+                        || trials.stream().anyMatch(RpcLink::isOpen)
+                        || trials.stream().allMatch(link -> link.lastFailure().isPresent()));
+  }
+
+  /** The lower, the likelier is the peer at that address, and its failure the one to report. */
+  private static int rank(RpcLink link) {
+    if (link.isOpen()) {
+      return 0;
+    }
+    Optional<LinkException.Kind> failure = link.lastFailure().map(LinkException::kind);
+    if (failure.equals(Optional.of(LinkException.Kind.WRONG_PEER_ID))) {
+      return 3;
+    }
+    return failure.filter(LinkException.Kind::isRefusal).isPresent() ? 1 : 2;
   }
 
   private synchronized void use(RpcLink next) {
@@ -97,10 +147,15 @@ final class ResolvingLink implements RpcLink {
     return closed.getCount() == 0;
   }
 
-  private LinkException unresolved() {
-    return new LinkException(
-        LinkException.Kind.NOT_CONNECTED,
-        "no address is found for " + target.address().getHostString());
+  private LinkException notConnected() {
+    String host = target.address().getHostString();
+    return hasResolved
+        ? new LinkException(
+            LinkException.Kind.NOT_CONNECTED, "no address of " + host + " has answered")
+        : new LinkException(
+            LinkException.Kind.NOT_CONNECTED,
+            "no address is found for " + host,
+            new UnknownHostException(host));
   }
 
   @Override
@@ -115,7 +170,7 @@ final class ResolvingLink implements RpcLink {
 
   @Override
   public Optional<LinkException> lastFailure() {
-    return current.map(RpcLink::lastFailure).orElseGet(() -> Optional.of(unresolved()));
+    return current.map(RpcLink::lastFailure).orElseGet(() -> Optional.of(notConnected()));
   }
 
   @Override
@@ -126,12 +181,13 @@ final class ResolvingLink implements RpcLink {
   @Override
   public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
     current.ifPresentOrElse(
-        link -> link.call(method, request, deadline, outcome), () -> outcome.failed(unresolved()));
+        link -> link.call(method, request, deadline, outcome),
+        () -> outcome.failed(notConnected()));
   }
 
   @Override
   public FrameStream open(RpcMethod method, Deadline deadline) {
-    return current.orElseThrow(this::unresolved).open(method, deadline);
+    return current.orElseThrow(this::notConnected).open(method, deadline);
   }
 
   @Override

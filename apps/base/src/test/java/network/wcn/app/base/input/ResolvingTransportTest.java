@@ -114,6 +114,24 @@ class ResolvingTransportTest extends RpcFixture {
   }
 
   @Test
+  void anotherPeerAtTheFirstAddressIsNoFailure() {
+    int port = serveAt("127.0.0.2", 0);
+    try (RpcTransport other = newTransport(SecretKey.random())) {
+      var _ =
+          other.serve(
+              roomyServer(port).withAddress(InetAddress.ofLiteral("127.0.0.1")),
+              List.of(TestService.database()));
+      addresses = List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("127.0.0.2"));
+      RpcLink link = dial(port);
+      while (!link.isOpen()) {
+        assertEquals(Optional.empty(), link.lastFailure().filter(e -> e.kind().isRefusal()));
+        Thread.onSpinWait();
+      }
+      assertEquals("127.0.0.2", whoAnswers(link));
+    }
+  }
+
+  @Test
   void aNameMayLeadToIpv6() throws Exception {
     Assumptions.assumeTrue(
         NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null,
