@@ -1,12 +1,12 @@
 package network.wcn.client;
 
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -56,29 +56,25 @@ final class Addresses {
     return new ResolvingTransport(transport, ResolvingTransport::lookUp, Ticker.system());
   }
 
-  /** Looks up the first address of an unresolved host; blocks. */
-  static Optional<InetSocketAddress> resolve(InetSocketAddress address) {
-    if (!address.isUnresolved()) {
-      return Optional.of(address);
-    }
-    return ResolvingTransport.lookUp(address.getHostString()).stream()
-        .findFirst()
-        .map(found -> new InetSocketAddress(found, address.getPort()));
+  /** Returns the addresses of a node's host, none if its name is unknown; blocks. */
+  static List<InetAddress> lookUp(ClientNode node) {
+    return node.address().isUnresolved()
+        ? ResolvingTransport.lookUp(node.address().getHostString())
+        : List.of(node.address().getAddress());
   }
 
   /** Looks the host names of all nodes up at once; one that takes too long has no address. */
-  static Map<ClientNode, Optional<ClientNode>> resolveAll(
-      List<ClientNode> nodes, Duration timeout) {
+  static Map<ClientNode, List<InetAddress>> lookUpAll(List<ClientNode> nodes, Duration timeout) {
     Executor threads = task -> Thread.ofPlatform().daemon().name("wcn-client-lookup").start(task);
-    Map<ClientNode, CompletableFuture<Optional<ClientNode>>> lookups = new LinkedHashMap<>();
+    Map<ClientNode, CompletableFuture<List<InetAddress>>> lookups = new LinkedHashMap<>();
     for (ClientNode node : nodes) {
       lookups.put(
           node,
           CompletableFuture.supplyAsync(
-                  node::resolve, node.address().isUnresolved() ? threads : Runnable::run)
-              .completeOnTimeout(Optional.empty(), timeout.toNanos(), TimeUnit.NANOSECONDS));
+                  () -> lookUp(node), node.address().isUnresolved() ? threads : Runnable::run)
+              .completeOnTimeout(List.of(), timeout.toNanos(), TimeUnit.NANOSECONDS));
     }
-    Map<ClientNode, Optional<ClientNode>> found = new LinkedHashMap<>();
+    Map<ClientNode, List<InetAddress>> found = new LinkedHashMap<>();
     lookups.forEach((node, lookup) -> found.put(node, lookup.join()));
     return found;
   }

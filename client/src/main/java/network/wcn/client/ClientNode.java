@@ -12,12 +12,14 @@ import network.wcn.port.rpc.LinkTarget;
  *
  * @param operator who runs the node; empty if the program named it
  * @param peer its peer ID, which it must prove
- * @param address UDP address of its primary port; unresolved if the cluster view gives the node a
- *     host name
+ * @param address UDP address of its primary port; unresolved if the node is found by a host name,
+ *     which the client then follows
  */
 public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketAddress address) {
   /**
-   * Reads {@code <peer ID>@<host>:<port>}, as of a bootstrap node. A host name is looked up now.
+   * Reads {@code <peer ID>@<host>:<port>}, as of a bootstrap node. A host name is looked up now,
+   * and only its first address is kept; {@link WcnClientBuilder#bootstrap(String...)} follows the
+   * name.
    *
    * @throws IllegalArgumentException if a part is malformed, or the host has no address
    */
@@ -55,19 +57,17 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
     return new ClientNode(Optional.empty(), peer, Addresses.parse(host, port)).resolveOrThrow();
   }
 
-  /** Returns this node with its host name looked up, unless the name is unknown; blocks. */
-  Optional<ClientNode> resolve() {
-    return Addresses.resolve(address).map(found -> new ClientNode(operator, peer, found));
-  }
-
   private ClientNode resolveOrThrow() {
-    return resolve()
+    return Addresses.lookUp(this).stream()
+        .findFirst()
+        .map(found ->
+            new ClientNode(operator, peer, new InetSocketAddress(found, address.getPort())))
         .orElseThrow(() -> new IllegalArgumentException(NodeFailure.unknownHost(this).toString()));
   }
 
   /** Returns who runs this node: one of an unknown operator counts as an operator of its own. */
   Object owner() {
-    return operator.isPresent() ? operator.get() : this;
+    return operator.isPresent() ? operator.get() : peer;
   }
 
   LinkTarget direct() {

@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.rpc.LinkPool;
@@ -38,6 +38,9 @@ final class Connector implements AutoCloseable {
 
   /** Two at most: if there are two, one differs from what most bootstrap nodes tell. */
   private final Set<ContractView> firstViews = ConcurrentHashMap.newKeySet();
+
+  /** The addresses that the bootstrap nodes had when this client began to connect. */
+  private volatile Map<ClientNode, List<InetAddress>> addresses = Map.of();
 
   private volatile CompletableFuture<NodeSelection.Selected> first = new CompletableFuture<>();
   private volatile Optional<ViewFollower> follower = Optional.empty();
@@ -70,19 +73,28 @@ final class Connector implements AutoCloseable {
    * @throws OperationException if none does
    */
   void connect(List<ClientNode> bootstrap) {
-    List<ClientNode> resolved = new ArrayList<>();
-    List<NodeFailure> unknownHosts = new ArrayList<>();
-    Addresses.resolveAll(bootstrap, settings.connectTimeout())
-        .forEach((node, found) ->
-            found.ifPresentOrElse(
-                resolved::add, () -> unknownHosts.add(NodeFailure.unknownHost(node))));
-    if (resolved.isEmpty()) {
-      throw notConnected("no bootstrap node has an address", unknownHosts, List.of());
+    addresses = Addresses.lookUpAll(bootstrap, settings.connectTimeout());
+    List<ClientNode> known = bootstrap.stream().filter(node -> !isUnknown(node)).toList();
+    if (known.isEmpty()) {
+      throw notConnected(
+          "no bootstrap node has an address",
+          bootstrap.stream().map(NodeFailure::unknownHost).toList());
     }
-    verified.bootstrap(resolved);
+    verified.bootstrap(known, addressesOf(known));
     dispatcher.start();
     direct.ifPresent(DirectCalls::start);
-    connectDespiteLiar(resolved, unknownHosts);
+    connectDespiteLiar(bootstrap, known);
+  }
+
+  private List<InetAddress> addressesOf(List<ClientNode> nodes) {
+    return nodes.stream()
+        .flatMap(node -> addresses.getOrDefault(node, List.of()).stream())
+        .toList();
+  }
+
+  /** Such a node has no vote and is not waited for, but it is used once its name resolves. */
+  private boolean isUnknown(ClientNode node) {
+    return List.of().equals(addresses.get(node));
   }
 
   /**
@@ -90,16 +102,16 @@ final class Connector implements AutoCloseable {
    * its verified namespaces. So if most bootstrap nodes tell another, it begins again without that
    * node, whatever the node says now.
    */
-  private void connectDespiteLiar(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
+  private void connectDespiteLiar(List<ClientNode> bootstrap, List<ClientNode> voters) {
     List<ClientNode> believed = new ArrayList<>(bootstrap);
     while (true) {
       try {
-        connectThrough(List.copyOf(believed), unknownHosts);
+        connectThrough(List.copyOf(believed));
         return;
       } catch (OperationException failure) {
         follower.ifPresent(ViewFollower::close);
-        believed.remove(findLiar(bootstrap).orElseThrow(() -> failure));
-        if (2 * believed.size() <= bootstrap.size()) {
+        believed.remove(findLiar(voters).orElseThrow(() -> failure));
+        if (2 * believed.stream().filter(voters::contains).count() <= voters.size()) {
           throw failure;
         }
         first = new CompletableFuture<>();
@@ -108,17 +120,18 @@ final class Connector implements AutoCloseable {
     }
   }
 
-  private Optional<ClientNode> findLiar(List<ClientNode> bootstrap) {
+  private Optional<ClientNode> findLiar(List<ClientNode> voters) {
     Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
     ViewPoll poll = new ViewPoll(transport, settings.linkSettings(), ticker);
     return follower
         .flatMap(ViewFollower::firstTeller)
-        .filter(_ -> poll.contradicts(firstViews, bootstrap, deadline));
+        .filter(_ -> poll.contradicts(firstViews, voters, deadline));
   }
 
-  private void connectThrough(List<ClientNode> bootstrap, List<NodeFailure> unknownHosts) {
+  private void connectThrough(List<ClientNode> bootstrap) {
     Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
-    NodeSelection selection = new NodeSelection(settings, contractData, bootstrap);
+    NodeSelection selection =
+        new NodeSelection(settings, contractData, bootstrap, addressesOf(bootstrap));
     if (selection.needsView()) {
       ViewFollower views =
           new ViewFollower(
@@ -130,8 +143,7 @@ final class Connector implements AutoCloseable {
       follower = Optional.of(views);
       views.start();
       if (!await(deadline, first::isDone, views::failures)) {
-        throw notConnected(
-            "no bootstrap node told the cluster view", views.failures(), unknownHosts);
+        throw notConnected("no bootstrap node told the cluster view", views.failures());
       }
     } else {
       first.complete(selection.withoutView());
@@ -139,10 +151,10 @@ final class Connector implements AutoCloseable {
     }
     Optional<String> problem = first.join().problem();
     if (problem.isPresent()) {
-      throw notConnected(problem.get(), List.of(), List.of());
+      throw notConnected(problem.get(), List.of());
     }
     if (!await(deadline, () -> links.openCount() > 0, dispatcher::nodeFailures)) {
-      throw notConnected("no node accepted a connection", dispatcher.nodeFailures(), unknownHosts);
+      throw notConnected("no node accepted a connection", dispatcher.nodeFailures());
     }
     time.synchronize(deadline);
   }
@@ -196,14 +208,15 @@ final class Connector implements AutoCloseable {
     return isDone.getAsBoolean();
   }
 
-  private static boolean allRefused(List<NodeFailure> failures) {
-    return !failures.isEmpty() && failures.stream().allMatch(NodeFailure::isRefusal);
+  private boolean allRefused(List<NodeFailure> failures) {
+    return failures.stream().anyMatch(NodeFailure::isRefusal)
+        && failures.stream().allMatch(failure -> failure.isRefusal() || isUnknown(failure.node()));
   }
 
-  private static OperationException notConnected(
-      String summary, List<NodeFailure> failures, List<NodeFailure> unknownHosts) {
-    return OperationException.noNode(
-        summary, 0, Stream.concat(failures.stream(), unknownHosts.stream()).toList());
+  private static OperationException notConnected(String summary, List<NodeFailure> failures) {
+    return Thread.currentThread().isInterrupted()
+        ? OperationException.noNode("interrupted while connecting", 0, List.of())
+        : OperationException.noNode(summary, 0, failures);
   }
 
   /** Stops following the cluster view. */

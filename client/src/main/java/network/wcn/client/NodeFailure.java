@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import java.net.PortUnreachableException;
+import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.domain.identity.PeerId;
@@ -40,6 +41,9 @@ public record NodeFailure(ClientNode node, Reason reason, String message) {
       return new NodeFailure(
           node, Reason.UNREACHABLE, "no answer; check the address, and that UDP gets through");
     }
+    if (hasCause(fault.get(), UnknownHostException.class)) {
+      return unknownHost(node);
+    }
     String detail = detail(fault.get());
     return switch (fault.get().kind()) {
       case REJECTED ->
@@ -57,7 +61,9 @@ public record NodeFailure(ClientNode node, Reason reason, String message) {
           new NodeFailure(
               node,
               Reason.UNREACHABLE,
-              isPortClosed(fault.get()) ? "nothing listens at that UDP port" : detail);
+              hasCause(fault.get(), PortUnreachableException.class)
+                  ? "nothing listens at that UDP port"
+                  : detail);
     };
   }
 
@@ -67,12 +73,12 @@ public record NodeFailure(ClientNode node, Reason reason, String message) {
 
   /** Returns the transport's words without the link's target, which the node names already. */
   private static String detail(LinkException fault) {
-    return String.valueOf(fault.getMessage()).replaceFirst("^.*LinkTarget\\[[^]]*]:? ", "");
+    return String.valueOf(fault.getMessage()).replaceFirst("^.*@\\S+:\\d+ \\([^)]*\\):? ", "");
   }
 
-  private static boolean isPortClosed(Throwable fault) {
+  private static boolean hasCause(Throwable fault, Class<? extends Throwable> type) {
     return Stream.iterate(fault, cause -> cause != null, Throwable::getCause)
-        .anyMatch(PortUnreachableException.class::isInstance);
+        .anyMatch(type::isInstance);
   }
 
   /** Returns whether a server answered, so that waiting for it longer would not help. */

@@ -3,6 +3,7 @@ package network.wcn.client;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ final class NodeSelection {
   private final ClientSettings settings;
   private final Optional<ContractDataReader> keyed;
   private final List<ClientNode> bootstrap;
+  private final List<InetAddress> addresses;
   private boolean isKeyRight;
   private boolean hasWarned;
 
@@ -57,13 +59,17 @@ final class NodeSelection {
 
   /**
    * @param keyed reads with the cluster key, if the client has one
-   * @param bootstrap with their host names looked up
+   * @param addresses of the bootstrap nodes; if the view lists one, the cluster key is right
    */
   NodeSelection(
-      ClientSettings settings, Optional<ContractDataReader> keyed, List<ClientNode> bootstrap) {
+      ClientSettings settings,
+      Optional<ContractDataReader> keyed,
+      List<ClientNode> bootstrap,
+      List<InetAddress> addresses) {
     this.settings = settings;
     this.keyed = keyed;
     this.bootstrap = bootstrap;
+    this.addresses = addresses;
   }
 
   /** Returns whether the client needs a view: to find nodes, or to learn which ones to ignore. */
@@ -99,8 +105,7 @@ final class NodeSelection {
       return Verdict.RIGHT;
     }
     Set<Ipv4Address> reached =
-        bootstrap.stream()
-            .map(node -> node.address().getAddress())
+        addresses.stream()
             .filter(Inet4Address.class::isInstance)
             .map(address -> Ipv4Address.fromBytes(Bytes.of(address.getAddress())))
             .collect(Collectors.toSet());

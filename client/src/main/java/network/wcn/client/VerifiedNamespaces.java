@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -23,6 +24,7 @@ final class VerifiedNamespaces implements AutoCloseable {
   private final Dispatcher dispatcher;
   private final WallClock wall;
   private volatile List<ClientNode> bootstrap = List.of();
+  private volatile List<InetAddress> addresses = List.of();
   private volatile Optional<VerifiedCalls> calls = Optional.empty();
   private volatile boolean isClosed;
 
@@ -39,8 +41,9 @@ final class VerifiedNamespaces implements AutoCloseable {
     this.wall = wall;
   }
 
-  /** Sets the nodes that vote on the first view, with their host names looked up. */
-  void bootstrap(List<ClientNode> nodes) {
+  /** Sets the nodes that vote on the first view, and the addresses of their hosts. */
+  void bootstrap(List<ClientNode> nodes, List<InetAddress> found) {
+    addresses = List.copyOf(found);
     bootstrap = List.copyOf(nodes);
   }
 
@@ -83,6 +86,7 @@ final class VerifiedNamespaces implements AutoCloseable {
             poll,
             new OnChainData(clusterKey.orElseThrow()),
             bootstrap,
+            addresses,
             dispatcher::anyOpenNode,
             wall);
     try {

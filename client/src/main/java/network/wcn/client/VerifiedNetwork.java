@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,7 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
   private boolean hadTime;
 
   /**
+   * @param addresses of the bootstrap nodes
    * @param issuers returns any node that has accepted this client
    */
   VerifiedNetwork(
@@ -69,6 +71,7 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
       ViewPoll poll,
       ContractDataReader contractData,
       List<ClientNode> bootstrap,
+      List<InetAddress> addresses,
       Supplier<Optional<ClientNode>> issuers,
       WallClock wall) {
     this.self = settings.identity().orElseThrow();
@@ -79,7 +82,8 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
     this.tokens = new DirectTokens(admission, issuers, ticker);
     this.links =
         new DirectNetwork(self, new ClusterViewReader(contractData), tokens, this::newLink);
-    NodeSelection selection = new NodeSelection(settings, Optional.of(contractData), bootstrap);
+    NodeSelection selection =
+        new NodeSelection(settings, Optional.of(contractData), bootstrap, addresses);
     this.view = new AgreedView(poll, bootstrap, selection, links);
   }
 

@@ -32,7 +32,7 @@ record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
   /** Returns one node for each vote that {@code nodes} have. */
   static List<ClientNode> oneOfEachVoter(List<ClientNode> nodes) {
     Set<Object> seen = new HashSet<>();
-    return nodes.stream().filter(node -> seen.add(voter(node))).toList();
+    return nodes.stream().filter(node -> seen.add(node.owner())).toList();
   }
 
   /** Returns whether most bootstrap nodes agree on a view, and one of {@code told} is another. */
@@ -80,16 +80,12 @@ record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
       if (told == null) {
         break;
       }
-      Optional<ContractView> winner = told.view.flatMap(view -> vote.add(voter(told.node), view));
+      Optional<ContractView> winner = told.view.flatMap(view -> vote.add(told.node.owner(), view));
       if (winner.isPresent()) {
         return winner;
       }
     }
     return Optional.empty();
-  }
-
-  private static Object voter(ClientNode node) {
-    return node.operator().isPresent() ? node.operator().get() : node.peer();
   }
 
   private Optional<ContractView> viewOf(ClientNode node, Deadline deadline) {

@@ -86,8 +86,9 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * Nodes to begin with, each as {@code <peer ID>@<host>:<port>}. {@link #connect} looks host names
-   * up, once, and goes on without those that are unknown.
+   * Nodes to begin with, each as {@code <peer ID>@<host>:<port>}. The client tries all addresses of
+   * a host name, and follows it when it moves. {@link #connect} does not wait for a name that is
+   * unknown.
    *
    * @throws IllegalArgumentException if one is malformed
    */

@@ -112,12 +112,39 @@ class ConnectingTest {
   }
 
   @Test
-  void aHostNameIsLookedUpAndAnUnknownOneLeftOut() {
+  void hostNamesAreFollowedAndAnUnknownOneIsNotWaitedFor() {
     String named = node.address().replace("127.0.0.1", "localhost");
     try (WcnClient client = node.builder().bootstrap(UNKNOWN, named).connect()) {
       assertEquals(1, client.openLinkCount());
+      assertTrue(client.dispatcher().openNodes().getFirst().address().isUnresolved());
+      assertEquals(
+          List.of(NodeFailure.unknownHost(ClientNode.parseUnresolved(UNKNOWN))),
+          client.dispatcher().nodeFailures());
     }
     assertEquals(ClientNode.parse(node.address()), ClientNode.parse(named));
+  }
+
+  @Test
+  void aRefusalEndsTheWaitBesideAnUnknownHost() {
+    String named = node.address().replace("127.0.0.1", "localhost");
+    WcnClientBuilder builder =
+        node.builder().secretKey(SecretKey.random()).connectTimeout(Duration.ofDays(1));
+    OperationException failed =
+        assertThrows(OperationException.class, builder.bootstrap(named, UNKNOWN)::connect);
+    assertEquals(
+        List.of(Reason.CLIENT_NOT_LISTED, Reason.UNKNOWN_HOST),
+        failed.nodeFailures().stream().map(NodeFailure::reason).toList());
+  }
+
+  @Test
+  void anInterruptIsNotBlamedOnTheNodes() {
+    FakeNodes nodes = new FakeNodes();
+    nodes.dead.add(FakeNodes.node(1).address());
+    WcnClientBuilder builder = node.builder().transport(nodes).bootstrap(FakeNodes.node(1));
+    Thread.currentThread().interrupt();
+    OperationException failed = assertThrows(OperationException.class, builder::connect);
+    assertTrue(Thread.interrupted());
+    assertEquals("interrupted while connecting", failed.getMessage());
   }
 
   @Test

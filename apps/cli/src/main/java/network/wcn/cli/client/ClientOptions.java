@@ -1,5 +1,6 @@
 package network.wcn.cli.client;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -213,7 +214,17 @@ final class ClientOptions extends Output {
     if (address == null || peerId == null) {
       throw wrongUsage("--address and --peer-id go together, one of them is missing");
     }
-    return Optional.of(checked(() -> ClientNode.parse(peerId + "@" + address)));
+    ClientNode node = checked(() -> ClientNode.parse(peerId + "@" + address));
+    InetSocketAddress found = node.address();
+    if (found.getHostString().equals(found.getAddress().getHostAddress())) {
+      return Optional.of(node);
+    }
+    // Unresolved, so that the client tries all addresses of a name.
+    return Optional.of(
+        new ClientNode(
+            node.operator(),
+            node.peer(),
+            InetSocketAddress.createUnresolved(found.getHostString(), found.getPort())));
   }
 
   private SecretKey secretKey(Optional<NetworkFile> file) {
