@@ -4,7 +4,9 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -28,7 +30,8 @@ import network.wcn.domain.record.RecordVersion;
  * }</pre>
  *
  * <p>A conditional write that fails with {@link OperationException.Kind#UNKNOWN_OUTCOME} or {@link
- * OperationException.Kind#CLOSED} may take effect, once. After any other kind it never does.
+ * OperationException.Kind#CLOSED} may take effect, once. After any other kind it never does. An
+ * interrupt does not stop the write, so it gives {@code UNKNOWN_OUTCOME}, and the flag stays set.
  *
  * @see "docs/conditional-writes.md"
  */
@@ -83,8 +86,19 @@ public final class RecordHandle {
     }
     UnaryOperator<Optional<LiveRecord>> rule =
         stored -> stored.map(LiveRecord::version).equals(expected) ? apply(change, stored) : stored;
-    return Futures.await(
+    return await(
         operations.update(key, new UpdateQueues.Step(rule, expected, /* needsOwnVersion= */ true)));
+  }
+
+  private static Updated await(CompletableFuture<Updated> update) {
+    try {
+      return Futures.await(update);
+    } catch (CancellationException e) {
+      if (!Thread.currentThread().isInterrupted()) {
+        throw e; // Thrown by the program's function.
+      }
+      throw OperationException.unknownOutcome("interrupted while waiting", 0);
+    }
   }
 
   /**
@@ -95,7 +109,7 @@ public final class RecordHandle {
    *     without effects. What it throws fails this update alone
    */
   public Updated update(Function<Optional<LiveRecord>, Change> function) {
-    return Futures.await(begin(function));
+    return await(begin(function));
   }
 
   /** Begins {@link #update}; callbacks run as those of {@link AsyncRecords} do. */
@@ -105,7 +119,12 @@ public final class RecordHandle {
 
   private CompletableFuture<Updated> begin(Function<Optional<LiveRecord>, Change> function) {
     UnaryOperator<Optional<LiveRecord>> rule =
-        stored -> apply(function.apply(decrypt(stored)), stored);
+        stored ->
+            apply(
+                Objects.requireNonNull(
+                    function.apply(decrypt(stored)),
+                    "the function returned null; Change.NONE changes nothing"),
+                stored);
     return operations
         .update(key, new UpdateQueues.Step(rule, Optional.empty(), /* needsOwnVersion= */ false))
         .thenApply(stored -> new Updated(decrypt(stored.before()), decrypt(stored.after())));

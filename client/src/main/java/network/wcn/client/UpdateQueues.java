@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import network.wcn.client.OperationException.Kind;
@@ -77,8 +78,35 @@ final class UpdateQueues {
         });
     if (isFirst.get()) {
       Futures.CALLBACKS.execute(new Worker(operations, key));
+    } else {
+      var _ =
+          update
+              .outcome
+              .copy()
+              .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+              .whenComplete((_, _) -> giveUpUnlessTaken(key, update));
     }
     return update.outcome.whenComplete((_, _) -> room.release());
+  }
+
+  /** The worker may never come for it: an earlier update's function may be waiting for this one. */
+  private void giveUpUnlessTaken(RecordKey key, Waiting update) {
+    if (update.outcome.isDone()) {
+      return;
+    }
+    AtomicBoolean isRemoved = new AtomicBoolean();
+    arrived.computeIfPresent(
+        key,
+        (_, queue) -> {
+          isRemoved.set(queue.remove(update));
+          return queue;
+        });
+    if (isRemoved.get()) {
+      update.outcome.completeExceptionally(
+          OperationException.of(
+              Kind.TIMEOUT,
+              "an earlier update of the record, or its function, has not ended; this update was not applied"));
+    }
   }
 
   private final class Worker implements Runnable {

@@ -18,6 +18,7 @@ import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
 class RecordHandleTest {
@@ -141,6 +142,33 @@ class RecordHandleTest {
       Updated updated = record.update(_ -> new Change.SetUntil(A, beyond));
 
       assertTrue(updated.after().orElseThrow().expiration().compareTo(beyond) < 0);
+    }
+  }
+
+  @Test
+  void anInterruptedUpdateHasAnUnknownOutcome() {
+    CompletableFuture<Change> gate = new CompletableFuture<>();
+    Thread.currentThread().interrupt();
+    try {
+      assertEquals(Kind.UNKNOWN_OUTCOME, kindOf(() -> records.at("k").update(_ -> gate.join())));
+      assertEquals(Kind.UNKNOWN_OUTCOME, kindOf(() -> records.at("k").setIfAbsent(A, HOUR)));
+    } finally {
+      assertTrue(Thread.interrupted());
+      gate.complete(Change.NONE);
+    }
+    assertTrue(records.at("k").update(_ -> Change.NONE).before().isPresent());
+  }
+
+  @Test
+  @Timeout(30)
+  void anUpdateThatWaitsForItsOwnCallerTimesOut() {
+    try (WcnClient hasty = network.builder().operationTimeout(Duration.ofMillis(200)).connect()) {
+      RecordHandle record = hasty.privateNamespace(key).at("k");
+      Executable nested =
+          () ->
+              record.update(
+                  _ -> record.delIfVersion(new RecordVersion(1)) ? Change.NONE : Change.DELETE);
+      assertEquals(Kind.TIMEOUT, kindOf(nested));
     }
   }
 }
