@@ -131,6 +131,12 @@ class CommandLineTest {
   }
 
   @Test
+  void aVersionThatNoRecordCanHaveIsWrongUsage() {
+    assertEquals(ExitStatus.WRONG_USAGE, run("client", "set", "k", "v", "--if-version=-1"));
+    assertEquals(ExitStatus.WRONG_USAGE, run("client", "del", "k", "--if-version=0"));
+  }
+
+  @Test
   void aClientWithoutANetworkSaysWhichFileIsMissing(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("devnet.json");
     assertEquals(

@@ -248,12 +248,11 @@ public final class ClientCommand extends CommandGroup {
 
   private static void printKey(
       ClientOptions client, KeyPage.Entry entry, List<JsonObject> objects) {
-    String key = ValueText.of(entry.key());
     String kind = entry.isMap() ? "map" : "record";
     if (client.isJson()) {
-      objects.add(new JsonObject().put("key", key).put("kind", kind));
+      objects.add(new JsonObject().put("key", ValueText.of(entry.key())).put("kind", kind));
     } else {
-      client.line(key + "\t" + kind);
+      client.line(ValueText.ofColumn(entry.key()) + "\t" + kind);
     }
   }
 
@@ -291,11 +290,14 @@ public final class ClientCommand extends CommandGroup {
       ClientOptions client, Iterable<MapEntry> entries, boolean hasNext, List<String> skipped) {
     List<JsonObject> objects = new ArrayList<>();
     for (MapEntry entry : entries) {
-      String field = ValueText.of(entry.field());
       if (client.isJson()) {
-        objects.add(new JsonObject().put("field", field).putAll(json(entry.record())));
+        objects.add(
+            new JsonObject()
+                .put("field", ValueText.of(entry.field()))
+                .putAll(json(entry.record())));
       } else {
-        client.line(field + "\t" + ValueText.of(entry.record().value()));
+        client.line(
+            ValueText.ofColumn(entry.field()) + "\t" + ValueText.ofColumn(entry.record().value()));
       }
     }
     if (client.isJson()) {

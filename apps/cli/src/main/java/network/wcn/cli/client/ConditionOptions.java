@@ -37,6 +37,7 @@ class ConditionOptions {
       if (ifAbsent && version.isPresent()) {
         throw client.wrongUsage("give either --if-absent or --if-version");
       }
+      checkVersion(client);
       if (!ifAbsent && version.isEmpty()) {
         client.write(plain);
         return ExitStatus.DONE;
@@ -58,6 +59,7 @@ class ConditionOptions {
 
   /** Deletes a record, and returns the exit status. */
   int delete(ClientOptions client, Function<Records, RecordHandle> at) {
+    checkVersion(client);
     if (version.isEmpty()) {
       client.write(records -> at.apply(records).del());
       return ExitStatus.DONE;
@@ -68,6 +70,10 @@ class ConditionOptions {
             at.apply(records).delIfVersion(expected())
                 ? done(client, "OK", new JsonObject())
                 : conflict(client));
+  }
+
+  void checkVersion(ClientOptions client) {
+    version.ifPresent(given -> client.requireRange("--if-version", given, 1, Long.MAX_VALUE));
   }
 
   RecordVersion expected() {

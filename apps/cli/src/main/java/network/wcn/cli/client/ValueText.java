@@ -79,4 +79,10 @@ final class ValueText implements ITypeConverter<Bytes> {
     boolean ambiguous = text.startsWith(HEX) || text.startsWith(TEXT) || text.startsWith(FILE);
     return ambiguous ? TEXT + text : text;
   }
+
+  /** As {@link #of}, for a column of a listing: that holds no tab and no line break. */
+  static String ofColumn(Bytes bytes) {
+    String text = of(bytes);
+    return text.contains("\t") || text.contains("\n") ? HEX + bytes.toHex() : text;
+  }
 }

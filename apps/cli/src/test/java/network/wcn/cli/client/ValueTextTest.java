@@ -55,4 +55,11 @@ class ValueTextTest {
     assertEquals(Duration.ofHours(12), ttl.convert("12h"));
     assertEquals(Duration.ofDays(30), ttl.convert("30d"));
   }
+
+  @Test
+  void aColumnOfAListingHasNoTabAndNoLineBreak() {
+    assertEquals("a b", ValueText.ofColumn(Bytes.utf8("a b")));
+    assertEquals("hex:610a62", ValueText.ofColumn(Bytes.utf8("a\nb")));
+    assertEquals("hex:610962", ValueText.ofColumn(Bytes.utf8("a\tb")));
+  }
 }
