@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.identity.StrayKeys;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.RpcTransport;
@@ -34,7 +35,9 @@ final class Addresses {
     }
     if (!HOST_NAME.matcher(host).matches()) {
       throw new IllegalArgumentException(
-          "a host is a name or an IPv4 address (IPv6 needs a name), got \"" + host + "\"");
+          "a host is a name or an IPv4 address (IPv6 needs a name), got \""
+              + StrayKeys.hide(host)
+              + "\"");
     }
     return InetSocketAddress.createUnresolved(host, checked(port));
   }

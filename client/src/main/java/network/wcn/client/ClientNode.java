@@ -5,6 +5,7 @@ import java.util.Optional;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.identity.StrayKeys;
 import network.wcn.port.rpc.LinkTarget;
 
 /**
@@ -29,7 +30,7 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
 
   /** As {@link #parse}, but looks no host name up. */
   static ClientNode parseUnresolved(String text) {
-    String refusal = "a node is <peer ID>@<host>:<port>, got \"" + text + "\"";
+    String refusal = "a node is <peer ID>@<host>:<port>, got \"" + StrayKeys.hide(text) + "\"";
     int at = text.indexOf('@');
     int colon = text.lastIndexOf(':');
     if (at < 0 || colon < at || !text.substring(colon + 1).matches("\\+?\\d{1,9}")) {

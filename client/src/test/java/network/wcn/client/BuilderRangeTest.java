@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,5 +74,19 @@ class BuilderRangeTest {
     assertRefused("1 operation or more, got 0", () -> builder.maxConcurrentOperations(0));
     assertRefused("secret is empty", () -> builder.encryptValues(Bytes.empty()));
     assertRefused("needs a secret", () -> builder.encryptValues(List.of()));
+  }
+
+  @Test
+  void aSecretKeyInAWrongPlaceIsNotRepeatedInTheError() {
+    String key = SecretKey.random().secretText();
+    List<Executable> mistakes =
+        List.of(
+            () -> WcnClient.builder().bootstrap(key),
+            () -> WcnClient.builder().bootstrap(key + "@127.0.0.1:3010"),
+            () -> Namespace.parse(key),
+            () -> OperatorId.parse(key));
+    for (Executable mistake : mistakes) {
+      assertFalse(assertThrows(IllegalArgumentException.class, mistake).toString().contains(key));
+    }
   }
 }

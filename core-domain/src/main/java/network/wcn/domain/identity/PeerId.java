@@ -52,7 +52,11 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
       return new PeerId(Base58.decode(text));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "a peer ID is base58 text like 12D3KooW…, got \"" + text + "\": " + e.getMessage(), e);
+          "a peer ID is base58 text like 12D3KooW…, got \""
+              + StrayKeys.hide(text)
+              + "\": "
+              + e.getMessage(),
+          e);
     }
   }
 

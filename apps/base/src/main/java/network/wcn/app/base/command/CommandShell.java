@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.input.InputException;
-import network.wcn.app.base.input.StrayKeys;
+import network.wcn.domain.identity.StrayKeys;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExecutionException;

@@ -15,13 +15,13 @@ import network.wcn.app.base.environment.GivenVariables.Given;
 import network.wcn.app.base.environment.SettingsFile.Assignment;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.SecretFiles;
-import network.wcn.app.base.input.StrayKeys;
 import network.wcn.app.base.input.TextFile;
 import network.wcn.app.base.input.TypedAddress;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.StrayKeys;
 import org.slf4j.LoggerFactory;
 
 /**

@@ -1,6 +1,6 @@
 package network.wcn.app.base.environment;
 
-import network.wcn.app.base.input.StrayKeys;
+import network.wcn.domain.identity.StrayKeys;
 
 /**
  * Tells an operator what is wrong with one variable.

@@ -1,7 +1,7 @@
 package network.wcn.app.base.environment;
 
 import java.util.Optional;
-import network.wcn.app.base.input.StrayKeys;
+import network.wcn.domain.identity.StrayKeys;
 
 /**
  * Describes an environment variable of a server, for {@code wcn db config} and the documentation.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import network.wcn.domain.identity.StrayKeys;
 
 /** Thrown when a user's file or argument cannot be used. Names place and cause, never a secret. */
 public final class InputException extends RuntimeException {

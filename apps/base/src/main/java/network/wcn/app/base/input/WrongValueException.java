@@ -1,6 +1,7 @@
 package network.wcn.app.base.input;
 
 import java.util.regex.Pattern;
+import network.wcn.domain.identity.StrayKeys;
 
 /**
  * Thrown by a parser that can say why it refuses a value. Unlike the messages of other parsers,

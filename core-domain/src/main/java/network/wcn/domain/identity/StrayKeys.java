@@ -1,4 +1,4 @@
-package network.wcn.app.base.input;
+package network.wcn.domain.identity;
 
 import java.util.regex.Pattern;
 
