@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -24,9 +25,11 @@ import network.wcn.domain.record.Expiration;
  */
 public final class AsyncRecords {
   private final NamespaceOperations operations;
+  private final BooleanSupplier isInsideBatch;
 
-  AsyncRecords(NamespaceOperations operations) {
+  AsyncRecords(NamespaceOperations operations, BooleanSupplier isInsideBatch) {
     this.operations = operations;
+    this.isInsideBatch = isInsideBatch;
   }
 
   /** Returns the namespace that these records are in. */
@@ -310,7 +313,7 @@ public final class AsyncRecords {
    * throws.
    */
   public CompletableFuture<Long> scan(Bytes key, Consumer<? super MapEntry> consumer) {
-    CompletableFuture<Long> result = new CallbackFuture<>();
+    CompletableFuture<Long> result = new CallbackFuture<>(isInsideBatch);
     return result.completeAsync(
         () -> {
           MapScan entries = new MapScan(operations, key);
@@ -335,7 +338,7 @@ public final class AsyncRecords {
   }
 
   /** Returns a future whose callbacks run neither on a thread of the transport nor the caller's. */
-  private static <T> CompletableFuture<T> handOver(CompletableFuture<T> internal) {
-    return CallbackFuture.of(internal);
+  private <T> CompletableFuture<T> handOver(CompletableFuture<T> internal) {
+    return CallbackFuture.of(internal, isInsideBatch);
   }
 }

@@ -2,8 +2,10 @@ package network.wcn.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -13,11 +15,18 @@ import java.util.function.Function;
  * the thread would depend on how fast the answer came.
  */
 final class CallbackFuture<T> extends CompletableFuture<T> {
+  /** Whether the current thread is inside the function of the batch that this future is part of. */
+  private final BooleanSupplier isInsideBatch;
+
+  CallbackFuture(BooleanSupplier isInsideBatch) {
+    this.isInsideBatch = isInsideBatch;
+  }
+
   /**
    * Returns a future with the result of {@code internal}, which no thread of the transport ends.
    */
-  static <T> CallbackFuture<T> of(CompletableFuture<T> internal) {
-    CallbackFuture<T> future = new CallbackFuture<>();
+  static <T> CallbackFuture<T> of(CompletableFuture<T> internal, BooleanSupplier isInsideBatch) {
+    CallbackFuture<T> future = new CallbackFuture<>(isInsideBatch);
     BiConsumer<T, Throwable> end =
         (result, error) -> {
           if (error == null) {
@@ -35,7 +44,26 @@ final class CallbackFuture<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new CallbackFuture<>();
+    return new CallbackFuture<>(isInsideBatch);
+  }
+
+  @Override
+  public T join() {
+    refuseEndlessWait();
+    return super.join();
+  }
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    refuseEndlessWait();
+    return super.get();
+  }
+
+  private void refuseEndlessWait() {
+    if (!isDone() && isInsideBatch.getAsBoolean()) {
+      throw new IllegalStateException(
+          "a batch is sent when its function has returned, so wait for results after that");
+    }
   }
 
   @Override

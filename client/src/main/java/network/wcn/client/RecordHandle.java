@@ -114,7 +114,7 @@ public final class RecordHandle {
 
   /** Begins {@link #update}; callbacks run as those of {@link AsyncRecords} do. */
   public CompletableFuture<Updated> updateAsync(Function<Optional<LiveRecord>, Change> function) {
-    return CallbackFuture.of(begin(function));
+    return CallbackFuture.of(begin(function), () -> false);
   }
 
   private CompletableFuture<Updated> begin(Function<Optional<LiveRecord>, Change> function) {

@@ -47,7 +47,7 @@ public final class Records {
 
   Records(NamespaceOperations operations) {
     this.operations = operations;
-    this.async = new AsyncRecords(operations);
+    this.async = new AsyncRecords(operations, () -> false);
   }
 
   /** Returns the same operations without waiting. */
@@ -57,8 +57,8 @@ public final class Records {
 
   /**
    * Reads and writes several records at once, each with its own result. {@code calls} names them,
-   * and returns the futures that it needs. It must not wait for one: nothing is sent until it
-   * returns, and nothing at all if it throws.
+   * and returns the futures that it needs. Waiting for one there is an {@link
+   * IllegalStateException}: nothing is sent until it returns, and nothing at all if it throws.
    *
    * <p>The operations run in any order, 64 at once, and are not atomic. One that fails stops no
    * other. This method returns when the network has answered each, and does not throw for them.
@@ -66,7 +66,10 @@ public final class Records {
    * @param <T> holds the futures
    */
   public <T> T batch(Function<? super AsyncRecords, T> calls) {
-    return operations.batch(queued -> calls.apply(new AsyncRecords(queued)));
+    ScopedValue<Boolean> inside = ScopedValue.newInstance();
+    return operations.batch(queued ->
+        ScopedValue.where(inside, true)
+            .call(() -> calls.apply(new AsyncRecords(queued, inside::isBound))));
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class RecordsBatchTest {
   private static final Duration TTL = Duration.ofMinutes(1);
@@ -90,5 +91,14 @@ class RecordsBatchTest {
             each -> each.set("key", "value", TTL).thenCompose(_ -> each.getString("key")));
 
     assertEquals(Optional.of("value"), read.join());
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void waitingInsideTheFunctionIsRefusedAndNothingIsSent() {
+    assertThrows(
+        IllegalStateException.class,
+        () -> records.batch(each -> each.set("k", "v", TTL).thenApply(_ -> true).join()));
+    assertEquals(Optional.empty(), records.batch(_ -> records.async().get("k").join()));
   }
 }
