@@ -25,7 +25,7 @@ final class FallbackNotice {
       warn.accept(
           "The native QUIC library does not load here, so the WCN client uses its QUIC in pure"
               + " Java, which nobody outside has audited. WCN_TRANSPORT=kwik chooses it without"
-              + " this warning.");
+              + " this warning. On Linux, check that java.io.tmpdir is writable and not mounted noexec.");
     }
   }
 }
