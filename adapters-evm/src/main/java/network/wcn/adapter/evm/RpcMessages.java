@@ -100,7 +100,8 @@ final class RpcMessages {
     return hex.find() ? Optional.of(Bytes.fromHex(hex.group(1))) : Optional.empty();
   }
 
-  private static String printable(String text, ProviderUrl from) {
+  /** Returns a provider's words, shortened and without the secrets of its URL. */
+  static String printable(String text, ProviderUrl from) {
     String redacted = from.redact(text);
     return redacted.length() <= MAX_PRINTED_LENGTH
         ? redacted

@@ -68,7 +68,8 @@ final class WebSocketRpc implements JsonRpc {
       if (e.getCause() instanceof WebSocketHandshakeException refused) {
         throw HttpStatus.failure(refused.getResponse(), url, method);
       }
-      throw new ChainException(url.route() + " does not answer " + method, e);
+      String why = e.getCause() instanceof ChainException said ? ": " + said.getMessage() : "";
+      throw new ChainException(url.route() + " does not answer " + method + why, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ChainException("interrupted while " + url + " was asked for " + method, e);
@@ -190,6 +191,14 @@ final class WebSocketRpc implements JsonRpc {
           onNotification.run();
           return;
         }
+        if (message.has("error") && !message.hasNonNull("id")) {
+          // Nobody knows which request it refuses, so the others may still be made.
+          end(
+              new ChainException(
+                  "it sent the error "
+                      + RpcMessages.printable(message.path("error").toString(), url)));
+          return;
+        }
         Optional.ofNullable(waiting.remove(message.path("id").asLong()))
             .ifPresent(answer -> answer.complete(message));
       } catch (ChainException malformed) {
@@ -199,7 +208,11 @@ final class WebSocketRpc implements JsonRpc {
 
     @Override
     public CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
-      end(new IOException("closed by the provider with status " + status));
+      end(
+          new ChainException(
+              "it closed the connection with status %d %s"
+                  .formatted(status, RpcMessages.printable(reason, url))
+                  .strip()));
       return CompletableFuture.completedStage(null);
     }
 
