@@ -13,8 +13,8 @@ import network.wcn.port.rpc.LinkTarget;
  *
  * @param operator who runs the node; empty if the program named it
  * @param peer its peer ID, which it must prove
- * @param address UDP address of its primary port; unresolved if the node is found by a host name,
- *     which the client then follows
+ * @param address UDP address of its primary port; unresolved for a host name, which the client then
+ *     follows. An observer gets a bootstrap node with the first address of its name
  */
 public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketAddress address) {
   /**
@@ -58,11 +58,16 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
     return new ClientNode(Optional.empty(), peer, Addresses.parse(host, port)).resolveOrThrow();
   }
 
-  private ClientNode resolveOrThrow() {
+  /** Returns this node with the first address of its host, unless the name is unknown; blocks. */
+  Optional<ClientNode> resolve() {
     return Addresses.lookUp(this).stream()
         .findFirst()
         .map(found ->
-            new ClientNode(operator, peer, new InetSocketAddress(found, address.getPort())))
+            new ClientNode(operator, peer, new InetSocketAddress(found, address.getPort())));
+  }
+
+  private ClientNode resolveOrThrow() {
+    return resolve()
         .orElseThrow(() -> new IllegalArgumentException(NodeFailure.unknownHost(this).toString()));
   }
 

@@ -50,11 +50,17 @@ final class ObserverQueue implements ClientListener, AutoCloseable {
     try {
       executor.execute(() -> {
         freeBytes.release(cost);
-        report(() -> observer.attempted(node, operation, took, failure));
+        report(() -> observer.attempted(shown(node), operation, took, failure));
       });
     } catch (RejectedExecutionException _) {
       // Closed: the requests that closing ends are of no interest.
     }
+  }
+
+  private static ClientNode shown(ClientNode node) {
+    return node.operator().isEmpty() && node.address().isUnresolved()
+        ? node.resolve().orElse(node)
+        : node;
   }
 
   private void report(Runnable call) {

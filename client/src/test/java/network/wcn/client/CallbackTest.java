@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -67,6 +68,22 @@ class CallbackTest {
     records.set("key", "value", HOUR);
 
     assertEquals(Optional.of("value"), records.async().getString("key").join());
+  }
+
+  @Test
+  void anObserverGetsTheAddressOfABootstrapNodesName() {
+    CompletableFuture<ClientNode> seen = new CompletableFuture<>();
+    String named = node.address().toString().replace("127.0.0.1", "localhost");
+    client.complete(
+        node.builder()
+            .bootstrap(named)
+            .observer((called, _, _, _) -> seen.complete(called))
+            .connect());
+
+    client.join().namespace(NAMESPACE).set("key", "value", HOUR);
+
+    assertEquals("localhost", seen.join().address().getHostString());
+    assertFalse(seen.join().address().isUnresolved());
   }
 
   @Test
