@@ -152,6 +152,20 @@ class RelayServerIT {
   }
 
   @Test
+  void aFetchWhoseAnswerDoesNotArriveTakesNothing() throws InterruptedException {
+    TestRelay relay = start();
+    String topic = "{'topic':'" + TOPIC + "'}";
+    new TestClient(relay.url(), APP).publish(TOPIC, "x".repeat(1 << 20));
+    TestClient cutOff = new TestClient(relay.url(), WALLET);
+    cutOff.setReading(false);
+    cutOff.send("{'id':1,'jsonrpc':'2.0','method':'irn_fetchMessages','params':" + topic + "}");
+    await(() -> relay.metric("wcn_relay_request_seconds_count{method=\"irn_fetchMessages\"}") == 1);
+
+    JsonNode again = new TestClient(relay.url(), WALLET).call("irn_fetchMessages", topic);
+    assertEquals(1, again.at("/result/messages").size());
+  }
+
+  @Test
   void eachLimitIsNamedAndNothingBeyondItIsKept() throws InterruptedException {
     TestRelay relay =
         start(

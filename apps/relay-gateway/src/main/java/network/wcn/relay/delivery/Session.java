@@ -68,7 +68,6 @@ public final class Session {
           reply.accept(answer);
           isSubscribing = false;
           resume();
-          receiveFetched(answer);
         });
   }
 
@@ -123,11 +122,9 @@ public final class Session {
     return mailboxes.receive(client, pushIds.getKey(), pushIds.getValue());
   }
 
-  /** A fetch has no acknowledgement: its messages count as received once they are sent. */
-  private void receiveFetched(Answer answer) {
-    if (connection.isOpen() && answer instanceof Answer.Fetched fetched) {
-      fetched.deliveries().forEach(each -> cursors.receive(client, each.message()));
-    }
+  /** Notes that the answer to a fetch has reached the client. */
+  public void receiveFetched(List<Message> messages) {
+    messages.forEach(message -> cursors.receive(client, message));
   }
 
   /** Takes the acknowledgement of a push. If its receipt is lost, the message comes again. */

@@ -3,6 +3,7 @@ package network.wcn.relay.socket;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +32,7 @@ import network.wcn.relay.protocol.InboundParser;
 import network.wcn.relay.protocol.Method;
 import network.wcn.relay.protocol.Outbound;
 import network.wcn.relay.rules.Caller;
+import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
 import org.slf4j.Logger;
@@ -189,8 +192,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
   }
 
   private void reply(Inbound.Call call, Answer answer) {
-    send(
-        new TextWebSocketFrame(Outbound.answer(caller.client(), call.id(), call.method(), answer)));
+    WebSocketFrame frame =
+        new TextWebSocketFrame(Outbound.answer(caller.client(), call.id(), call.method(), answer));
+    if (answer instanceof Answer.Fetched(var deliveries, _) && !deliveries.isEmpty() && isOpen()) {
+      sendFetched(frame, deliveries.stream().map(each -> each.message().withoutContent()).toList());
+    } else {
+      send(frame);
+    }
     Optional<RefusedException> refusal = Outbound.refusal(call.method(), answer);
     refusal.ifPresent(refused -> {
       shared.metrics.refused(refused.kind());
@@ -204,8 +212,24 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     }
   }
 
-  @Override
-  public boolean isOpen() {
+  /**
+   * A fetch has no acknowledgement, and the link may be dead. So its messages count as received
+   * when the client sends anything after the answer was written; a ping makes it do so.
+   */
+  private void sendFetched(WebSocketFrame answer, List<Message> messages) {
+    Runnable receive = () -> shared.relayThread.execute(() -> session.receiveFetched(messages));
+    ChannelPromise written = channel.newPromise();
+    var _ =
+        written.addListener(write -> {
+          if (write.isSuccess()) {
+            signsOfLife.atNextBytes(receive);
+          }
+        });
+    var _ = channel.writeAndFlush(answer, written);
+    send(new PingWebSocketFrame());
+  }
+
+  private boolean isOpen() {
     return channel.isActive() && !closing.hasBegun();
   }
 

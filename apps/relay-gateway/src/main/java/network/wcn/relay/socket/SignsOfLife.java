@@ -4,10 +4,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Notices that a client sends or takes bytes, also in the middle of a large frame. */
 final class SignsOfLife extends ChannelInboundHandlerAdapter {
+  private final List<Runnable> awaiting = new ArrayList<>(0);
   private boolean hasSent;
 
   /** What the socket had not taken at the last look. */
@@ -18,7 +21,14 @@ final class SignsOfLife extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) {
     hasSent = true;
+    awaiting.forEach(Runnable::run);
+    awaiting.clear();
     context.fireChannelRead(bytes);
+  }
+
+  /** Runs an action when the client next sends bytes, before they are handled. */
+  void atNextBytes(Runnable action) {
+    awaiting.add(action);
   }
 
   /** Returns whether there was one since the last call. */

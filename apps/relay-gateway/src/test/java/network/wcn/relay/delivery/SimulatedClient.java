@@ -66,11 +66,6 @@ final class SimulatedClient {
     }
 
     @Override
-    public boolean isOpen() {
-      return isUp();
-    }
-
-    @Override
     public boolean isWritable() {
       return isReading;
     }
