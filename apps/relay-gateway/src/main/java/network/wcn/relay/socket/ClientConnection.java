@@ -65,6 +65,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
   private final Caller caller;
   private final Channel channel;
   private final Closing closing;
+  private final Buffers.Meter meter;
   private final Session session;
   private final SignsOfLife signsOfLife = new SignsOfLife();
   private final ScheduledFuture<?> pings;
@@ -82,11 +83,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   private record Waiting(Inbound.Call call, int sizeBytes, long sinceNanos) {}
 
-  ClientConnection(RelayProtocol shared, Caller caller, Channel channel, Closing closing) {
+  ClientConnection(
+      RelayProtocol shared, Caller caller, Channel channel, Closing closing, Buffers.Meter meter) {
     this.shared = shared;
     this.caller = caller;
     this.channel = channel;
     this.closing = closing;
+    this.meter = meter;
     this.session = shared.relay.open(caller, this);
     channel.pipeline().addFirst(signsOfLife);
     long seconds = PING_INTERVAL.toSeconds();
@@ -109,6 +112,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+    meter.arrived(frame);
     switch (frame) {
       case PingWebSocketFrame ping -> send(new PongWebSocketFrame(ping.content().retain()));
       case PongWebSocketFrame _ -> {}
@@ -268,6 +272,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     if (event == TcpListener.Event.DRAIN) {
       isDraining = true;
       proceed();
+    } else if (event == Buffers.Event.DROPPED) {
+      shared.refusals.add(caller.address(), caller.project(), "the memory for frames is used up");
     }
   }
 

@@ -42,10 +42,12 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final String BEARER = "Bearer ";
 
   private final RelayProtocol shared;
+  private final Buffers.Meter meter;
   private @Nullable ScheduledFuture<?> timeout;
 
-  Handshake(RelayProtocol shared) {
+  Handshake(RelayProtocol shared, Buffers.Meter meter) {
     this.shared = shared;
+    this.meter = meter;
   }
 
   @Override
@@ -121,7 +123,8 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
                   shared,
                   new Caller(client, subnet, RefusalLog.shown(project)),
                   context.channel(),
-                  closing))
+                  closing,
+                  meter))
           .remove(this);
     } catch (NotAdmittedException refusal) {
       shared.refusals.add(subnet, project, refusal.getMessage());
@@ -164,6 +167,7 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
     var _ =
         new WebSocketServerHandshaker13(request.uri(), null, frames)
             .handshake(context.channel(), request);
+    meter.upgraded();
     Closing closing = new Closing(context.channel());
     context.pipeline().addLast(closing);
     return closing;

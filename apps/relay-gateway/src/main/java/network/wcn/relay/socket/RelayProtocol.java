@@ -49,6 +49,9 @@ public final class RelayProtocol implements TcpListener.Protocol {
 
   final long maxRequestBytes = Runtime.getRuntime().maxMemory() / 8;
 
+  /** Frames lie outside the heap, where Java by default allows as much as in it. */
+  private final Buffers buffers;
+
   /** Who may connect, from where, and how often at once. */
   public record Entrance(Admission admission, Proxies proxies, int maxPerAddress) {}
 
@@ -67,6 +70,7 @@ public final class RelayProtocol implements TcpListener.Protocol {
     this.proxies = entrance.proxies();
     this.proxied = new ConnectionCounts(Integer.MAX_VALUE, entrance.maxPerAddress());
     this.refusals = new RefusalLog(ticker);
+    this.buffers = new Buffers(maxRequestBytes, ticker);
     this.limits = limits;
     this.clock = clock;
     this.ticker = ticker;
@@ -80,10 +84,12 @@ public final class RelayProtocol implements TcpListener.Protocol {
   }
 
   void serve(ChannelPipeline pipeline) {
+    Buffers.Meter meter = buffers.new Meter(pipeline.channel());
     pipeline.addLast(
+        meter,
         new HttpServerCodec(MAX_REQUEST_LINE_BYTES, MAX_HEADER_BYTES, MAX_HEADER_BYTES),
         new HttpObjectAggregator(0),
-        new Handshake(this));
+        new Handshake(this, meter));
   }
 
   /** An approval has two messages. Below this size, a message that is too large gets an error. */
