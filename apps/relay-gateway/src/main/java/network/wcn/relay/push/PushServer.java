@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Sha256;
@@ -31,6 +32,12 @@ public final class PushServer implements Notifier, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PushServer.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_IN_FLIGHT = 64;
+
+  /** Of the calls that run or wait. Further ones are dropped, as are those that wait too long. */
+  private static final int MAX_PENDING_BYTES = 16 << 20;
+
+  private static final int CALL_OVERHEAD_BYTES = 4 << 10;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
   private static final int NOT_FOUND = 404;
   private static final int ENCRYPTED_FLAG = 1;
   private static final Bytes ED25519_MULTICODEC = Bytes.fromHex("ed01");
@@ -40,7 +47,8 @@ public final class PushServer implements Notifier, AutoCloseable {
   private final Metrics metrics;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
-  private final Semaphore room = new Semaphore(MAX_IN_FLIGHT);
+  private final Semaphore turns = new Semaphore(MAX_IN_FLIGHT, /* fair= */ true);
+  private final Semaphore roomBytes = new Semaphore(MAX_PENDING_BYTES);
   private final AtomicBoolean isFailing = new AtomicBoolean();
 
   public PushServer(PushSettings settings, WallClock clock, Metrics metrics) {
@@ -56,14 +64,29 @@ public final class PushServer implements Notifier, AutoCloseable {
 
   @Override
   public void send(ClientId client, Delivery delivery) {
-    if (room.tryAcquire()) {
-      Thread.ofVirtual().name("relay-push").start(() -> call(client, delivery));
+    int sizeBytes = delivery.content().sizeBytes() + CALL_OVERHEAD_BYTES;
+    if (roomBytes.tryAcquire(sizeBytes)) {
+      Thread.ofVirtual().name("relay-push").start(() -> callInTurn(client, delivery, sizeBytes));
     } else {
       count("dropped");
     }
   }
 
-  private void call(ClientId client, Delivery delivery) {
+  private void callInTurn(ClientId client, Delivery delivery, int sizeBytes) {
+    try {
+      if (turns.tryAcquire(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+        call(client, delivery);
+      } else {
+        count("dropped");
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      roomBytes.release(sizeBytes);
+    }
+  }
+
+  private void call(ClientId client, Delivery delivery) throws InterruptedException {
     try {
       // The timeout ends with the headers, so the body is not awaited.
       HttpResponse<InputStream> response =
@@ -75,13 +98,13 @@ public final class PushServer implements Notifier, AutoCloseable {
       }
       isFailing.set(false);
       count(status == NOT_FOUND ? "unregistered" : "sent");
-    } catch (IOException | InterruptedException e) {
+    } catch (IOException e) {
       count("failed");
       if (!isFailing.getAndSet(true)) {
         log.atWarn().addKeyValue("reason", e.toString()).log("The push server fails");
       }
     } finally {
-      room.release();
+      turns.release();
     }
   }
 
