@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Message;
+import network.wcn.relay.rules.MessageId;
 import network.wcn.relay.rules.Publication;
 import network.wcn.relay.rules.Publications;
 import network.wcn.relay.rules.Refusal;
@@ -30,6 +31,9 @@ final class Publisher {
   /** A subscriber whose receipt is not stored by then is taken not to be connected. */
   private static final Duration NOTIFICATION_DELAY = Duration.ofSeconds(3);
 
+  /** So long the SDKs repeat a publication whose answer is late. */
+  private static final Duration REPEAT_TIME = Duration.ofMinutes(1);
+
   private final Context context;
   private final TopicStore store;
   private final Topic topic;
@@ -37,6 +41,9 @@ final class Publisher {
 
   /** The routes through which the latest message was announced. */
   private final Set<Route> woken = new HashSet<>();
+
+  /** The messages whose notification was planned within {@link #REPEAT_TIME}. */
+  private final Set<MessageId> notified = new HashSet<>();
 
   private Optional<Stored> latest = Optional.empty();
   private boolean isRead;
@@ -150,11 +157,13 @@ final class Publisher {
 
   /** A missing receipt also shows a socket that is open but asleep, and a relay that has gone. */
   private void planNotification(Delivery delivery) {
+    MessageId id = delivery.message().id();
     context
         .options()
         .notifier()
-        .filter(notifier -> notifier.wants(delivery.content()))
+        .filter(notifier -> notifier.wants(delivery.content()) && notified.add(id))
         .ifPresent(notifier -> {
+          context.timers().after(REPEAT_TIME, () -> notified.remove(id));
           var _ =
               Futures.outcome(
                   context

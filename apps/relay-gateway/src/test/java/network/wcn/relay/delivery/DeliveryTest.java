@@ -289,6 +289,17 @@ class DeliveryTest {
   }
 
   @Test
+  void aRepeatedPublicationNotifiesOnce() {
+    world.isFast = true;
+    wallet.disconnect();
+
+    request("sign", "sign");
+    request("sign", "sign another");
+
+    assertEquals(List.of(wallet.id, wallet.id), world.notified);
+  }
+
+  @Test
   void aMessageOfAnOldRelayIsDeliveredOnceAlthoughTheCursorHasPassedItsTime() {
     long now = world.unixMicros();
     publish("new");
