@@ -3,6 +3,7 @@ package network.wcn.relay.protocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import network.wcn.relay.protocol.NotAdmittedException.Reason;
 import network.wcn.relay.rules.ClientId;
@@ -27,14 +28,13 @@ public record Admission(
     if (!projectIds.isEmpty() && !projectIds.contains(projectId)) {
       throw new NotAdmittedException(Reason.PROJECT, "this relay does not admit the projectId");
     }
-    if (!admitsApp(apps)) {
-      throw new NotAdmittedException(Reason.ORIGIN, "this relay does not admit the origin");
-    }
     if (jwt.isEmpty()) {
+      checkApp(apps, "");
       throw new NotAdmittedException(
           Reason.TOKEN, "the token is missing: send ?auth=JWT or Authorization: Bearer JWT");
     }
     ClientToken token = ClientToken.verify(jwt);
+    checkApp(apps, token.audience());
     checkTimes(token, nowSeconds);
     // Otherwise any other relay that a client uses could act as that client here.
     if (!isThisRelay(token.audience())) {
@@ -49,12 +49,21 @@ public record Admission(
    * Programs other than browsers send no origin, or the relay's own. The first name counts, since a
    * page cannot choose its origin.
    */
-  private boolean admitsApp(List<String> names) {
-    return origins.isEmpty()
-        || names.stream()
-            .filter(name -> !name.isEmpty() && Endpoint.of(name).filter(urls::contains).isEmpty())
-            .limit(1)
-            .allMatch(name -> origins.contains(name.toLowerCase(Locale.ROOT)));
+  private void checkApp(List<String> names, String audience) {
+    Optional<String> app =
+        names.stream().filter(name -> !name.isEmpty() && !isOwnOrigin(name, audience)).findFirst();
+    if (!origins.isEmpty()
+        && app.isPresent()
+        && !origins.contains(app.get().toLowerCase(Locale.ROOT))) {
+      throw new NotAdmittedException(
+          Reason.ORIGIN, "this relay does not admit the origin " + app.get());
+    }
+  }
+
+  /** On loopback, only the token's audience tells the relay's port from that of a page. */
+  private boolean isOwnOrigin(String name, String audience) {
+    return isThisRelay(name)
+        && (!urls.isEmpty() || Endpoint.of(name).equals(Endpoint.of(audience)));
   }
 
   private boolean isThisRelay(String url) {

@@ -77,6 +77,19 @@ class AdmissionTest {
   }
 
   @Test
+  void withoutUrlsTheRelaysOwnOriginPassesButNoOtherOfLoopback() {
+    Admission local = new Admission(Set.of(), Set.of(), PUBLIC.origins(), Duration.ZERO);
+    String token = token(claims -> claims.put("aud", "ws://localhost:8080"));
+    assertAdmitted(local, token, "http://localhost:8080");
+    assertEquals(
+        "this relay does not admit the origin http://localhost:3000",
+        assertThrows(
+                NotAdmittedException.class,
+                () -> assertAdmitted(local, token, "http://localhost:3000"))
+            .getMessage());
+  }
+
+  @Test
   void forgedAndMalformedTokensAreRefused() {
     String good = token(claims -> claims.put("act", "client_auth"));
     assertAdmitted(PUBLIC, good, "");
