@@ -2,6 +2,7 @@ package network.wcn.clientapp;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import network.wcn.app.base.doctor.Checkup.Verdict;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.OpenFiles;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
@@ -25,43 +27,62 @@ public final class ClientAppDoctor {
 
   private ClientAppDoctor() {}
 
-  /** Checks a server, whose own findings may be added; {@code in} has read all its settings. */
-  public static Checkup examine(Environment in, ClientAppSettings settings) {
-    return examine(in, settings, Map.of());
+  /**
+   * Checks a server, whose own findings may be added; {@code in} has read all its settings.
+   *
+   * @param udpPorts which the server opens beside those of {@code settings}
+   */
+  public static Checkup examine(Environment in, ClientAppSettings settings, int... udpPorts) {
+    return examine(in, settings, Map.of(), udpPorts);
   }
 
-  /** As {@link #examine(Environment, ClientAppSettings)}, with more namespaces by their labels. */
+  /** Does the same, with more namespaces by their labels. */
   public static Checkup examine(
-      Environment in, ClientAppSettings settings, Map<String, NamespaceChoice> further) {
+      Environment in,
+      ClientAppSettings settings,
+      Map<String, NamespaceChoice> further,
+      int... udpPorts) {
     ClientAppDoctor doctor = new ClientAppDoctor();
     if (new MachineChecks(doctor.checkup).settings(in)) {
       Map<String, NamespaceChoice> namespaces = new LinkedHashMap<>();
       namespaces.put("namespace", settings.network().namespace());
       namespaces.putAll(further);
-      doctor.port(settings);
+      doctor.ports(settings, udpPorts);
+      doctor.openFiles(settings.listener().maxConnections());
       doctor.tls(settings.listener());
       doctor.network(settings.network(), namespaces);
     }
     return doctor.checkup;
   }
 
-  private void port(ClientAppSettings settings) {
+  private void ports(ClientAppSettings settings, int... udpPorts) {
     int port = settings.listener().address().getPort();
-    List<String> taken = MachineChecks.takenPorts(port);
+    List<String> taken = new ArrayList<>(MachineChecks.takenPorts(port, udpPorts));
+    settings.metricsPort().map(MachineChecks::takenPorts).ifPresent(taken::addAll);
     if (taken.isEmpty()) {
       checkup.add("port", Verdict.OK, port + " is free", "");
       return;
     }
     boolean isRunning =
-        settings
-            .metricsPort()
-            .flatMap(metrics -> HttpPage.ofLocalPort(metrics, "/ping", HttpPage.TIMEOUT))
-            .isPresent();
+        taken.contains("TCP " + port)
+            && settings
+                .metricsPort()
+                .flatMap(metrics -> HttpPage.ofLocalPort(metrics, "/ping", HttpPage.TIMEOUT))
+                .isPresent();
     checkup.recommend(
         "port",
         isRunning,
-        isRunning ? "the server runs" : port + " is taken",
+        isRunning ? "the server runs" : "taken: " + String.join(", ", taken),
         "unless this server has it, stop the program that does, or choose another");
+  }
+
+  private void openFiles(int connections) {
+    int room = OpenFiles.ofProcess().roomFor(connections);
+    checkup.recommend(
+        "open files",
+        room == connections,
+        "enough for %d of %d connections".formatted(room, connections),
+        "allow more (ulimit -n, or LimitNOFILE of systemd)");
   }
 
   private void tls(ListenerSettings listener) {

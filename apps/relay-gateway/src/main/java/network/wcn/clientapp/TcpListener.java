@@ -13,14 +13,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import network.wcn.app.base.http.OpenFiles;
 import network.wcn.app.base.http.TcpPort;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Accepts TCP connections up to a limit, with TLS if that is set, and gives them to a protocol. */
 public final class TcpListener implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(TcpListener.class);
   private static final int BACKLOG = 1024;
 
   private final Protocol protocol;
@@ -43,6 +47,9 @@ public final class TcpListener implements AutoCloseable {
      * Returns what a connection beyond a limit gets before it is closed; with TLS, nothing does.
      */
     String refusal();
+
+    /** Learns of a connection beyond a limit, on its event loop. */
+    default void refused(InetAddress sender) {}
 
     /**
      * Returns whether an address brings the connections of others, and so has no limit of its own.
@@ -67,7 +74,7 @@ public final class TcpListener implements AutoCloseable {
   TcpListener(String name, ListenerSettings settings, Protocol protocol, Metrics metrics) {
     this.protocol = protocol;
     this.tls = settings.tls().map(TlsContext::new);
-    this.counts = new ConnectionCounts(settings.maxConnections(), settings.maxPerAddress());
+    this.counts = new ConnectionCounts(maxConnections(settings), settings.maxPerAddress());
     this.refused = metrics.counter("wcn_app_connections_refused_total");
     metrics.gauge("wcn_app_connections", counts::total);
     InetSocketAddress address = settings.address();
@@ -81,11 +88,22 @@ public final class TcpListener implements AutoCloseable {
     }
   }
 
+  private static int maxConnections(ListenerSettings settings) {
+    int max = OpenFiles.ofProcess().roomFor(settings.maxConnections());
+    if (max < settings.maxConnections()) {
+      log.atWarn()
+          .addKeyValue("connections", max)
+          .log("The limit of open files (ulimit -n) allows fewer connections than the settings");
+    }
+    return max;
+  }
+
   private void accept(SocketChannel connection) {
     connection.config().setKeepAlive(true);
     InetAddress sender = connection.remoteAddress().getAddress();
     if (!counts.enter(sender, protocol.isProxy(sender))) {
       refused.increment();
+      protocol.refused(sender);
       String refusal = tls.isPresent() ? "" : protocol.refusal();
       var _ =
           connection

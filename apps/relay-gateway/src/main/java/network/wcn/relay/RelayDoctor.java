@@ -14,7 +14,7 @@ final class RelayDoctor {
 
   static Checkup examine(Environment in) {
     RelaySettings settings = RelaySettings.read(in);
-    Checkup checkup = ClientAppDoctor.examine(in, settings.app());
+    Checkup checkup = ClientAppDoctor.examine(in, settings.app(), settings.wakeAddress().getPort());
     if (in.problems().isEmpty()) {
       addOwnFindings(settings, checkup);
     }

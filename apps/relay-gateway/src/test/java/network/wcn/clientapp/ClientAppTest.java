@@ -11,7 +11,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import javax.net.SocketFactory;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
+import network.wcn.app.base.http.OpenFiles;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -94,9 +97,11 @@ class ClientAppTest {
     return in.problems().stream().map(Problem::toString).toList();
   }
 
-  private List<String> doctor() {
+  private List<String> doctor(int... udpPorts) {
     Environment in = new Environment(variables);
-    return ClientAppDoctor.examine(in, ClientAppSettings.read(in, DEFAULTS)).findings().stream()
+    return ClientAppDoctor.examine(in, ClientAppSettings.read(in, DEFAULTS), udpPorts)
+        .findings()
+        .stream()
         .filter(finding -> finding.verdict() != Checkup.Verdict.OK)
         .map(finding -> finding.verdict() + " " + finding.requirement())
         .toList();
@@ -122,6 +127,13 @@ class ClientAppTest {
         Socket third = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
       assertEquals("full", new String(third.getInputStream().readAllBytes(), UTF_8));
     }
+  }
+
+  @Test
+  void connectionsLeaveSomeOpenFilesFree() {
+    assertEquals(846, new OpenFiles(1024, 50).roomFor(10_000));
+    assertEquals(10_000, new OpenFiles(65_536, 50).roomFor(10_000));
+    assertEquals(1, new OpenFiles(100, 50).roomFor(10_000));
   }
 
   @Test
@@ -217,6 +229,13 @@ class ClientAppTest {
     try (AppNetwork real = new AppNetwork(directory, 3)) {
       variables.putAll(real.variables());
       assertEquals(List.of(), doctor());
+      try (DatagramSocket udp = new DatagramSocket(0);
+          ServerSocket tcp = new ServerSocket(0)) {
+        assertEquals(List.of("WARN port"), doctor(udp.getLocalPort()));
+        variables.put("METRICS_SERVER_PORT", String.valueOf(tcp.getLocalPort()));
+        assertEquals(List.of("WARN port"), doctor());
+        variables.remove("METRICS_SERVER_PORT");
+      }
 
       variables.put("WCN_NAMESPACE", TestNetwork.operator(0) + "/7");
       assertEquals(List.of("FAIL namespace"), doctor());

@@ -1,0 +1,24 @@
+package network.wcn.app.base.http;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+
+/**
+ * The files that a process may have open, and has. Without a free one it could neither refuse a
+ * connection nor answer a health check.
+ */
+public record OpenFiles(long max, long used) {
+  /** For event loops, links to nodes, health checks, and connections that are being refused. */
+  private static final int SPARE = 128;
+
+  public static OpenFiles ofProcess() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? new OpenFiles(unix.getMaxFileDescriptorCount(), unix.getOpenFileDescriptorCount())
+        : new OpenFiles(Integer.MAX_VALUE, 0);
+  }
+
+  /** Returns how many of so many connections fit; at least one. */
+  public int roomFor(int connections) {
+    return max < 0 ? connections : Math.clamp(max - used - SPARE, 1, connections);
+  }
+}
