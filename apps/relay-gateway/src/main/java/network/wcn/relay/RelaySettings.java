@@ -64,6 +64,9 @@ public record RelaySettings(
   private static final SettingType<String> ORIGIN =
       SettingType.open("origins such as https://app.example.org", "", RelaySettings::origin);
 
+  private static final SettingType<String> HEADER =
+      SettingType.open("a header's name, without a colon", "", RelaySettings::header);
+
   /** Reads the settings; problems are noted in {@code in}. */
   public static RelaySettings read(Environment in) {
     ClientAppSettings app = ClientAppSettings.read(in, LISTENER);
@@ -117,11 +120,14 @@ public record RelaySettings(
                 SettingType.listOf(SUBNET),
                 "proxies that name their clients' addresses")
             .orElse(List.of()),
-        in.optional(
-            "RELAY_PROXY_HEADER",
-            SettingType.TEXT,
-            Proxies.NONE.header(),
-            "in which they do that"));
+        in.optional("RELAY_PROXY_HEADER", HEADER, Proxies.NONE.header(), "in which they do that"));
+  }
+
+  private static String header(String name) {
+    if (!name.matches("[\\w!#$%&'*+.^`|~-]+")) {
+      throw new IllegalArgumentException("no header has this name");
+    }
+    return name;
   }
 
   private static <T> Set<T> set(Environment in, String name, SettingType<T> type, String meaning) {

@@ -52,6 +52,7 @@ class RelayServerIT {
   private final InMemoryNetwork network = new InMemoryNetwork();
   private final Map<String, String> variables = AppNetwork.offlineVariables();
   private final List<TestRelay> relays = new ArrayList<>();
+  private final TestLog log = new TestLog();
 
   private TestRelay start(String... settings) {
     for (String setting : settings) {
@@ -66,6 +67,7 @@ class RelayServerIT {
   @AfterEach
   void stop() {
     relays.forEach(TestRelay::close);
+    log.close();
   }
 
   private static String error(JsonNode answer) {
@@ -218,6 +220,7 @@ class RelayServerIT {
     assertEquals(
         "StorageError", error(app.call("irn_batchSubscribe", "{'topics':['" + TOPIC + "']}")));
     assertEquals("1013 the relay's network has failed: NETWORK", app.closed.join());
+    assertEquals(1, log.count("An operation in the network failed"));
   }
 
   @Test
@@ -273,6 +276,19 @@ class RelayServerIT {
     TestClient app = new TestClient(http, url + "?auth=" + TestTokens.of(APP, url), Map.of());
     assertTrue(app.publish(TOPIC, "m").path("result").asBoolean());
     http.shutdownNow();
+
+    assertThrows(CompletionException.class, () -> new TestClient(url.replace("wss:", "ws:"), APP));
+    await(() -> log.count("it does not speak TLS") > 0);
+  }
+
+  @Test
+  void theLogNamesAProxyWithoutAddressesAndAFullRelay() {
+    String url = start("RELAY_TRUSTED_PROXIES=127.0.0.1", "RELAY_MAX_CONNECTIONS=2").url();
+    var _ = List.of(new TestClient(url, APP), new TestClient(url, WALLET));
+    assertEquals(1, log.count("A trusted proxy names no address"));
+
+    assertThrows(CompletionException.class, () -> new TestClient(url, APP));
+    assertTrue(log.count("has too many connections") > 0);
   }
 
   private static int status(String address, Map<String, String> headers) {

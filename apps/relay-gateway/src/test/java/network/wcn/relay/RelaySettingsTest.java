@@ -42,11 +42,12 @@ class RelaySettingsTest {
   void wrongValuesAreAllNamed() {
     variables.put("RELAY_URLS", "relay.example.org");
     variables.put("RELAY_ORIGINS", "https://*.example.org");
+    variables.put("RELAY_PROXY_HEADER", "X-Real-IP:");
     variables.put("RELAY_WAKE_ADDRESS", "0.0.0.0");
     Environment in = new Environment(variables);
     var _ = RelaySettings.read(in);
     assertEquals(
-        List.of("RELAY_URLS", "RELAY_ORIGINS", "RELAY_WAKE_ADDRESS"),
+        List.of("RELAY_URLS", "RELAY_ORIGINS", "RELAY_PROXY_HEADER", "RELAY_WAKE_ADDRESS"),
         in.problems().stream()
             .map(Problem::toString)
             .map(text -> text.substring(0, text.indexOf(':')))

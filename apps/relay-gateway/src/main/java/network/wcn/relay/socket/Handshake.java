@@ -19,6 +19,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import network.wcn.clientapp.Subnet;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.relay.protocol.NotAdmittedException;
@@ -34,9 +36,12 @@ import network.wcn.relay.protocol.NotAdmittedException.Reason;
 import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.ClientId;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes the HTTP request of a new connection, checks its token, and switches to WebSocket. */
 final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
+  private static final Logger log = LoggerFactory.getLogger(Handshake.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final String TOO_MANY = "This address has too many connections.";
   private static final String BEARER = "Bearer ";
@@ -66,7 +71,7 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
   @Override
   protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
     if (request.decoderResult().isFailure()) {
-      reply(context, HttpResponseStatus.BAD_REQUEST, "The request is malformed or too long.");
+      refuseMalformed(context, "The request is malformed, or its URL or headers are too long.");
       return;
     }
     if (!request.headers().contains(HttpHeaderNames.UPGRADE, "websocket", true)
@@ -81,7 +86,7 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
     try {
       open(context, request, new QueryStringDecoder(request.uri()).parameters());
     } catch (IllegalArgumentException | WebSocketHandshakeException _) {
-      reply(context, HttpResponseStatus.BAD_REQUEST, "The URL or the upgrade is malformed.");
+      refuseMalformed(context, "The URL or the upgrade is malformed.");
     }
   }
 
@@ -90,12 +95,8 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
     String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
     boolean isBearer = authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
     String project = parameter(query, "projectId");
-    InetAddress sender =
-        context.channel().remoteAddress() instanceof InetSocketAddress remote
-            ? remote.getAddress()
-            : InetAddress.getLoopbackAddress();
-    Optional<InetAddress> address =
-        shared.proxies.client(sender, request.headers().getAll(shared.proxies.header()));
+    InetAddress sender = sender(context);
+    Optional<InetAddress> address = client(sender, request);
     Optional<String> subnet = address.map(Subnet::ofClient).map(Subnet::toString);
     if (address.filter(behind -> !behind.equals(sender) && !enter(context, behind)).isPresent()) {
       shared.refusals.add(subnet, project, TOO_MANY);
@@ -131,6 +132,23 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
       shared.metrics.notAdmitted(refusal.reason());
       refuse(context, request, refusal, parameter(query, "useOnCloseEvent").equals("true"));
     }
+  }
+
+  private static InetAddress sender(ChannelHandlerContext context) {
+    return context.channel().remoteAddress() instanceof InetSocketAddress remote
+        ? remote.getAddress()
+        : InetAddress.getLoopbackAddress();
+  }
+
+  private Optional<InetAddress> client(InetAddress sender, FullHttpRequest request) {
+    List<String> values = request.headers().getAll(shared.proxies.header());
+    if (shared.proxies.isUnnamed(sender, values) && !shared.hasWarnedOfProxy.getAndSet(true)) {
+      log.atWarn()
+          .addKeyValue("proxy", sender.getHostAddress())
+          .addKeyValue("header", shared.proxies.header())
+          .log("A trusted proxy names no address, so the limits of addresses do not apply");
+    }
+    return shared.proxies.client(sender, values);
   }
 
   /** Counts a connection that came through a proxy, unless its address has too many. */
@@ -181,6 +199,11 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
     return query.getOrDefault(name, List.of("")).getFirst();
   }
 
+  private void refuseMalformed(ChannelHandlerContext context, String why) {
+    shared.logRefusal(sender(context), why);
+    reply(context, HttpResponseStatus.BAD_REQUEST, why);
+  }
+
   private static void reply(ChannelHandlerContext context, HttpResponseStatus status, String text) {
     ByteBuf body = Unpooled.copiedBuffer(text + "\n", UTF_8);
     FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
@@ -199,9 +222,15 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
   }
 
-  /** A reset or a failed TLS handshake: nothing that an operator could mend. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    switch (cause.getCause()) {
+      // Its text may show the request, and so the token.
+      case NotSslRecordException _ -> shared.logRefusal(sender(context), "it does not speak TLS");
+      case SSLException tls ->
+          shared.logRefusal(sender(context), "TLS failed: " + tls.getMessage());
+      case null, default -> {}
+    }
     close(context);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.wcn.clientapp.Subnet;
 
 /**
@@ -30,12 +31,22 @@ public record Proxies(List<Subnet> trusted, String header) {
    * @param values of the header, in their order
    */
   Optional<InetAddress> client(InetAddress sender, List<String> values) {
-    Iterator<String> hops = List.of(String.join(",", values).split(",", -1)).reversed().iterator();
+    Iterator<String> hops = hops(values).iterator();
     Optional<InetAddress> nearest = Optional.of(sender);
     while (nearest.filter(this::isTrusted).isPresent()) {
-      nearest = hops.hasNext() ? parse(hops.next().strip()) : Optional.empty();
+      nearest = hops.hasNext() ? parse(hops.next()) : Optional.empty();
     }
     return nearest.filter(address -> !address.isLoopbackAddress());
+  }
+
+  /** Returns whether a trusted proxy has not said from where it was called. */
+  boolean isUnnamed(InetAddress sender, List<String> values) {
+    return isTrusted(sender) && hops(values).findFirst().flatMap(Proxies::parse).isEmpty();
+  }
+
+  /** Returns them the nearest first. */
+  private static Stream<String> hops(List<String> values) {
+    return List.of(String.join(",", values).split(",", -1)).reversed().stream().map(String::strip);
   }
 
   private static Optional<InetAddress> parse(String hop) {

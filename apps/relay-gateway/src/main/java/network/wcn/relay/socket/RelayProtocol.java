@@ -5,9 +5,12 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import java.net.InetAddress;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.clientapp.ConnectionCounts;
+import network.wcn.clientapp.Subnet;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
@@ -34,6 +37,9 @@ public final class RelayProtocol implements TcpListener.Protocol {
 
   /** Those that come through trusted proxies; the listener counts the others. */
   final ConnectionCounts proxied;
+
+  /** Whether the log has said that a proxy names no address. */
+  final AtomicBoolean hasWarnedOfProxy = new AtomicBoolean();
 
   final RefusalLog refusals;
   final Limits limits;
@@ -100,6 +106,16 @@ public final class RelayProtocol implements TcpListener.Protocol {
   @Override
   public boolean isProxy(InetAddress sender) {
     return proxies.isTrusted(sender);
+  }
+
+  @Override
+  public void refused(InetAddress sender) {
+    logRefusal(sender, "this relay or this address has too many connections");
+  }
+
+  /** Logs a connection that has not come as far as naming its project. */
+  void logRefusal(InetAddress sender, String reason) {
+    refusals.add(Optional.of(Subnet.ofClient(sender).toString()), "", reason);
   }
 
   @Override

@@ -31,9 +31,14 @@ import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Route;
 import network.wcn.relay.rules.Topic;
 import network.wcn.relay.rules.TopicState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps the topics in one namespace, as {@link TopicRecords} says. */
 public final class NetworkStore implements TopicStore {
+  private static final Logger log = LoggerFactory.getLogger(NetworkStore.class);
+  private static final long LOG_INTERVAL_SECONDS = 60;
+
   /** Holds the whole of a quiet topic, and little of a busy one's history. */
   private static final int FIRST_PAGE_COUNT = 16;
 
@@ -45,6 +50,7 @@ public final class NetworkStore implements TopicStore {
   private final Metrics.Counter reads;
   private final Metrics.Counter writes;
   private final Metrics.Counter failures;
+  private long loggedAtSeconds;
 
   /** Makes a store whose futures end on {@code relayThread}. */
   public NetworkStore(Records records, WallClock clock, Executor relayThread, Metrics metrics) {
@@ -200,8 +206,16 @@ public final class NetworkStore implements TopicStore {
   private Throwable translate(Throwable failure) {
     failures.increment();
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof OperationException failed
-        ? new RefusedException(Refusal.STORAGE, "the relay's network has failed: " + failed.kind())
-        : failure;
+    if (!(cause instanceof OperationException failed)) {
+      return failure;
+    }
+    if (Math.abs(clock.unixSeconds() - loggedAtSeconds) >= LOG_INTERVAL_SECONDS) {
+      loggedAtSeconds = clock.unixSeconds();
+      log.atWarn()
+          .addKeyValue("cause", failed.getMessage())
+          .log("An operation in the network failed");
+    }
+    return new RefusedException(
+        Refusal.STORAGE, "the relay's network has failed: " + failed.kind());
   }
 }

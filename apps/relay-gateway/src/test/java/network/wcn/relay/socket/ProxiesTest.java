@@ -32,4 +32,17 @@ class ProxiesTest {
             .map(address -> Subnet.ofClient(address).toString())
             .orElse("none"));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.1, '', true",
+    "10.0.0.1, for=192.0.2.1, true",
+    "10.0.0.1, 10.0.0.2, false",
+    "192.0.2.1, '', false"
+  })
+  void aTrustedProxyThatNamesNoAddressIsNoticed(String sender, String header, boolean isUnnamed) {
+    Proxies proxies = new Proxies(List.of(Subnet.parse("10.0.0.0/12")), "X-Forwarded-For");
+
+    assertEquals(isUnnamed, proxies.isUnnamed(InetAddress.ofLiteral(sender), List.of(header)));
+  }
 }
