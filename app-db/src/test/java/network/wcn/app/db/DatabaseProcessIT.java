@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -166,7 +167,9 @@ class DatabaseProcessIT {
                     new RecordKey.Single(namespace, key), value, expiration, version)));
         int _ = process.process().kill();
       }
+      Path ofKilledBackup = Files.createDirectory(directory.resolve("database/backup-copy"));
       try (DatabaseProcess process = start(engine)) {
+        assertTrue(Files.notExists(ofKilledBackup));
         Operation get = new Operation.Get(new RecordKey.Single(namespace, key));
         assertEquals(found, ask(transport, process.port("primary"), get));
         assertEquals(found, ask(transport, process.port("secondary"), get));

@@ -1,5 +1,6 @@
 package network.wcn.app.db.backup;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +54,18 @@ public final class Backups {
     this.restoration = new Restoration(engine, database, settings, clock);
     settle();
     this.metrics = new BackupMetrics(metrics, dumps.catalog().rows(), clock);
+  }
+
+  /**
+   * Deletes the copy that a killed backup has left in {@code database}, which the caller has just
+   * opened. It would grow to the size of the database, as that replaces its files.
+   */
+  public static void removeLeftCopy(Path database) {
+    try {
+      BackupRun.removeCopy(database);
+    } catch (IOException e) {
+      log.atWarn().setCause(e).log("The copy of an interrupted backup is not removed");
+    }
   }
 
   private void settle() {

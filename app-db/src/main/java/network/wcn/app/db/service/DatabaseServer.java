@@ -23,6 +23,7 @@ import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
 import network.wcn.app.db.admin.Administration;
+import network.wcn.app.db.backup.Backups;
 import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.RestorableStore;
@@ -196,11 +197,13 @@ public final class DatabaseServer {
   }
 
   private RestorableStore openStore(StoreListener watch) {
+    Path directory = settings.storage().directory();
     try {
-      return new RestorableStore(engine, settings.storage().directory(), clock, watch);
+      RestorableStore store = new RestorableStore(engine, directory, clock, watch);
+      Backups.removeLeftCopy(directory);
+      return store;
     } catch (StoreException fault) {
-      throw new StartException(
-          "Failed to open the database in " + settings.storage().directory(), fault);
+      throw new StartException("Failed to open the database in " + directory, fault);
     }
   }
 
