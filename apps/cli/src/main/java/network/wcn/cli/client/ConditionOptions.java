@@ -80,7 +80,7 @@ class ConditionOptions {
     return new RecordVersion(version.orElseThrow());
   }
 
-  static int run(ClientOptions client, ToIntFunction<Records> write) {
+  private static int run(ClientOptions client, ToIntFunction<Records> write) {
     return client.run(records -> {
       try {
         return write.applyAsInt(records);
@@ -95,12 +95,12 @@ class ConditionOptions {
     });
   }
 
-  static int done(ClientOptions client, String text, JsonObject more) {
+  private static int done(ClientOptions client, String text, JsonObject more) {
     client.answer(text, new JsonObject().put("ok", true).put("outcome", "applied").putAll(more));
     return ExitStatus.DONE;
   }
 
-  static int conflict(ClientOptions client) {
+  private static int conflict(ClientOptions client) {
     client.answer(
         "(the condition does not hold)",
         new JsonObject().put("ok", false).put("outcome", "conflict"));

@@ -3,6 +3,7 @@ package network.wcn.app.base.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
+import network.wcn.app.base.command.Printable;
 
 /**
  * Says for whom a refill waits, and how to accept that they do not come back.
@@ -22,7 +23,7 @@ public record AwaitedReplicas(List<String> names) {
 
   /** Removes control characters, since other operators have written the names. */
   public AwaitedReplicas {
-    names = names.stream().map(name -> name.replaceAll("\\p{Cc}", " ")).toList();
+    names = names.stream().map(Printable::line).toList();
   }
 
   /** Reads them from a page that has {@link #MEMBER}. */
