@@ -12,13 +12,21 @@ import java.util.Set;
  * <p>A unit is up if more than half of the oracles that observed it say so. A unit that none
  * observed counts as up: an outage of the oracles costs no operator anything. So do the units that
  * are still to come, which makes the score of a running epoch the best that can still be reached.
+ *
+ * <p>Where latency counts for the score, it is the greatest mean that more than half of three or
+ * more oracles have seen, so that a minority cannot move it. Otherwise it is the mean of all their
+ * probes.
  */
 public final class OperatorUptime {
+  /** Among fewer there is no minority. */
+  private static final int MIN_ORACLES_FOR_MEDIAN = 3;
+
   private final Epoch epoch;
   private final long id;
   private final BitSet down = new BitSet(Epoch.UNITS);
   private final BitSet observed = new BitSet(Epoch.UNITS);
   private final long meanLatencyMicros;
+  private final long agreedLatencyMicros;
 
   /** A time in which the operator was down, up to {@code end} (exclusive). */
   public record Outage(long start, long end) {}
@@ -33,19 +41,42 @@ public final class OperatorUptime {
     }
     this.epoch = epoch;
     this.id = id;
-    long latencySum = 0;
-    long latencyCount = 0;
     for (int hour = 0; hour < Epoch.HOURS; hour++) {
       List<HourSamples> seen = new ArrayList<>();
       for (EpochSamples oracle : oracles) {
-        HourSamples samples = oracle.hour(hour, id);
-        seen.add(samples);
-        latencySum += samples.latencySumMicros();
-        latencyCount += samples.unitsUp();
+        seen.add(oracle.hour(hour, id));
       }
       vote(hour, seen);
     }
-    this.meanLatencyMicros = latencyCount == 0 ? 0 : latencySum / latencyCount;
+    this.meanLatencyMicros = meanLatencyMicros(id, oracles);
+    this.agreedLatencyMicros =
+        oracles.size() < MIN_ORACLES_FOR_MEDIAN
+            ? meanLatencyMicros
+            : medianLatencyMicros(id, oracles);
+  }
+
+  /** Returns 0 if no probe was answered. */
+  private static long meanLatencyMicros(long id, List<EpochSamples> oracles) {
+    long sum = 0;
+    long count = 0;
+    for (EpochSamples oracle : oracles) {
+      for (int hour = 0; hour < Epoch.HOURS; hour++) {
+        sum += oracle.hour(hour, id).latencySumMicros();
+        count += oracle.hour(hour, id).unitsUp();
+      }
+    }
+    return count == 0 ? 0 : sum / count;
+  }
+
+  /** An oracle that never got an answer has no vote. */
+  private static long medianLatencyMicros(long id, List<EpochSamples> oracles) {
+    long[] means =
+        oracles.stream()
+            .mapToLong(oracle -> meanLatencyMicros(id, List.of(oracle)))
+            .filter(mean -> mean > 0)
+            .sorted()
+            .toArray();
+    return means.length == 0 ? 0 : means[(means.length - 1) / 2];
   }
 
   private void vote(int hour, List<HourSamples> oracles) {
@@ -73,6 +104,20 @@ public final class OperatorUptime {
         ids.stream()
             .sorted()
             .map(id -> new OperatorUptime(epoch, id, oracles).entry(parameters))
+            .toList());
+  }
+
+  /**
+   * Does the same as releases before 0.5.0 did, whose latency was always the mean of all probes.
+   */
+  public static EpochReport earlierReport(
+      Epoch epoch, Set<Long> ids, List<EpochSamples> oracles, RewardParameters parameters) {
+    return EpochReport.of(
+        epoch,
+        ids.stream()
+            .sorted()
+            .map(id -> new OperatorUptime(epoch, id, oracles))
+            .map(uptime -> uptime.entry(parameters, uptime.meanLatencyMicros))
             .toList());
   }
 
@@ -114,8 +159,14 @@ public final class OperatorUptime {
 
   /** Returns the operator's line of the report. */
   public EpochReport.Entry entry(RewardParameters parameters) {
+    // Where it changes no pay, the mean lets oracles of all releases sign the same report.
+    boolean countsLatency = parameters.uptimeWeightBps() < Scores.MAX_BPS;
+    return entry(parameters, countsLatency ? agreedLatencyMicros : meanLatencyMicros);
+  }
+
+  private EpochReport.Entry entry(RewardParameters parameters, long latencyMicros) {
     int units = Epoch.UNITS - unitsDown();
-    long latency = units == 0 ? 0 : meanLatencyMicros;
+    long latency = units == 0 ? 0 : latencyMicros;
     if (observed.isEmpty()) {
       // A week without any oracle must not cost the latency score either.
       latency = Math.max(1, parameters.minLatencyMicros());

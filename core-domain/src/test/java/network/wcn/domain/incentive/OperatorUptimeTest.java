@@ -16,8 +16,12 @@ class OperatorUptimeTest {
 
   /** Returns an oracle's samples of operator 1 whose first units are these. */
   private static EpochSamples oracle(String verdicts) {
+    return oracle(verdicts, 96_000);
+  }
+
+  private static EpochSamples oracle(String verdicts, long latencyMicros) {
     long up = verdicts.chars().filter(c -> c == HourSamples.UP).count();
-    var hour = new HourSamples(verdicts + "N".repeat(240 - verdicts.length()), up * 96_000);
+    var hour = new HourSamples(verdicts + "N".repeat(240 - verdicts.length()), up * latencyMicros);
     return new EpochSamples(EPOCH, Map.of(new EpochSamples.Key(0, 1), hour));
   }
 
@@ -32,6 +36,27 @@ class OperatorUptimeTest {
             new OperatorUptime.Outage(EPOCH.start() + 75, EPOCH.start() + 90));
     assertThat(uptime.shareUp(0)).hasValue(0.4);
     assertThat(uptime.shareUp(1)).isEmpty();
+  }
+
+  @Test
+  void oneOfThreeOraclesCannotMoveTheLatencyThatIsPaid() {
+    assertThat(latency(HALF_LATENCY, oracle("UUU", 60_000_000))).isEqualTo(40_000);
+    assertThat(latency(HALF_LATENCY, oracle("UUU", 1))).isEqualTo(30_000);
+    assertThat(latency(HALF_LATENCY, oracle("DDD", 0))).isEqualTo(30_000);
+  }
+
+  @Test
+  void aLatencyThatIsNotPaidOrOfTwoOraclesIsTheMeanOfAllProbes() {
+    assertThat(latency(RewardParameters.paying(BigInteger.ONE), oracle("UU", 5_000)))
+        .isEqualTo(20_000);
+    var two = new OperatorUptime(EPOCH, 1, List.of(oracle("U", 30_000), oracle("U", 40_000)));
+    assertThat(two.entry(HALF_LATENCY).latencyMicros()).isEqualTo(35_000);
+  }
+
+  private static long latency(RewardParameters parameters, EpochSamples third) {
+    return new OperatorUptime(EPOCH, 1, List.of(oracle("U", 30_000), oracle("U", 40_000), third))
+        .entry(parameters)
+        .latencyMicros();
   }
 
   @Test

@@ -21,6 +21,7 @@ import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.OracleQuorum;
 import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.ReportRules;
@@ -90,6 +91,19 @@ public final class Reporter {
         chain.penalties().map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF);
     return AuditedReport.of(
         epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch), rules);
+  }
+
+  /** Does the same, but by the rule of earlier releases if the chain's report follows from that. */
+  public AuditedReport recompute(Epoch epoch, List<EpochSamples> oracles) {
+    AuditedReport report = compute(epoch, oracles);
+    var earlier =
+        new AuditedReport(
+            OperatorUptime.earlierReport(
+                epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch)),
+            report.failedAuditsBps(),
+            report.accounts());
+    Optional<Bytes> accepted = chain.accepted(epoch).map(AcceptedReport::hash);
+    return accepted.equals(Optional.of(hash(earlier))) ? earlier : report;
   }
 
   /** Returns the hash that the chain keeps of a report. */

@@ -134,7 +134,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
           source.samples(
               epoch, accepted.map(AcceptedReport::hash), () -> usedStore(settings, contracts));
       Reporter reporter = reporter(settings, contracts, Reporter.Keys.NONE);
-      AuditedReport report = reporter.compute(epoch, samples);
+      AuditedReport report = reporter.recompute(epoch, samples);
       return new ReportOutput(report, reporter.hash(report), samples, accepted).print(output);
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.EvmSettings;
@@ -25,6 +27,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
@@ -156,6 +159,24 @@ class ReporterIT {
       assertThat(reporter.hash(reporter.compute(FIRST, client(first.port()).evidence(accepted))))
           .isEqualTo(accepted.hash());
     }
+  }
+
+  @Test
+  void aReportWithTheLatencyOfAnEarlierReleaseCanStillBeChecked() {
+    var parameters = new RewardParameters(5_000, 20_000, 500_000, BigInteger.ONE, BigInteger.ZERO);
+    send(new IncentiveCall.ScheduleParameters(parameters));
+    DevelopmentChain.moveTo(process.port(), FIRST.end());
+    List<EpochSamples> oracles =
+        LongStream.of(30_000, 40_000, 200_000)
+            .mapToObj(micros ->
+                new EpochSamples(FIRST, Map.of()).with(0, Map.of(1L, OptionalLong.of(micros))))
+            .toList();
+    var mean = new EpochReport.Entry(1, Epoch.UNITS, 90_000, parameters.score(Epoch.UNITS, 90_000));
+    send(new IncentiveCall.SubmitReport(EpochReport.of(FIRST, List.of(mean)), 1));
+    Reporter reporter = new Reporter(contracts, oracle("own", 0), List.of(), Reporter.Keys.NONE);
+
+    assertThat(reporter.recompute(FIRST, oracles).uptime().entries()).containsExactly(mean);
+    assertThat(reporter.compute(FIRST, oracles).uptime().entries()).doesNotContain(mean);
   }
 
   @Test
