@@ -111,4 +111,14 @@ public record EpochSamples(
         more.put(new Key(hour, id), hour(hour, id).with(unit % Epoch.UNITS_PER_HOUR, latency)));
     return new EpochSamples(epoch, more, audits, usage, Optional.empty());
   }
+
+  /**
+   * Returns whether these are the other signed samples again. The key alone does not tell: two
+   * oracles may share one.
+   */
+  public boolean repeats(EpochSamples other) {
+    return signature.isPresent()
+        && hours.equals(other.hours)
+        && signature.map(Signature::oracle).equals(other.signature.map(Signature::oracle));
+  }
 }

@@ -130,7 +130,12 @@ public final class Reporter {
     keys.ofSamples.ifPresent(key -> expected.remove(key.peerId()));
     for (OracleClient peer : peers) {
       try {
-        oracles.add(checked(peer.samples(epoch), expected));
+        EpochSamples samples = peer.samples(epoch);
+        if (oracles.stream().anyMatch(samples::repeats)) {
+          log.atWarn().log("ORACLE_PEER_URLS names this oracle, or another twice; each votes once");
+        } else {
+          oracles.add(checked(samples, expected));
+        }
       } catch (IOException e) {
         if (contracts.now() < epoch.end() + PEER_WAIT_SECONDS) {
           throw new UncheckedIOException(

@@ -1,7 +1,8 @@
 package network.wcn.app.oracle.service;
 
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.PenaltyRules;
@@ -18,34 +19,50 @@ import org.slf4j.LoggerFactory;
  * threads.
  */
 final class Suspender {
+  /** Each epoch costs a call for each operator, so older ones are left to the command. */
+  private static final int MAX_AGE_EPOCHS = 8;
+
   private static final Logger log = LoggerFactory.getLogger(Suspender.class);
 
   private final IncentiveContracts contracts;
   private final PerformanceReader chain;
-  private Optional<Epoch> checked = Optional.empty();
+  private List<Epoch> checked = List.of();
 
   Suspender(IncentiveContracts contracts) {
     this.contracts = contracts;
     this.chain = contracts.performance().orElseThrow();
   }
 
-  /** Suspends those whose withheld epochs end with the newest report, once that is final. */
+  /**
+   * Suspends those whose withheld epochs are final. They need not end with the newest report:
+   * several may come at once, and a voided one is replaced at any time.
+   */
   void suspendDue() {
-    Epoch newest = chain.nextEpoch().plus(-1);
-    if (checked.equals(Optional.of(newest)) || !isFinal(newest)) {
-      return;
+    long next = chain.nextEpoch().number();
+    List<Epoch> finals =
+        LongStream.range(Math.max(chain.firstEpoch().number(), next - MAX_AGE_EPOCHS), next)
+            .mapToObj(Epoch::new)
+            .filter(epoch -> checked.contains(epoch) || isFinal(epoch))
+            .toList();
+    if (!checked.containsAll(finals)) {
+      chain
+          .penalties()
+          .ifPresent(penalties -> finals.forEach(last -> suspendAfter(last, penalties)));
+      checked = finals;
     }
-    chain.penalties().ifPresent(penalties -> suspendAfter(newest, penalties));
-    checked = Optional.of(newest);
   }
 
   private void suspendAfter(Epoch last, PenaltyReader penalties) {
     PenaltyRules rules = penalties.rules(last);
+    if (rules.suspendAfter() == 0) {
+      return;
+    }
     for (RegisteredOperator operator : chain.registry().active()) {
       long id = operator.id();
       Predicate<Epoch> isWithheldForGood =
           epoch -> penalties.penalty(epoch, id).isWithheld() && isFinal(epoch);
-      if (penalties.suspension(id).refusal(last, rules, isWithheldForGood).isEmpty()) {
+      if (isWithheldForGood.test(last)
+          && penalties.suspension(id).refusal(last, rules, isWithheldForGood).isEmpty()) {
         CallReceipt receipt = contracts.submit(new IncentiveCall.Suspend(id, last));
         log.atWarn()
             .addKeyValue("operator", id)

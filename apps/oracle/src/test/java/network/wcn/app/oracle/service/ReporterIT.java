@@ -286,12 +286,13 @@ class ReporterIT {
     var keys = new Reporter.Keys(Optional.empty(), Optional.empty(), List.of(known.peerId()));
 
     try (HttpPort right = publishSigned(store, known, rewards());
+        HttpPort sameKey = publishSigned(oracle("other", 1), known, rewards());
         HttpPort stranger = publishSigned(store, SecretKey.random(), rewards());
         HttpPort unsigned = publish(store);
         HttpPort elsewhere = publishSigned(store, known, KEY.account())) {
       for (List<HttpPort> ports :
           List.of(
-              List.of(stranger), List.of(unsigned), List.of(elsewhere), List.of(right, right))) {
+              List.of(stranger), List.of(unsigned), List.of(elsewhere), List.of(right, sameKey))) {
         var reporter =
             new Reporter(
                 contracts, store, ports.stream().map(port -> client(port.port())).toList(), keys);
@@ -299,6 +300,41 @@ class ReporterIT {
             .hasMessageFindingMatch("ORACLE_PEER_IDS|another network");
       }
     }
+  }
+
+  @Test
+  void anOracleThatIsNamedTwiceOrNamesItselfVotesOnce() throws IOException {
+    DevelopmentChain.moveTo(process.port(), FIRST.end());
+    SampleStore own = oracle("own", 12);
+    SecretKey ownKey = SecretKey.random();
+    SecretKey secondKey = SecretKey.random();
+
+    try (HttpPort self = publishSigned(own, ownKey, rewards());
+        HttpPort second = publishSigned(oracle("second", 0), secondKey, rewards())) {
+      List<OracleClient> peers =
+          List.of(client(self.port()), client(second.port()), client(second.port()));
+      for (List<PeerId> ids : List.of(List.<PeerId>of(), List.of(secondKey.peerId()))) {
+        var keys = new Reporter.Keys(Optional.of(ownKey), Optional.empty(), ids);
+        Reporter reporter = new Reporter(contracts, own, peers, keys);
+        List<Epoch> _ = reporter.submitEndedBy(FIRST.end());
+        Epoch _ = reporter.replaceNewest();
+
+        assertThat(client(self.port()).evidence(chain.accepted(FIRST).orElseThrow())).hasSize(2);
+      }
+    }
+  }
+
+  @Test
+  void aSuspensionIsRecordedAlsoIfALaterReportCameFirst() {
+    send(new IncentiveCall.SchedulePenaltyRules(new PenaltyRules(0, 500, 1)));
+    DevelopmentChain.moveTo(process.port(), FIRST.plus(1).end());
+    Reporter reporter = new Reporter(contracts, auditor("own", 5), List.of(), Reporter.Keys.NONE);
+    assertThat(reporter.submitEndedBy(contracts.now())).hasSize(2);
+    DevelopmentChain.moveTo(process.port(), chain.claimableAt(FIRST) + 60);
+
+    new Suspender(contracts).suspendDue();
+
+    assertThat(chain.penalties().orElseThrow().suspension(1).isSuspended()).isTrue();
   }
 
   @Test
