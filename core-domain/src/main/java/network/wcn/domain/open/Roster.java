@@ -101,6 +101,17 @@ public record Roster(
     return everyone().stream().filter(each -> !isPaused && isReviewDue(each)).toList();
   }
 
+  /**
+   * Does the same for a caller that last saw the contract paused at {@code pausedAt}. Nobody can
+   * vouch during a pause, and ending one takes longer than the {@link #GRACE}, so that begins anew.
+   */
+  public List<Standing> dueReviews(long pausedAt) {
+    boolean isGraceOver = now >= pausedAt + GRACE.toSeconds();
+    return dueReviews().stream()
+        .filter(each -> isGraceOver || dueExit(each) != Exit.PROBATION)
+        .toList();
+  }
+
   boolean isReviewDue(Standing operator) {
     return !operator.exit().isFinal() && operator.exit() != dueExit(operator);
   }

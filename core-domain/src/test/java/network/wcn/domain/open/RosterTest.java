@@ -256,6 +256,16 @@ class RosterTest {
   }
 
   @Test
+  void aCandidateGetsAnotherWeekAfterAPauseAndAMemberDoesNot() {
+    members(NONE, NONE, NONE, NONE, NONE, Exit.STAKE);
+    candidates.add(candidate(7, 1));
+    long weekAgo = NOW - Roster.GRACE.toSeconds();
+
+    assertEquals(List.of(members.getLast()), roster().dueReviews(weekAgo + 1));
+    assertEquals(List.of(members.getLast(), candidates.getFirst()), roster().dueReviews(weekAgo));
+  }
+
+  @Test
   void nothingIsDueDuringAPause() {
     members(NONE, NONE, NONE, NONE, NONE, Exit.STAKE);
     isPaused = true;

@@ -1,7 +1,10 @@
 package network.wcn.app.oracle.service;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import network.wcn.app.oracle.rewards.RosterText;
+import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
@@ -16,13 +19,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes the calls to an open network's admission contract that anybody may make, so that operators
- * come and go without anybody's attention.
+ * come and go without anybody's attention. Not safe for use by several threads.
  */
 final class Keeper {
   private static final Logger log = LoggerFactory.getLogger(Keeper.class);
 
   private final IncentiveContracts contracts;
   private final Metrics metrics;
+  private long pausedAt;
+
+  /** The calls that a pause holds up, and of which the log says so. */
+  private final Set<OpenCall> reported = new HashSet<>();
 
   Keeper(IncentiveContracts contracts, Metrics metrics) {
     this.contracts = contracts;
@@ -32,7 +39,10 @@ final class Keeper {
   /** Reviews come first: a step may have to wait for them. */
   void keep(OpenNetworkReader network) {
     Roster roster = network.roster();
-    List<Standing> reviews = roster.dueReviews();
+    if (roster.isPaused()) {
+      pausedAt = roster.now();
+    }
+    List<Standing> reviews = roster.dueReviews(pausedAt);
     for (Standing operator : reviews) {
       send(new OpenCall.Review(operator.address()), "review", RosterText.review(roster, operator));
     }
@@ -45,14 +55,21 @@ final class Keeper {
   private void send(OpenCall call, String name, String effect) {
     try {
       CallReceipt receipt = contracts.submit(call);
+      reported.remove(call);
       metrics.counter("wcn_oracle_admission_calls_total", "call", name).increment();
       log.atInfo()
           .addKeyValue("effect", effect)
           .addKeyValue("transaction", receipt.transaction())
           .log("The admission contract was called");
     } catch (IncentiveRefusedException refused) {
-      // Somebody else was faster.
-      log.atDebug().addKeyValue("reason", refused.getMessage()).log("A call was no longer due");
+      if (refused.refusal().error() != IncentiveError.PAUSED) {
+        // Somebody else was faster.
+        log.atDebug().addKeyValue("reason", refused.getMessage()).log("A call was no longer due");
+      } else if (reported.add(call)) {
+        log.atWarn()
+            .addKeyValue("effect", effect)
+            .log("A call waits for a paused contract, which wcn admin incentives status names");
+      }
     }
   }
 }
