@@ -197,15 +197,29 @@ public final class IncentivesCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Parameters(paramLabel = "ADDRESS", description = "The oracle's account.") OperatorId account,
       @Option(names = "--revoke", description = "Take the role away.") boolean isRevoked) {
-    send(
+    if (!isRevoked) {
+      IncentiveSession.requireUsable(change.output(), Stream.of(account));
+    }
+    IncentiveContract manager = IncentiveContract.PERFORMANCE_MANAGER;
+    incentives.run(
         change,
-        incentives,
-        new IncentiveCall.SetRole(
-            IncentiveContract.PERFORMANCE_MANAGER, Role.ORACLE, account, !isRevoked),
-        account
-            + (isRevoked
-                ? " may no longer send reports."
-                : " may send reports, which decide what operators are paid."));
+        session -> {
+          boolean isOracle = session.performance().hasRole(manager, Role.ORACLE, account);
+          // The contract accepts any address, so a wrong one would pass for a stolen key's.
+          if (isRevoked && !isOracle) {
+            change.finish(
+                new JsonObject(), "unchanged", "Nothing to change: " + account + " is no oracle.");
+            return;
+          }
+          new Transactions(session, change)
+              .add(new IncentiveCall.SetRole(manager, Role.ORACLE, account, !isRevoked))
+              .send(
+                  account
+                      + (isRevoked
+                          ? " may no longer send reports."
+                          : " may send reports, which decide what operators are paid."),
+                  new JsonObject());
+        });
   }
 
   @Command(name = "pause", description = "Stops the calls of one contract, or lets them go on.")

@@ -211,6 +211,10 @@ class RewardCommandsIT {
                     + network.key("second")))
         .contains("separate");
 
+    assertThat(chain.done(ADMIN, "admin incentives oracle --revoke " + address(BOB)).told())
+        .contains("Nothing to change", "is no oracle");
+    assertThat(chain.refused(ADMIN, "admin incentives oracle " + OperatorId.ZERO))
+        .contains("zero address");
     chain.done(ADMIN, "admin incentives oracle --revoke " + address(ORACLE));
     chain.done(ADMIN, "admin incentives close-epoch --epoch 2870");
     chain.done(ADMIN, "admin incentives remove --operator " + OPERATOR);
