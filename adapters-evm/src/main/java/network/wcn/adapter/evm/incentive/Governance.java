@@ -53,6 +53,11 @@ public final class Governance {
     return reader.answers("VERSION()") ? reader.smallNumber("VERSION()") : 1;
   }
 
+  /** Returns those of our contracts that are paused. */
+  public List<IncentiveContract> paused() {
+    return ownContracts().stream().filter(contract -> reader(contract).flag("paused()")).toList();
+  }
+
   public boolean hasRole(IncentiveContract contract, Role role, OperatorId account) {
     return reader(contract).flag("hasRole(bytes32,address)", role.id(), account);
   }

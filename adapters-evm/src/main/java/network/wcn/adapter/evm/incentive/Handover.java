@@ -50,6 +50,9 @@ public final class Handover {
     }
     for (IncentiveContract contract : governance.ownContracts()) {
       if (governance.hasRole(contract, Role.ADMIN, owner)) {
+        if (governance.pendingAdmin(contract).isPresent()) {
+          calls.add(new IncentiveCall.ProposeAdmin(contract, OperatorId.ZERO));
+        }
         change(calls, contract, Role.ADMIN, known.address(IncentiveContract.TIMELOCK), true);
         change(calls, contract, Role.PAUSER, guardian, true);
         change(calls, contract, Role.GUARDIAN, guardian, true);

@@ -167,6 +167,12 @@ public final class IncentiveSession {
           .output()
           .wrongUsage(recipient + " is a contract of stake and rewards, and no wallet");
     }
+    boolean isCluster =
+        (options.hasAddress() && options.address().equals(recipient))
+            || contracts.open().filter(network -> network.cluster().equals(recipient)).isPresent();
+    if (isCluster) {
+      throw options.output().wrongUsage(recipient + " is the cluster's contract, and no wallet");
+    }
   }
 
   /** Returns the failure for a refusal, with what to do where that is not obvious. */

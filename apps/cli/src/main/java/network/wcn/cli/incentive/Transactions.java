@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import network.wcn.adapter.evm.PlannedTransaction;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.oracle.rewards.ProposalText;
 import network.wcn.app.oracle.rewards.RulesText;
@@ -45,9 +47,24 @@ public final class Transactions {
   /** Adds a call, which the contract must accept as things stand. */
   @CanIgnoreReturnValue
   public Transactions add(IncentiveCall call) {
-    check(session.contracts().refusal(session.account(), call));
+    Optional<IncentiveRefusal> refusal = session.contracts().refusal(session.account(), call);
+    refusal.ifPresent(this::namePaused);
+    check(refusal);
     append(call, OptionalLong.empty());
     return this;
+  }
+
+  /** The error does not say whose it is, and the called contract may have called another. */
+  private void namePaused(IncentiveRefusal refusal) {
+    List<IncentiveContract> paused =
+        refusal.error() == IncentiveError.PAUSED ? session.governance().paused() : List.of();
+    if (!paused.isEmpty()) {
+      throw new CommandException(
+          ExitStatus.FAILED,
+          refusal.error().solidityName(),
+          refusal.message() + ": " + RewardText.labels(paused),
+          null);
+    }
   }
 
   /** Adds a call that builds on an earlier one, so that it cannot be tried or estimated yet. */

@@ -196,6 +196,14 @@ public final class OpenCommand implements Runnable {
       lines.add(
           "Warning: verified namespaces are off, and in all others any operator can forge and delete records.");
     }
+    Epoch next = Epoch.at(now).plus(1);
+    if (session.performance().penalties().filter(each -> each.rules(next).isOn()).isEmpty()) {
+      lines.add(
+          "Warning: penalties are off, so a newcomer that fails every audit is paid, and counts as proven.");
+    }
+    for (IncentiveContract contract : session.governance().paused()) {
+      lines.add("Warning: " + contract.label() + " is paused, and only a vote can resume it then.");
+    }
     for (RegisteredOperator operator : session.performance().registry().active()) {
       if (!parameters.isEnoughStake(session.staking().weightAt(operator.owner(), now))) {
         lines.add(

@@ -23,6 +23,7 @@ import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
+import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.open.Exit;
@@ -104,9 +105,16 @@ final class ProposeCommand extends CommandGroup implements Proposing {
         incentives,
         session -> {
           VotingRules old = session.open().votingRules();
-          List<IncentiveCall> calls =
-              new ArrayList<>(
-                  setters(options.applyTo(old, session.staking().totalWeight(), change.output())));
+          VotingRules next = options.applyTo(old, session.staking().totalWeight(), change.output());
+          BigInteger own = session.staking().weightAt(session.sender(), session.contracts().now());
+          if (next.threshold().compareTo(old.threshold().max(own)) > 0) {
+            change
+                .output()
+                .warn(
+                    "this cannot be executed while your stake weight of %s is below the new threshold"
+                        .formatted(Tokens.rounded(own)));
+          }
+          List<IncentiveCall> calls = new ArrayList<>(setters(next));
           calls.removeAll(setters(old));
           return calls;
         });
@@ -180,7 +188,17 @@ final class ProposeCommand extends CommandGroup implements Proposing {
           List<String> typed) {
     List<OpenCall.Other> calls =
         change.output().checked(() -> typed.stream().map(ProposeCommand::parse).toList());
-    propose(change, incentives, session -> calls.stream().map(session.open()::decode).toList());
+    propose(
+        change,
+        incentives,
+        session -> {
+          for (OpenCall.Other call : calls) {
+            if (session.chain().code(call.to()).isEmpty()) {
+              change.output().warn(call.to() + " is no contract, so its call would do nothing");
+            }
+          }
+          return calls.stream().map(session.open()::decode).toList();
+        });
   }
 
   private static OpenCall.Other parse(String typed) {

@@ -16,6 +16,8 @@ import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
@@ -37,14 +39,15 @@ class OpenCommandsIT {
   @Test
   void anOwnerOpensItsNetworkAndTheStakersDecide() throws IOException {
     try (RewardNetwork network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys)) {
-      network.deployCluster();
+      OperatorId cluster = network.deployCluster();
+      assertThat(chain.refused(ALICE, "operator recipient " + cluster)).contains("no wallet");
       assertThat(chain.refused(ALICE, "governance list")).contains("this network is not open");
       assertThat(chain.refused(ADMIN, OPEN)).contains("is not registered for rewards");
       network.registerFounders();
       open(network);
       changeTheMinimumStake(network);
       showEachProposalInPlainWords();
-      leave();
+      leave(network);
     }
   }
 
@@ -76,11 +79,18 @@ class OpenCommandsIT {
     assertThat(chain.refused(ADMIN, OPEN + " --probation 31d")).contains("1 minute to 30 days");
     assertThat(chain.refused(ADMIN, OPEN + " --proposal-threshold 200000"))
         .contains("nobody could propose");
+    CallReceipt _ =
+        network.contracts.submit(new IncentiveCall.SetPaused(IncentiveContract.REGISTRY, true));
+    CallReceipt _ =
+        network.contracts.submit(
+            new IncentiveCall.ProposeAdmin(IncentiveContract.REWARDS, address(BOB)));
     assertThat(chain.done(ADMIN, OPEN + " --dry-run").told())
-        .contains("100.0 % of the shards", "verified namespaces are off", "has too little stake");
+        .contains("100.0 % of the shards", "verified namespaces are off", "has too little stake")
+        .contains("penalties are off", "registry is paused");
 
     chain.done(ADMIN, OPEN);
 
+    assertThat(chain.done(0, "admin incentives status").out()).doesNotContain("is offered");
     assertThat(chain.done(ADMIN, OPEN).told()).contains("Nothing to change");
     assertThat(chain.refused(ADMIN, "admin incentives parameters --max-reward 1"))
         .contains("lacks the role admin");
@@ -157,9 +167,14 @@ class OpenCommandsIT {
             chain.refused(
                 ALICE, "governance propose settings --max-operator-data-bytes 9 --description Why"))
         .contains("1024 bytes of operator data or more");
+    String dryRun = " --description Why --dry-run";
+    assertThat(chain.done(ALICE, "governance propose call " + address(BOB) + ":12" + dryRun).told())
+        .contains("is no contract");
   }
 
-  private void leave() {
+  private void leave(RewardNetwork network) {
+    String rotate = "operator rotate-key --new-secret-key-file " + keys.resolve("second");
+    assertThat(chain.refused(ALICE, rotate + network.key("first"))).contains("paused: registry");
     assertThat(chain.done(BOB, "operator advance").out())
         .contains("has to go: its stake weight is below");
     assertThat(chain.refused(BOB, "operator advance")).contains("no candidate has passed");
