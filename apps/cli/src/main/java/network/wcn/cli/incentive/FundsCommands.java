@@ -102,6 +102,7 @@ final class FundsCommands {
       Transactions transactions = new Transactions(session, change);
       rows.stream()
           .map(row -> row.claim().account())
+          .distinct()
           .gather(Gatherers.windowFixed(OWNERS_PER_CALL))
           .forEach(owners -> transactions.add(new IncentiveCall.RecordPayments(epoch, owners)));
       transactions.send(
@@ -109,14 +110,17 @@ final class FundsCommands {
               + epoch
               + ". You pay them by hand:"
               + rows.stream()
-                  .map(row -> "\n  " + RewardText.tokens(row.claim().owed()) + " to " + row.payTo())
+                  .map(row -> "\n  " + RewardText.tokens(row.amount()) + " to " + row.payTo())
                   .collect(Collectors.joining()),
           PaymentTable.json(rows));
     }
 
     private List<PaymentTable.Row> chosen(List<PaymentTable.Row> all) {
       if (!isForAll) {
-        return operators.stream().distinct().map(operator -> rowOf(operator, all)).toList();
+        return operators.stream()
+            .distinct()
+            .flatMap(operator -> rowsOf(operator, all).stream())
+            .toList();
       }
       List<PaymentTable.Row> owed =
           all.stream().filter(row -> row.claim().owed().signum() > 0).toList();
@@ -126,13 +130,14 @@ final class FundsCommands {
       return owed;
     }
 
-    private PaymentTable.Row rowOf(OperatorId operator, List<PaymentTable.Row> all) {
-      return all.stream()
-          .filter(row -> row.operator().clusterAddress().equals(operator))
-          .findFirst()
-          .orElseThrow(() ->
-              new CommandException(
-                  "the operator " + operator + " was not registered for all of epoch " + number));
+    private List<PaymentTable.Row> rowsOf(OperatorId operator, List<PaymentTable.Row> all) {
+      List<PaymentTable.Row> rows =
+          all.stream().filter(row -> row.operator().clusterAddress().equals(operator)).toList();
+      if (rows.isEmpty()) {
+        throw new CommandException(
+            "the operator " + operator + " was not registered for all of epoch " + number);
+      }
+      return rows;
     }
   }
 

@@ -1,5 +1,6 @@
 package network.wcn.cli.incentive;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,12 +9,14 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.oracle.rewards.Payout;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.domain.open.Backing;
 import network.wcn.port.incentive.PerformanceReader;
 
 /** What each operator is still owed for one epoch, for an owner who pays by hand. */
@@ -21,20 +24,14 @@ final class PaymentTable {
   private static final String HEADER =
       "name,epoch,operator_id,cluster_address,pay_to,score_bps,tokens,note";
 
-  /** One operator's line. */
+  /** The line of an operator's owner, or of a backer that is owed a part of its reward. */
   record Row(
       String name,
       RegisteredOperator operator,
       OperatorId payTo,
       Claim claim,
-      boolean isPaidByHand) {
-    String note() {
-      if (claim.isPaid()) {
-        return isPaidByHand ? "paid by hand" : "claimed on chain";
-      }
-      return claim.hasEnoughStake() ? "" : "too little stake";
-    }
-  }
+      BigInteger amount,
+      String note) {}
 
   private final List<Row> rows = new ArrayList<>();
 
@@ -55,15 +52,41 @@ final class PaymentTable {
       if (operator.isEligible(epoch)) {
         OperatorId owner = performance.ownerAt(operator.id(), epoch);
         Claim claim = performance.claims(owner, epoch, epoch.plus(1)).getFirst();
-        rows.add(
-            new Row(
-                names.getOrDefault(operator.clusterAddress(), ""),
-                operator,
-                performance.recipient(owner),
-                claim,
-                claim.isPaid() && performance.isPaidByHand(operator.id(), epoch)));
+        add(session, names.getOrDefault(operator.clusterAddress(), ""), operator, claim);
       }
     }
+  }
+
+  private void add(
+      IncentiveSession session, String name, RegisteredOperator operator, Claim claim) {
+    PerformanceReader performance = session.performance();
+    Backing backing = Payout.read(session.contracts().open(), claim).backing();
+    rows.add(
+        new Row(
+            name,
+            operator,
+            performance.recipient(claim.account()),
+            claim,
+            backing.ownersPart(claim.owed()),
+            note(performance, operator, claim)));
+    for (Backing.Backer backer : backing.backers()) {
+      BigInteger part = backing.partOf(backer.account(), claim.owed());
+      if (part.signum() > 0) {
+        rows.add(
+            new Row(
+                name, operator, performance.recipient(backer.account()), claim, part, "backer"));
+      }
+    }
+  }
+
+  private static String note(
+      PerformanceReader performance, RegisteredOperator operator, Claim claim) {
+    if (claim.isPaid()) {
+      return performance.isPaidByHand(operator.id(), claim.epoch())
+          ? "paid by hand"
+          : "claimed on chain";
+    }
+    return claim.hasEnoughStake() ? "" : "too little stake";
   }
 
   List<Row> rows() {
@@ -89,7 +112,7 @@ final class PaymentTable {
             row.operator().clusterAddress(),
             row.payTo(),
             row.claim().scoreBps(),
-            Tokens.decimal(row.claim().owed()).toPlainString(),
+            Tokens.decimal(row.amount()).toPlainString(),
             row.note())
         .map(Object::toString)
         .collect(Collectors.joining(","));
@@ -114,7 +137,7 @@ final class PaymentTable {
         .put("cluster_address", row.operator().clusterAddress())
         .put("pay_to", row.payTo())
         .put("score_bps", row.claim().scoreBps())
-        .put("amount_wei", row.claim().owed().toString())
+        .put("amount_wei", row.amount().toString())
         .put("note", row.note());
   }
 }

@@ -260,6 +260,17 @@ public final class RegistryCommands {
                     operator, newOwner, consent.deadline(change.output()));
             Bytes byKey = currentKey(keyFile, operator).sign(session.performance().digest(message));
             Epoch running = Epoch.at(session.contracts().now());
+            session
+                .contracts()
+                .open()
+                .map(open -> open.backing(operator.owner(), running.end()).backers())
+                .filter(backers -> !backers.isEmpty())
+                .ifPresent(backers ->
+                    change
+                        .output()
+                        .warn(
+                            "the operator loses %s: each has to back the new owner, or earns nothing from the next epoch on"
+                                .formatted(RewardText.count(backers.size(), "backer"))));
             new Transactions(session, change)
                 .add(
                     new IncentiveCall.TransferOperator(

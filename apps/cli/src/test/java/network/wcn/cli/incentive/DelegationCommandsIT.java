@@ -151,6 +151,14 @@ class DelegationCommandsIT {
         .contains("248,803.83 (its own: 124,401.91)");
     assertThat(chain.done(BOB, "operator rewards").out()).contains("450.00 WCT as a backer");
     chain.done(BOB, "operator recipient " + address(ORACLE));
+    String payments = "admin incentives payments --epoch 2870 --skip-key-check --encryption-key ";
+    assertThat(chain.done(0, payments + CLUSTER_KEY).out())
+        .contains(shown(ALICE) + ",10000,550,", shown(ORACLE) + ",10000,450,backer");
+    String accept = "operator accept-transfer --operator " + RewardNetwork.OPERATOR;
+    String transfer = RewardNetwork.printed(chain.done(ORACLE, accept)) + network.key("first");
+    assertThat(chain.done(ALICE, transfer + " --dry-run").told()).contains("loses 1 backer");
+    String threshold = "governance propose voting --proposal-threshold 200000 --description Why";
+    assertThat(chain.done(ALICE, threshold + " --dry-run").told()).contains("cannot be executed");
 
     assertThat(chain.done(BOB, "operator claim").out())
         .contains("550 WCT to " + shown(ALICE), "450 WCT to " + shown(ORACLE) + ", for you");
