@@ -22,4 +22,9 @@ public record AcceptedReport(Epoch epoch, long revision, long acceptedAt, Bytes 
     boolean isTimely = revision == 1 && acceptedAt <= epoch.end() + TIMELY_SECONDS;
     return isTimely ? epoch.finalAt() : acceptedAt + Epoch.FINALIZATION_SECONDS;
   }
+
+  /** Returns whether the admin has ended the epoch unpaid, so that there is no report to check. */
+  public boolean isClosed() {
+    return hash.equals(Bytes.wrap(new byte[hash.size()]));
+  }
 }

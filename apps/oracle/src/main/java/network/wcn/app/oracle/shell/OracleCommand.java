@@ -129,13 +129,20 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
     OracleSettings settings = settings();
     try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
       Epoch epoch = source.epoch(output, contracts.now());
-      Optional<AcceptedReport> accepted = contracts.performance().orElseThrow().accepted(epoch);
+      PerformanceReader chain = contracts.performance().orElseThrow();
+      Optional<AcceptedReport> accepted = chain.accepted(epoch);
+      if (accepted.filter(AcceptedReport::isClosed).isPresent()) {
+        throw new CommandException(
+            "epoch " + epoch + " was closed without a report; nobody is paid for it");
+      }
       List<EpochSamples> samples =
           source.samples(
               epoch, accepted.map(AcceptedReport::hash), () -> usedStore(settings, contracts));
       Reporter reporter = reporter(settings, contracts, Reporter.Keys.NONE);
       AuditedReport report = reporter.recompute(epoch, samples);
-      return new ReportOutput(report, reporter.hash(report), samples, accepted).print(output);
+      return new ReportOutput(
+              report, reporter.hash(report), samples, accepted, chain.isVoided(epoch))
+          .print(output);
     }
   }
 

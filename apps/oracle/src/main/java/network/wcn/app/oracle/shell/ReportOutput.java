@@ -23,7 +23,8 @@ record ReportOutput(
     AuditedReport audited,
     Bytes hash,
     List<EpochSamples> samples,
-    Optional<AcceptedReport> accepted) {
+    Optional<AcceptedReport> accepted,
+    boolean isVoided) {
   /** Returns the exit status. */
   int print(Output output) {
     EpochReport report = audited.uptime();
@@ -64,6 +65,9 @@ record ReportOutput(
                     ? "The chain has the same hash."
                     : "The chain has ANOTHER hash: " + chainHash.orElseThrow())
             .orElse("The chain has no report of this epoch yet."));
+    if (isVoided) {
+      lines.add("The report of this epoch was voided.");
+    }
     output.answer(
         String.join("\n", lines),
         new JsonObject()
@@ -72,7 +76,8 @@ record ReportOutput(
             .put("signers", signers(samples))
             .put("hash", "0x" + hash.toHex())
             .put("chain_hash", chainHash)
-            .put("matches", matches));
+            .put("matches", matches)
+            .put("voided", isVoided));
     return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 

@@ -134,11 +134,13 @@ class AccountsIT {
     reportAWeekWith8000Reads();
     CallReceipt _ = contracts.submit(new IncentiveCall.VoidReport(EPOCH));
     assertThat(oracle("accounts").out()).contains("was voided");
+    assertThat(oracle("report").out()).contains("was voided");
 
     DevelopmentChain.moveTo(process.port(), EPOCH.finalAt());
     CallReceipt _ = contracts.submit(new IncentiveCall.CloseEpochWithoutReport(EPOCH));
 
     assertThat(oracle("accounts").out()).contains("The chain has no accounts");
+    assertThat(oracle("report").told()).contains("closed without a report");
   }
 
   @Test
