@@ -3,6 +3,7 @@ package network.wcn.wire.incentive;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,9 @@ public final class SamplesCodec {
       Pattern.compile("(\\d{1,3}) (\\d{1,18}) ([0-9UDN]{2,480}) (\\d{1,18})");
   private static final Pattern RUN = Pattern.compile("\\G([1-9]\\d{0,2})([UDN])");
   private static final Pattern EQUAL_LETTERS = Pattern.compile("U+|D+|N+");
+
+  /** Twice what a full registry has, for operators that come and go. It bounds the memory. */
+  private static final int MAX_OPERATOR_HOURS = 512 * Epoch.HOURS;
 
   private SamplesCodec() {}
 
@@ -138,10 +142,21 @@ public final class SamplesCodec {
    *     epoch}, or a signature is wrong
    */
   public static List<EpochSamples> decode(Epoch epoch, String text) {
+    return decode(epoch, text, Integer.MAX_VALUE);
+  }
+
+  /** Does the same for the first oracle, and does not read on. */
+  public static EpochSamples decodeFirst(Epoch epoch, String text) {
+    return decode(epoch, text, 1).getFirst();
+  }
+
+  private static List<EpochSamples> decode(Epoch epoch, String text, int maxOracles) {
     List<EpochSamples> oracles = new ArrayList<>();
     Section section = null;
     int number = 0;
-    for (String line : text.lines().toList()) {
+    Iterator<String> lines = text.lines().iterator();
+    while (lines.hasNext() && oracles.size() < maxOracles) {
+      String line = lines.next();
       number++;
       try {
         if (section == null) {
@@ -197,6 +212,9 @@ public final class SamplesCodec {
         UsageLines.add(line, usage);
       } else {
         AuditLines.add(line, audits);
+      }
+      if (Math.max(hours.size(), Math.max(audits.size(), usage.size())) > MAX_OPERATOR_HOURS) {
+        throw new IllegalArgumentException("these are more operators than a network has");
       }
     }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.audit.Audit;
 import network.wcn.domain.audit.AuditTally;
@@ -167,5 +169,22 @@ class SamplesCodecTest {
   void aWrongLineIsNamed(String right, String wrong, int line) {
     assertThatThrownBy(() -> SamplesCodec.decode(EPOCH, FORMAT_1.replace(right, wrong)))
         .hasMessageContaining("line " + line + ":");
+  }
+
+  @Test
+  void samplesOfMoreOperatorsThanANetworkHasAreRefused() {
+    String text =
+        IntStream.rangeClosed(0, 512 * Epoch.HOURS)
+            .mapToObj(id -> "audits 0 " + id + " 1 0\n")
+            .collect(Collectors.joining("", "wcn-samples 2 epoch 2870\n", "end\n"));
+
+    assertThatThrownBy(() -> SamplesCodec.decode(EPOCH, text))
+        .hasMessageContaining("more operators than a network has");
+  }
+
+  @Test
+  void whatFollowsTheFirstOracleNeedNotBeRead() {
+    assertThat(SamplesCodec.decodeFirst(EPOCH, FORMAT_1 + "anything"))
+        .isEqualTo(SamplesCodec.decode(EPOCH, FORMAT_1).getFirst());
   }
 }

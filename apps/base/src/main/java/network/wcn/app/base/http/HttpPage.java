@@ -2,10 +2,15 @@ package network.wcn.app.base.http;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import network.wcn.domain.Bytes;
 
 /** Reads a server's health, status or metrics by HTTP, for commands that check or show them. */
@@ -17,19 +22,39 @@ public final class HttpPage {
 
   /** Returns a page, whatever its status is; fails after 15 s without an answer. */
   public static HttpReply get(URI page) throws IOException {
-    return get(page, TIMEOUT);
+    return read(page, TIMEOUT, Integer.MAX_VALUE);
+  }
+
+  /** Does the same for another party's server, whose answer may never end. */
+  public static HttpReply getWithin(URI page, Duration total, int maxBytes) throws IOException {
+    var reading = new FutureTask<>(() -> read(page, TIMEOUT, maxBytes));
+    // An interrupt closes the socket of a virtual thread.
+    Thread.ofVirtual().name("http-page").start(reading);
+    try {
+      return reading.get(total.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+    } catch (TimeoutException e) {
+      throw new IOException("the answer did not end within " + total.toSeconds() + " s", e);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    } finally {
+      reading.cancel(true);
+    }
   }
 
   /** Returns a page of a server on this machine, or nothing if it does not answer. */
   public static Optional<HttpReply> ofLocalPort(int port, String path, Duration timeout) {
     try {
-      return Optional.of(get(URI.create("http://127.0.0.1:" + port + path), timeout));
+      return Optional.of(
+          read(URI.create("http://127.0.0.1:" + port + path), timeout, Integer.MAX_VALUE));
     } catch (IOException _) {
       return Optional.empty();
     }
   }
 
-  private static HttpReply get(URI page, Duration timeout) throws IOException {
+  private static HttpReply read(URI page, Duration timeout, int maxBytes) throws IOException {
     if (!(page.toURL().openConnection() instanceof HttpURLConnection connection)) {
       throw new IOException("a page's address begins with http://");
     }
@@ -41,7 +66,15 @@ public final class HttpPage {
       return new HttpReply(
           status,
           String.valueOf(connection.getContentType()),
-          body == null ? Bytes.empty() : Bytes.wrap(body.readAllBytes()));
+          body == null ? Bytes.empty() : readAtMost(maxBytes, body));
     }
+  }
+
+  private static Bytes readAtMost(int maxBytes, InputStream body) throws IOException {
+    byte[] bytes = body.readNBytes(maxBytes);
+    if (body.read() >= 0) {
+      throw new IOException("the answer has more than " + maxBytes + " bytes");
+    }
+    return Bytes.wrap(bytes);
   }
 }

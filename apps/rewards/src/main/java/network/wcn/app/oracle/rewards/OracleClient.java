@@ -2,8 +2,10 @@ package network.wcn.app.oracle.rewards;
 
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
@@ -14,7 +16,7 @@ import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.incentive.SamplesCodec;
 
-/** Fetches what an oracle publishes by HTTP. */
+/** Fetches what an oracle publishes by HTTP. It may lie, so each answer has a time and a size. */
 public final class OracleClient {
   public static final String SAMPLES = "/samples/";
   public static final String REPORTS = "/reports/";
@@ -24,6 +26,16 @@ public final class OracleClient {
   public static final String FORMAT_2 = "/v2";
 
   public static final SettingType<URI> URL = SettingType.url(List.of("http", "https"));
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  /** A week of 256 operators takes about 7 MB, and 28 MB if all fail in every other unit. */
+  private static final int MAX_SAMPLES_BYTES = 64 << 20;
+
+  /** Those of all oracles, which only commands fetch. */
+  private static final int MAX_EVIDENCE_BYTES = 512 << 20;
+
+  private static final int MAX_SIGNATURE_BYTES = 1_024;
 
   private final URI url;
 
@@ -37,7 +49,7 @@ public final class OracleClient {
    * @throws IOException if it does not answer, or not with such samples
    */
   public EpochSamples samples(Epoch epoch) throws IOException {
-    return fetch(SAMPLES + epoch, epoch).getFirst();
+    return fetch(SAMPLES + epoch, MAX_SAMPLES_BYTES, text -> SamplesCodec.decodeFirst(epoch, text));
   }
 
   /**
@@ -55,7 +67,8 @@ public final class OracleClient {
    * @throws IOException if it does not answer, or did not compute those
    */
   public List<EpochSamples> evidence(Epoch epoch, Bytes hash) throws IOException {
-    return fetch(REPORTS + hash.toHex(), epoch);
+    return fetch(
+        REPORTS + hash.toHex(), MAX_EVIDENCE_BYTES, text -> SamplesCodec.decode(epoch, text));
   }
 
   /**
@@ -63,7 +76,7 @@ public final class OracleClient {
    */
   public Optional<Bytes> signature(Bytes digest) {
     try {
-      return Optional.of(get(SIGNATURES + digest.toHex()))
+      return Optional.of(get(SIGNATURES + digest.toHex(), MAX_SIGNATURE_BYTES))
           .filter(HttpReply::isOk)
           .map(reply -> reply.body().toUtf8().strip())
           .filter(text -> text.matches("\\p{XDigit}{130}"))
@@ -73,18 +86,19 @@ public final class OracleClient {
     }
   }
 
-  private HttpReply get(String path) throws IOException {
-    return HttpPage.get(URI.create(url.toString().replaceFirst("/+$", "") + path));
+  private HttpReply get(String path, int maxBytes) throws IOException {
+    return HttpPage.getWithin(
+        URI.create(url.toString().replaceFirst("/+$", "") + path), TIMEOUT, maxBytes);
   }
 
-  private List<EpochSamples> fetch(String path, Epoch epoch) throws IOException {
+  private <T> T fetch(String path, int maxBytes, Function<String, T> decoder) throws IOException {
     try {
-      HttpReply reply = get(FORMAT_2 + path);
+      HttpReply reply = get(FORMAT_2 + path, maxBytes);
       if (reply.status() == 404) {
-        reply = get(path);
+        reply = get(path, maxBytes);
       }
       if (reply.isOk()) {
-        return SamplesCodec.decode(epoch, reply.body().toUtf8());
+        return decoder.apply(reply.body().toUtf8());
       }
       throw new IOException("HTTP status " + reply.status());
     } catch (IOException | MalformedMessageException e) {
