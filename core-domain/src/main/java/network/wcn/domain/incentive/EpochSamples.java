@@ -10,6 +10,7 @@ import network.wcn.domain.Checks;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one oracle saw in one epoch. An hour that is absent was not observed.
@@ -41,6 +42,22 @@ public record EpochSamples(
   public record Key(int hour, long id) {
     public Key {
       Checks.range("an hour of an epoch", hour, Epoch.HOURS - 1);
+    }
+
+    /**
+     * Spreads the keys. A record's own hash puts a week of them side by side, where {@link
+     * Map#copyOf} searches them one by one.
+     */
+    @Override
+    public int hashCode() {
+      return Long.hashCode((id * Epoch.HOURS + hour) * 0x9E3779B97F4A7C15L);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key(int otherHour, long otherId)
+          && hour == otherHour
+          && id == otherId;
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,17 @@ class OperatorUptimeTest {
   void anOperatorThatNeverAnswersEarnsNoLatencyScore() {
     assertThat(new OperatorUptime(EPOCH, 1, List.of(oracle("DDDD"))).entry(HALF_LATENCY))
         .isEqualTo(new EpochReport.Entry(1, 40_316, 0, 4_999));
+  }
+
+  @Test
+  void theHoursOfAFullNetworkHaveHashesThatLieApart() {
+    Set<Integer> hashes =
+        IntStream.range(0, 256 * Epoch.HOURS)
+            .mapToObj(i -> new EpochSamples.Key(i % Epoch.HOURS, i / Epoch.HOURS).hashCode())
+            .collect(Collectors.toSet());
+
+    assertThat(hashes).hasSizeGreaterThan(250 * Epoch.HOURS);
+    assertThat(hashes.stream().filter(hash -> hashes.contains(hash + 1)).count()).isLessThan(100);
   }
 
   @Test
