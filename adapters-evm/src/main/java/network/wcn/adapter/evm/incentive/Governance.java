@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OpenCall;
@@ -56,6 +57,15 @@ public final class Governance {
   /** Returns those of our contracts that are paused. */
   public List<IncentiveContract> paused() {
     return ownContracts().stream().filter(contract -> reader(contract).flag("paused()")).toList();
+  }
+
+  /** Returns whether our distributor would have nobody to pay a week's tokens to. */
+  public boolean lacksStakers(Epoch week) {
+    return ownContracts().contains(IncentiveContract.DISTRIBUTOR)
+        && reader(IncentiveContract.STAKE_WEIGHT)
+                .number("totalSupplyAtTime(uint256)", Abi.big(week.start()))
+                .signum()
+            == 0;
   }
 
   public boolean hasRole(IncentiveContract contract, Role role, OperatorId account) {

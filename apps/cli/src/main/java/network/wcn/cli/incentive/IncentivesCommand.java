@@ -145,22 +145,28 @@ public final class IncentivesCommand extends CommandGroup {
           }
           IncentiveContract contract =
               isForStakers ? IncentiveContract.DISTRIBUTOR : IncentiveContract.REWARDS;
-          new Transactions(session, change)
-              .spend(
-                  contract,
-                  amount,
-                  isForStakers
-                      ? new IncentiveCall.InjectReward(week, amount)
-                      : new IncentiveCall.Fund(amount))
-              .send(
-                  "Moves "
-                      + RewardText.tokens(amount)
-                      + " to "
-                      + session.address(contract)
-                      + (isForStakers
-                          ? ", for those who had stake when epoch " + week + " began."
-                          : ", which pays performance rewards."),
-                  new JsonObject().put("amount_wei", amount.toString()));
+          Transactions transactions =
+              new Transactions(session, change)
+                  .spend(
+                      contract,
+                      amount,
+                      isForStakers
+                          ? new IncentiveCall.InjectReward(week, amount)
+                          : new IncentiveCall.Fund(amount));
+          if (isForStakers && session.governance().lacksStakers(week)) {
+            throw new CommandException(
+                "nobody had stake when epoch %s began, so nobody could ever claim these tokens: fund from %s on"
+                    .formatted(week, UtcTime.text(week.end())));
+          }
+          transactions.send(
+              "Moves "
+                  + RewardText.tokens(amount)
+                  + " to "
+                  + session.address(contract)
+                  + (isForStakers
+                      ? ", for those who had stake when epoch " + week + " began."
+                      : ", which pays performance rewards."),
+              new JsonObject().put("amount_wei", amount.toString()));
         });
   }
 

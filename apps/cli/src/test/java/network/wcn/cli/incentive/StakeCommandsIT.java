@@ -105,6 +105,8 @@ class StakeCommandsIT {
   void stakersShareEachWeekThatHasEnded() {
     chain.done(ALICE, "operator stake lock --tokens 500000 --weeks 105");
     chain.done(BOB, "operator stake lock --tokens 250000 --weeks 52 --permanent");
+    assertThat(chain.refused(ADMIN, "admin incentives fund --staking --tokens 1"))
+        .contains("nobody had stake");
     for (int week = 0; week < 2; week++) {
       chain.moveTo(FIRST.plus(week).start() + 100);
       chain.done(ADMIN, "admin incentives fund --staking --tokens 45673");
