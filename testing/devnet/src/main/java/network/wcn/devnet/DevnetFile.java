@@ -246,6 +246,14 @@ public record DevnetFile(
         : voters().map(NamedServer::name).toList();
   }
 
+  /** Returns the servers of our build that no operator runs: voters, oracle, relays and gateway. */
+  List<ServerName> commonNames() {
+    return Stream.concat(
+            Stream.concat(voters(), oracle().stream()).map(NamedServer::name),
+            new DevnetApps(this).names().stream())
+        .toList();
+  }
+
   private Stream<NamedServer> voters() {
     return IntStream.range(0, chain.voters().size())
         .mapToObj(i -> new NamedServer(ServerName.voter(i + 1), chain.voters().get(i)));

@@ -182,7 +182,7 @@ public final class NetworkChanges {
       }
       wcn("operator", "maintenance", "finish", "--as", own);
     }
-    for (ServerName name : devnet.apps()) {
+    for (ServerName name : file().commonNames()) {
       output.printText("restarting " + name);
       devnet.restart(name);
     }

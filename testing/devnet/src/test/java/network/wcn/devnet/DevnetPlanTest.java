@@ -47,6 +47,13 @@ class DevnetPlanTest {
   }
 
   @Test
+  void aRollAlsoRestartsTheVoters() {
+    assertEquals(List.of(), draw().commonNames());
+    assertEquals(
+        "[voter-1, voter-2, voter-3]", planned("--voters", "3").draw().commonNames().toString());
+  }
+
+  @Test
   void serversShareTheCoresForTheirEventLoops() {
     assertEquals(1, ServerCommand.eventLoops(2, 15));
     assertEquals(4, ServerCommand.eventLoops(64, 15));
