@@ -26,7 +26,7 @@ public record Claim(
     USE,
     /**
      * The same, and a directory without an owner gets this one. For a node that has reached another
-     * operator, which shows that its settings are right.
+     * operator, which shows that its settings are right, or whose network has no other.
      */
     USE_AND_BIND;
 
@@ -58,7 +58,7 @@ public record Claim(
           || (mayAnyBeOutdated && waitedMillis < WAIT_FOR_CHECKS_MILLIS)) {
         return CHECK;
       }
-      return reachedOperators > 0 ? USE_AND_BIND : USE;
+      return reachedOperators > 0 || haveAllResponded ? USE_AND_BIND : USE;
     }
   }
 

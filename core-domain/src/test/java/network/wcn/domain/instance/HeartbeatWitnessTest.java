@@ -164,6 +164,11 @@ class HeartbeatWitnessTest {
   }
 
   @Test
+  void theOnlyOperatorOfANetworkBindsItsDirectory() {
+    assertEquals(Purpose.USE_AND_BIND, Purpose.after(0, true, 0, false));
+  }
+
+  @Test
   void itRemembersTheHeartbeatsOfItsDatabaseAndOfCallers() {
     Heartbeat own = new Heartbeat(RUN, 1, 0);
     var request = new HeartbeatRequest(new Announcement(OTHER, List.of(MISSED)), Optional.empty());
