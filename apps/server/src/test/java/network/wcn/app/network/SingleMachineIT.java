@@ -3,6 +3,7 @@ package network.wcn.app.network;
 import static network.wcn.app.network.Commands.wcn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,9 +14,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.server.machine.MachineFolder;
+import network.wcn.app.server.machine.MachineSettings;
+import network.wcn.app.server.wiring.MachineComponent;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.time.Ticker;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
@@ -88,6 +97,33 @@ class SingleMachineIT {
             .json()
             .get("records")
             .asInt());
+    assertThatWrongDataIsRefused(backups.resolve("again/192.0.2.1"));
+  }
+
+  private void assertThatWrongDataIsRefused(Path restored) throws Exception {
+    FileTree.remove(restored.resolve("data"));
+    Path data = Files.move(folder.resolve("data"), restored.resolve("data"));
+    assertRefused(folder, "names no other voter");
+    assertRefused(restored, "no data of another network");
+    FileTree.remove(data.resolve("db"));
+    assertRefused(restored, "no data of another network");
+    Files.move(data, folder.resolve("data"));
+    assertRefused(folder, "was the only replica");
+  }
+
+  private static void assertRefused(Path machine, String reason) {
+    MachineSettings settings = MachineSettings.from(new MachineFolder(machine, Map.of()));
+    Readiness readiness = new Readiness();
+    Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
+    try {
+      assertThat(
+              assertThrows(
+                  ConfigurationException.class,
+                  () -> MachineComponent.of(settings).machine().start(lifecycle, readiness)))
+          .hasMessageContaining(reason);
+    } finally {
+      lifecycle.shutDown();
+    }
   }
 
   @Test

@@ -34,17 +34,10 @@ public final class FoundingGuard {
 
   private final MachineSettings settings;
   private final NodeAdapters node;
-  private boolean mayFoundAlone;
 
   public FoundingGuard(MachineSettings settings, NodeAdapters node) {
     this.settings = settings;
     this.node = node;
-    this.mayFoundAlone =
-        settings
-            .voter()
-            .flatMap(VoterSettings::config)
-            .filter(own -> own.others().isEmpty() && own.firstView().isPresent())
-            .isPresent();
   }
 
   /**
@@ -61,15 +54,14 @@ public final class FoundingGuard {
   }
 
   /**
-   * Takes the genesis from a machine that was the only first voter, once there are others. With an
-   * empty disk it would found the network again, without asking anybody.
+   * Takes the genesis from the only first voter; call it once the network is founded. Without its
+   * data the machine would found the network again, and has nobody to ask.
    */
-  void retireGenesis(int voters) {
-    Path file = settings.folder().path().resolve(MachineFolder.VOTER);
-    if (voters == 1 || !mayFoundAlone) {
+  void retireGenesis() {
+    if (settings.onlyVoter().flatMap(VoterConfig::firstView).isEmpty()) {
       return;
     }
-    mayFoundAlone = false;
+    Path file = settings.folder().path().resolve(MachineFolder.VOTER);
     try {
       SecretFolder.write(
           file,
@@ -79,7 +71,7 @@ public final class FoundingGuard {
       log.atWarn()
           .addKeyValue("file", file)
           .setCause(e)
-          .log("The network has grown: delete the line RAFT_GENESIS");
+          .log("The network is founded: delete the line RAFT_GENESIS");
     }
   }
 

@@ -85,8 +85,4 @@ final class KnownVoters {
       log.atDebug().setCause(e).log("The known voters cannot be saved");
     }
   }
-
-  int count() {
-    return group.voters().size();
-  }
 }

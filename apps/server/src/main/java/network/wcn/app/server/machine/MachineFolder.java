@@ -25,6 +25,9 @@ public record MachineFolder(Path path, Map<String, String> environment) {
   public static final String GATEWAY = "gateway.env";
   static final String BACKUP = "backup.env";
 
+  /** What {@code wcn network restore} gives a machine to load. */
+  static final String RECORDS = "records";
+
   public MachineFolder {
     environment = Map.copyOf(environment);
   }

@@ -57,11 +57,19 @@ public final class MachineServer {
    * until {@code lifecycle} has ended.
    *
    * @throws StartException if a directory or a port cannot be used
-   * @throws ConfigurationException if the folder runs on another machine already
+   * @throws ConfigurationException if the folder runs on another machine already, or {@link
+   *     DataGuard} refuses its data
    */
   public void start(Lifecycle lifecycle, Readiness readiness) {
+    Optional<VoterSupervisor> voter;
+    try {
+      DataGuard.check(settings);
+      voter = settings.voter().map(this::supervisor);
+    } catch (StoreException fault) {
+      throw new StartException(
+          "Failed to open the database in " + settings.database().storage().directory(), fault);
+    }
     createDataDirectory();
-    Optional<VoterSupervisor> voter = settings.voter().map(this::supervisor);
     Extras extras = new Extras(settings, nodeAdapters);
     new MachinePages(readiness, database, node, () -> voter.map(VoterSupervisor::current), extras)
         .open(
@@ -84,6 +92,7 @@ public final class MachineServer {
     database.start(databaseServer::start);
     Optional<KnownVoters> known = KnownVoters.load(settings.folder(), contract);
     if (awaitView(contract)) {
+      founding.retireGenesis();
       node.start(new NodeServer(nodeAdapters)::start);
       // Not earlier: a node that has reached no voter knows less than the file.
       known.ifPresent(this::keepSaving);
@@ -118,13 +127,7 @@ public final class MachineServer {
   }
 
   private VoterSupervisor supervisor(VoterSettings voter) {
-    try {
-      return new VoterSupervisor(
-          new VoterServer(founding.guard(voter))::start, VOTER_RESTART_PAUSE);
-    } catch (StoreException fault) {
-      throw new StartException(
-          "Failed to open the database in " + settings.database().storage().directory(), fault);
-    }
+    return new VoterSupervisor(new VoterServer(founding.guard(voter))::start, VOTER_RESTART_PAUSE);
   }
 
   private void keepSaving(KnownVoters known) {
@@ -134,7 +137,6 @@ public final class MachineServer {
         .start(() -> {
           while (!node.lifecycle.awaitClosed(VOTERS_SAVE_INTERVAL)) {
             known.save();
-            founding.retireGenesis(known.count());
           }
         });
   }
@@ -147,7 +149,7 @@ public final class MachineServer {
     String logged = "";
     do {
       try {
-        if (contract.view().keyspaceInForce().operators().count() == 1) {
+        if (settings.isOnlyReplica(contract.view())) {
           log.warn(
               "This machine holds the only replica: what its disk loses is lost. wcn network add makes it three");
         }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.wcn.adapter.raft.VoterConfig;
 import network.wcn.app.backup.AccountCipher;
 import network.wcn.app.backup.ScheduleSettings;
 import network.wcn.app.base.environment.ConfigurationException;
@@ -22,6 +23,8 @@ import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.voter.VoterSettings;
+import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.gateway.GatewaySettings;
 import network.wcn.relay.RelaySettings;
 
@@ -118,6 +121,23 @@ public record MachineSettings(
       case IdentityFile.Content.Damaged _ -> true;
       case IdentityFile.Content.Intact intact -> intact.identity().owner().isPresent();
     };
+  }
+
+  Optional<DirectoryIdentity> databaseIdentity() {
+    return new IdentityFile(database.storage().directory()).read()
+            instanceof IdentityFile.Content.Intact intact
+        ? Optional.of(intact.identity())
+        : Optional.empty();
+  }
+
+  /** Returns the machine's voter if its settings name no other. */
+  Optional<VoterConfig> onlyVoter() {
+    return voter.flatMap(VoterSettings::config).filter(own -> own.others().isEmpty());
+  }
+
+  /** Machines that join a single one see one replica, too, but know of other voters. */
+  boolean isOnlyReplica(ContractView view) {
+    return onlyVoter().isPresent() && view.keyspaceInForce().operators().count() == 1;
   }
 
   AccountCipher cipher() {

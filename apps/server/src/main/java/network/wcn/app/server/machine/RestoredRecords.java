@@ -39,7 +39,7 @@ final class RestoredRecords {
 
   /** Deletes the file when all is stored; after a crash it is loaded again. */
   static void load(MachineSettings settings, DatabaseServer server) {
-    Path file = settings.folder().path().resolve("records");
+    Path file = settings.folder().path().resolve(MachineFolder.RECORDS);
     if (!Files.exists(file)) {
       return;
     }

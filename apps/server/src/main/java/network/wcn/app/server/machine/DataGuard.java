@@ -1,0 +1,88 @@
+package network.wcn.app.server.machine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.adapter.raft.VoterConfig;
+import network.wcn.app.base.environment.ConfigurationException;
+import network.wcn.app.base.environment.Problem;
+import network.wcn.app.voter.VoterSettings;
+import network.wcn.app.voter.wiring.RaftVoter;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.port.storage.engine.FileTree;
+
+/** Keeps a machine from starting with data that the other machines cannot put right. */
+final class DataGuard {
+  private DataGuard() {}
+
+  /**
+   * Changes nothing on the disk.
+   *
+   * @throws ConfigurationException if a new network's folder has the data of an old one, or the
+   *     only machine of a network has lost its own
+   */
+  static void check(MachineSettings settings) {
+    Optional<VoterConfig> voter = settings.voter().flatMap(VoterSettings::config);
+    if (voter.flatMap(VoterConfig::firstView).isPresent()
+        || settings.folder().has(MachineFolder.RECORDS)) {
+      requireOwnNetwork(settings, voter);
+    } else {
+      settings.onlyVoter().ifPresent(only -> requireData(settings, only));
+    }
+  }
+
+  /** An old voter would keep the others from founding, and an old database serves nobody. */
+  private static void requireOwnNetwork(MachineSettings settings, Optional<VoterConfig> voter) {
+    OperatorId network = settings.node().chain().contract();
+    settings
+        .databaseIdentity()
+        .flatMap(DirectoryIdentity::owner)
+        .map(owner -> owner.network().contract())
+        .or(() -> voter.flatMap(DataGuard::storedView).map(ViewBackup::network))
+        .filter(found -> !found.equals(network))
+        .ifPresent(found -> {
+          throw refusal(
+              settings.folder().data(),
+              "is of the network %s, and the settings are of %s".formatted(found, network),
+              "no data of another network: move it away, or put its settings back");
+        });
+  }
+
+  /** With nobody to refill it, the machine would answer that no record exists. */
+  private static void requireData(MachineSettings settings, VoterConfig voter) {
+    Path database = settings.database().storage().directory();
+    String remedy = "the machine's data: mount its disk, or see docs/server.md#lost-data";
+    if (isEmpty(voter.directory())) {
+      throw refusal(
+          voter.directory(), "is missing or empty, and voter.env names no other voter", remedy);
+    }
+    if (isEmpty(database)
+        && storedView(voter).filter(stored -> settings.isOnlyReplica(stored.view())).isPresent()) {
+      throw refusal(database, "is missing or empty, and was the only replica", remedy);
+    }
+  }
+
+  private static Optional<ViewBackup> storedView(VoterConfig voter) {
+    try {
+      return RaftVoter.export(voter.directory());
+    } catch (IOException _) {
+      return Optional.empty(); // It is new, or the voter says what is wrong with it.
+    }
+  }
+
+  private static boolean isEmpty(Path directory) {
+    try {
+      return List.of("lost+found").containsAll(FileTree.namesIn(directory));
+    } catch (IOException _) {
+      return Files.notExists(directory);
+    }
+  }
+
+  private static ConfigurationException refusal(Path place, String found, String expected) {
+    return new ConfigurationException(List.of(new Problem(place.toString(), found, expected)));
+  }
+}
