@@ -36,6 +36,7 @@ public final class BackupSchedule {
 
   private final ScheduleSettings settings;
   private final OperatorId network;
+  private final Instant databaseBegunAt;
   private final Maker maker;
   private final InstantSource clock;
   private volatile Optional<Instant> newest = Optional.empty();
@@ -47,10 +48,21 @@ public final class BackupSchedule {
     void make(BackupStore store, String name) throws IOException;
   }
 
+  /**
+   * Makes a schedule; nothing runs yet.
+   *
+   * @param databaseBegunAt when the machine's database was created or released. Backups from before
+   *     are never deleted: the network may have lost the records that they hold
+   */
   public BackupSchedule(
-      ScheduleSettings settings, OperatorId network, Maker maker, InstantSource clock) {
+      ScheduleSettings settings,
+      OperatorId network,
+      Instant databaseBegunAt,
+      Maker maker,
+      InstantSource clock) {
     this.settings = settings;
     this.network = network;
+    this.databaseBegunAt = databaseBegunAt;
     this.maker = maker;
     this.clock = clock;
   }
@@ -166,6 +178,7 @@ public final class BackupSchedule {
     for (String file : files) {
       if (BackupName.of(file)
           .filter(name -> name.network().equals(network) && name.begunAt().isBefore(oldest))
+          .filter(name -> !name.begunAt().isBefore(databaseBegunAt))
           .isPresent()) {
         store.delete(file);
       }

@@ -21,6 +21,7 @@ class BackupScheduleTest {
 
   @TempDir private Path folder;
   private Instant now = START;
+  private Instant databaseBegunAt = START;
   private boolean isReadable = true;
 
   private BackupSchedule checkAt(int hour) {
@@ -29,6 +30,7 @@ class BackupScheduleTest {
         new BackupSchedule(
             new ScheduleSettings(() -> new FolderStore(folder), Duration.ofDays(1), 2),
             NETWORK,
+            databaseBegunAt,
             (store, name) -> {
               store.write(name, out -> out.write(1));
               if (!isReadable) {
@@ -60,6 +62,13 @@ class BackupScheduleTest {
     assertEquals(List.of(0L), hoursAfterChecksAt(24, 48));
     assertEquals("it is damaged", checkAt(72).status().get("problem").asText());
     assertThat(FileTree.namesIn(folder)).hasSize(2);
+  }
+
+  @Test
+  void backupsFromBeforeTheLossOfTheDatabaseStay() throws IOException {
+    assertEquals(List.of(24L, 0L), hoursAfterChecksAt(0, 24));
+    databaseBegunAt = START.plus(Duration.ofHours(30));
+    assertEquals(List.of(96L, 72L, 24L, 0L), hoursAfterChecksAt(48, 72, 96));
   }
 
   @Test

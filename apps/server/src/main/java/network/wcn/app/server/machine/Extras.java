@@ -2,11 +2,11 @@ package network.wcn.app.server.machine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import network.wcn.app.backup.AccountCipher;
 import network.wcn.app.backup.BackupSchedule;
 import network.wcn.app.backup.NetworkBackup;
 import network.wcn.app.backup.ScheduleSettings;
@@ -53,13 +53,12 @@ final class Extras implements AutoCloseable {
         .ifPresent(backup ->
             starters.put(
                 "backup",
-                (lifecycle, _, ports) ->
-                    schedule(backup, settings.cipher(), node).start(lifecycle, ports)));
+                (lifecycle, _, ports) -> schedule(backup, settings, node).start(lifecycle, ports)));
     starters.keySet().forEach(name -> parts.put(name, new Part(name)));
   }
 
   private static BackupSchedule schedule(
-      ScheduleSettings settings, AccountCipher cipher, NodeAdapters node) {
+      ScheduleSettings settings, MachineSettings machine, NodeAdapters node) {
     NetworkBackup backup =
         new NetworkBackup(
             node.transports().get(),
@@ -67,10 +66,14 @@ final class Extras implements AutoCloseable {
             node.onChainData(),
             node.settings().chain().contract(),
             node.contracts().get()::view,
-            cipher);
+            machine.cipher());
     return new BackupSchedule(
         settings,
         backup.network(),
+        machine
+            .databaseIdentity()
+            .map(identity -> Instant.ofEpochSecond(identity.adoptedAtUnixSeconds()))
+            .orElseGet(Instant::now),
         (store, name) -> backup.writeTo(store, name, _ -> {}),
         InstantSource.system());
   }
