@@ -1,12 +1,16 @@
 package network.wcn.app.backup;
 
+import java.io.IOException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -19,6 +23,8 @@ public record BackupName(OperatorId network, Instant begunAt) {
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final Pattern FORM =
       Pattern.compile("(\\d{8}T\\d{6}Z)-(0x\\p{XDigit}{40})\\.wcn(\\.verified|\\.\\d+\\.partial)?");
+
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
   /** Returns the backup to which a file belongs; nothing for other files. */
   static Optional<BackupName> of(String file) {
@@ -35,7 +41,7 @@ public record BackupName(OperatorId network, Instant begunAt) {
   }
 
   /** Returns the verified backups among these files, the newest first. */
-  public static List<BackupName> verifiedAmong(List<String> files) {
+  static List<BackupName> verifiedAmong(List<String> files) {
     Set<String> all = Set.copyOf(files);
     return files.stream()
         .flatMap(file -> of(file).stream())
@@ -43,6 +49,36 @@ public record BackupName(OperatorId network, Instant begunAt) {
         .filter(name -> all.contains(name.file()) && all.contains(name.marker()))
         .sorted(Comparator.comparing(BackupName::begunAt).reversed())
         .toList();
+  }
+
+  /**
+   * Returns the verified backup that was made last.
+   *
+   * @throws IOException if there is none, or the names do not tell which one is meant
+   */
+  public static BackupName newestAmong(List<String> files, Instant now) throws IOException {
+    List<BackupName> all = verifiedAmong(files);
+    if (all.isEmpty()) {
+      throw new IOException("it has no verified backup; name a file");
+    }
+    Map<OperatorId, String> byNetwork = new LinkedHashMap<>();
+    all.forEach(name -> byNetwork.putIfAbsent(name.network, name.file()));
+    if (byNetwork.size() > 1) {
+      throw new IOException(
+          "it has backups of several networks, and each restore makes a new one; name a file. The newest of each are "
+              + String.join(", ", byNetwork.values()));
+    }
+    if (all.getFirst().isAheadOf(now)) {
+      throw new IOException(
+          all.getFirst().file()
+              + " is dated in the future, so a clock is or was wrong; name a file");
+    }
+    return all.getFirst();
+  }
+
+  /** Returns whether only a wrong clock explains its date. */
+  boolean isAheadOf(Instant now) {
+    return begunAt.isAfter(now.plus(CLOCK_TOLERANCE));
   }
 
   public String file() {

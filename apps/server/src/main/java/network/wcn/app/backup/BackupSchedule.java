@@ -31,9 +31,6 @@ public final class BackupSchedule {
   private static final Logger log = LoggerFactory.getLogger(BackupSchedule.class);
   private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
 
-  /** A backup that is dated further ahead was made by a wrong clock, and delays no other. */
-  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
-
   private final ScheduleSettings settings;
   private final OperatorId network;
   private final Instant databaseBegunAt;
@@ -153,9 +150,9 @@ public final class BackupSchedule {
   }
 
   private List<BackupName> verified(List<String> files) {
-    Instant latest = clock.instant().plus(CLOCK_TOLERANCE);
+    Instant now = clock.instant();
     return BackupName.verifiedAmong(files).stream()
-        .filter(name -> name.network().equals(network) && name.begunAt().isBefore(latest))
+        .filter(name -> name.network().equals(network) && !name.isAheadOf(now))
         .toList();
   }
 

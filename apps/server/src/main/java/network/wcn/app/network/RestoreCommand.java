@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -44,7 +45,7 @@ final class RestoreCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "BACKUP",
       description =
-          "A file; or the folder or s3://BUCKET/PREFIX of scheduled backups, for the newest.")
+          "A file, also as s3://BUCKET/PREFIX/NAME.wcn; or the folder or s3://BUCKET/PREFIX of scheduled backups, for the newest.")
   private String source = "";
 
   @Option(
@@ -66,16 +67,11 @@ final class RestoreCommand implements Callable<Integer> {
     NetworkPlan empty = options.plan();
     try {
       if (S3Settings.isUrl(source)) {
-        Environment in = new Environment(ProcessText.environment());
-        try (BackupStore bucket = in.finish(S3Settings.read(source, in)).open()) {
-          restore(newestIn(bucket), owner, empty);
-        }
+        restoreFromBucket(owner, empty);
+      } else if (Files.isDirectory(UserPath.parse(source))) {
+        restoreNewest(new FolderStore(UserPath.parse(source)), owner, empty);
       } else {
-        Path path = UserPath.parse(source);
-        restore(
-            Files.isDirectory(path) ? newestIn(new FolderStore(path)) : Files.newInputStream(path),
-            owner,
-            empty);
+        restore(Files.newInputStream(UserPath.parse(source)), owner, empty);
       }
     } catch (IOException e) {
       throw new CommandException(source + " was not restored: " + InputException.describe(e), e);
@@ -83,12 +79,29 @@ final class RestoreCommand implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  private static InputStream newestIn(BackupStore store) throws IOException {
-    return store.read(
-        BackupName.verifiedAmong(store.names()).stream()
-            .findFirst()
-            .orElseThrow(() -> new IOException("it has no verified backup; name a file"))
-            .file());
+  private void restoreFromBucket(Account owner, NetworkPlan empty) throws IOException {
+    boolean isFile = source.matches("s3://.+/.+\\.wcn");
+    int end = isFile ? source.lastIndexOf('/') : source.length();
+    Environment in = new Environment(ProcessText.environment());
+    try (BackupStore bucket = in.finish(S3Settings.read(source.substring(0, end), in)).open()) {
+      if (isFile) {
+        restore(bucket.read(source.substring(end + 1)), owner, empty);
+      } else {
+        restoreNewest(bucket, owner, empty);
+      }
+    }
+  }
+
+  private void restoreNewest(BackupStore store, Account owner, NetworkPlan empty)
+      throws IOException {
+    String file = BackupName.newestAmong(store.names(), Instant.now()).file();
+    try {
+      restore(store.read(file), owner, empty);
+    } catch (IOException e) {
+      throw new IOException(
+          "of its backups, %s is the newest, and %s".formatted(file, InputException.describe(e)),
+          e);
+    }
   }
 
   private void restore(InputStream file, Account owner, NetworkPlan empty) throws IOException {
@@ -110,6 +123,10 @@ final class RestoreCommand implements Callable<Integer> {
       try (ProgressLine.Ticking _ =
           options.progress().ticking(seconds -> seconds + " s: writing the machines' records")) {
         records = restoration.shareOut(backup, cipher, options.directory());
+      }
+      if (records == 0) {
+        options.warn(
+            "the backup has no record. If the network had lost its data by then, restore an older one");
       }
       options.create(
           restoration.plan(),

@@ -75,6 +75,34 @@ class RestoreCommandTest {
     }
   }
 
+  private String scheduled(String day, String network, byte[] content) throws IOException {
+    String name = day + "T000000Z-0x" + network.repeat(40) + ".wcn";
+    Files.write(root.resolve(name), content);
+    Files.createFile(root.resolve(name + ".verified"));
+    return name;
+  }
+
+  @Test
+  void aFolderWithBackupsOfTwoNetworksIsRefused() throws IOException {
+    String first = scheduled("20200101", "1", Files.readAllBytes(BACKUP));
+    String second = scheduled("20200102", "2", Files.readAllBytes(BACKUP));
+    assertThat(restore(root, KEY, "net --host 192.0.2.1").err())
+        .contains("several networks", first, second);
+  }
+
+  @Test
+  void aBackupFromTheFutureIsNotTakenForTheNewest() throws IOException {
+    String name = scheduled("29990101", "1", Files.readAllBytes(BACKUP));
+    assertThat(restore(root, KEY, "net --host 192.0.2.1").err())
+        .contains(name + " is dated in the future");
+  }
+
+  @Test
+  void aNewestBackupThatIsDamagedIsNamed() throws IOException {
+    String name = scheduled("20200101", "1", Arrays.copyOf(Files.readAllBytes(BACKUP), 100));
+    assertThat(restore(root, KEY, "net --host 192.0.2.1").err()).contains(name, "it is damaged");
+  }
+
   @Test
   void anotherKeyIsToldFromDamage() throws IOException {
     Path other =
