@@ -76,6 +76,7 @@ record Instructions(NetworkDirectory directory) {
       lines.add(
           "Machines are found by their names, which all machines and clients must be able to look up.");
     }
+    first.site().loopbackWarning().ifPresent(warning -> lines.add(warning + "."));
     plan.machines().stream()
         .filter(machine -> !machine.host().equals(machine.site().dialled()))
         .forEach(machine ->
@@ -91,6 +92,20 @@ record Instructions(NetworkDirectory directory) {
                         service.urlAt(first),
                         directory.folder(first).resolve(service.text()))));
     return lines;
+  }
+
+  /** Returns what changes for the users of relay and gateway when machines leave loopback. */
+  List<String> describeOpened(NetworkPlan plan) {
+    return plan.services().stream()
+        .map(service ->
+            "The %1$s will listen on all addresses, %2$s %1$s.env."
+                .formatted(
+                    service.text(),
+                    switch (service) {
+                      case RELAY -> "and needs its public URL and TLS in";
+                      case GATEWAY -> "and ask for the GATEWAY_PASSWORD of";
+                    }))
+        .toList();
   }
 
   /** Returns what to do on running machines that begin or cease to vote. */

@@ -38,6 +38,7 @@ final class MoveCommand implements Callable<Integer> {
     given.forEach(
         (old, next) -> moves.put(hostOf(old), options.checked(() -> Site.of(hostOf(next)))));
     moves.forEach((old, next) -> {
+      next.loopbackWarning().ifPresent(options::warn);
       if (!next.host().equals(old) && moves.containsKey(next.host())) {
         throw options.wrongUsage(
             next.host() + " is both an old and a new address; give the machines names instead");
@@ -78,6 +79,9 @@ final class MoveCommand implements Callable<Integer> {
     NetworkPlan plan = moved(local, UnaryOperator.identity());
     renameFolders(local);
     options.directory().save(plan);
+    if (local.machines().getFirst().isOnLoopback() && !plan.machines().getFirst().isOnLoopback()) {
+      options.instruct(new Instructions(options.directory()).describeOpened(plan));
+    }
     options.instruct(new Instructions(options.directory()).restart(plan, plan.staying()));
     options.await(() ->
         VoterTable.ask(plan.voters()).hasMajority()

@@ -224,8 +224,15 @@ record NetworkPlan(
     }
     if (one.isOnLoopback() != other.isOnLoopback()) {
       throw new IllegalArgumentException(
-          "%s cannot reach each other: of %s and %s, one is a loopback address. wcn network move gives a machine another"
-              .formatted(both, other.address(), one.address()));
+          "%s cannot reach each other: of %s and %s, one is a loopback address. %s"
+              .formatted(
+                  both,
+                  other.address(),
+                  one.address(),
+                  one.site()
+                      .loopbackWarning()
+                      .or(other.site()::loopbackWarning)
+                      .orElse("wcn network move gives a machine another")));
     }
     if (one.labels().region().isEmpty() != other.labels().region().isEmpty()) {
       throw new IllegalArgumentException(

@@ -3,6 +3,7 @@ package network.wcn.app.network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
@@ -21,13 +22,15 @@ import picocli.CommandLine.Spec;
  * disk.
  */
 public final class SingleMachine {
+  private static final String DEFAULT_HOST = "127.0.0.1";
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
   @Option(
       names = "--single",
       arity = "0..1",
-      fallbackValue = "127.0.0.1",
+      fallbackValue = DEFAULT_HOST,
       paramLabel = "HOST",
       description =
           "If the folder is empty, first make a network of this machine alone, at this address or name (default 127.0.0.1).")
@@ -50,15 +53,44 @@ public final class SingleMachine {
             "--relay, --gateway and --base-port need --single; otherwise the folder's files say what runs");
       }
     } else if (FolderWriter.isFolder(folder)) {
-      services.chosen().stream()
-          .map(Service::text)
-          .filter(name -> !Files.exists(folder.resolve(name + ".env")))
-          .forEach(name ->
-              output.warn(
-                  "--%1$s counts only at the first start; write %1$s.env, see docs/server.md"
-                      .formatted(name)));
+      ignoredOptions(folder).forEach(output::warn);
     } else {
       create(new NetworkDirectory(folder), output);
+    }
+  }
+
+  private List<String> ignoredOptions(Path folder) {
+    List<String> warnings = new ArrayList<>();
+    services.chosen().stream()
+        .map(Service::text)
+        .filter(name -> !Files.exists(folder.resolve(name + ".env")))
+        .forEach(name ->
+            warnings.add(
+                "--%1$s counts only at the first start; write %1$s.env, see docs/server.md"
+                    .formatted(name)));
+    machineIn(folder)
+        .ifPresent(machine -> {
+          host.filter(
+                  given -> !given.equals(DEFAULT_HOST) && !given.equalsIgnoreCase(machine.host()))
+              .ifPresent(given ->
+                  warnings.add(
+                      "the address counts only at the first start; run wcn network move %s=%s"
+                          .formatted(machine.host(), given)));
+          if (basePort.filter(port -> port != machine.basePort()).isPresent()) {
+            warnings.add(
+                "--base-port counts only at the first start, and stays " + machine.basePort());
+          }
+        });
+    return warnings;
+  }
+
+  private static Optional<Machine> machineIn(Path folder) {
+    try {
+      return PlanFile.read(new NetworkDirectory(folder).planFile()).machines().stream()
+          .filter(machine -> FolderWriter.isFolderOf(folder, machine))
+          .findFirst();
+    } catch (InputException _) {
+      return Optional.empty(); // The machine runs without the owner's files.
     }
   }
 

@@ -53,6 +53,15 @@ record Site(String host, Ipv4Address address, boolean isFoundByName) {
     return address.toString().startsWith("127.");
   }
 
+  /** Returns the likely cause if a name leads to loopback, where its owner hardly wants it. */
+  Optional<String> loopbackWarning() {
+    return isOnLoopback() && !host.equals(address.toString()) && !host.matches("(.*\\.)?localhost")
+        ? Optional.of(
+            "%s leads to %s here, which no other machine reaches; correct /etc/hosts, or give an address"
+                .formatted(host, address))
+        : Optional.empty();
+  }
+
   /**
    * Returns whether a site that has just been looked up is this machine, which may have moved
    * since.

@@ -116,6 +116,16 @@ class InitCommandTest {
   }
 
   @Test
+  void aNameThatLeadsToLoopbackIsPointedOut() {
+    TestNames.point("own.test", "127.0.1.1");
+
+    assertThat(wcn("network init --out %s --host own.test,192.0.2.2,192.0.2.3", out).err())
+        .contains("correct /etc/hosts");
+    assertThat(wcn("network init --out %s --host own.test", out).done())
+        .contains("own.test leads to 127.0.1.1");
+  }
+
+  @Test
   void theKeysOfANetworkAreNeverReplaced() {
     NetworkPlan first = init(THREE);
 

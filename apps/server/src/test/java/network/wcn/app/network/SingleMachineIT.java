@@ -38,18 +38,15 @@ class SingleMachineIT {
   @TempDir private Path folder;
   @TempDir private Path backups;
 
-  private ChildProcess start() throws IOException, InterruptedException {
-    ChildProcess server =
-        ChildProcess.start(
-            ChildProcess.java(
-                network.wcn.app.server.Main.class,
-                "--single",
-                "--relay",
-                "--gateway",
-                "--dir=" + folder,
-                "--base-port=" + basePort));
-    var _ = server.awaitLine(Pattern.compile("holds the only replica"));
-    return server;
+  private ChildProcess start(String single) throws IOException {
+    return ChildProcess.start(
+        ChildProcess.java(
+            network.wcn.app.server.Main.class,
+            single,
+            "--relay",
+            "--gateway",
+            "--dir=" + folder,
+            "--base-port=" + basePort));
   }
 
   /** Returns the first two lines of the answer. */
@@ -67,12 +64,14 @@ class SingleMachineIT {
   @Test
   @Timeout(300)
   void anEmptyFolderBecomesANetworkWithRelayGatewayAndBackups() throws Exception {
-    try (ChildProcess _ = start()) {
+    try (ChildProcess server = start("--single")) {
+      var _ = server.awaitLine(Pattern.compile("holds the only replica"));
       String _ = wcn("network status --wait --dir %s", folder).done();
       String _ = wcn("client set greeting hello --config %s/client.json", folder).done();
     }
     Files.writeString(folder.resolve("backup.env"), "NETWORK_BACKUP_TO=" + backups);
-    try (ChildProcess server = start()) {
+    try (ChildProcess server = start("--single=127.0.0.2")) {
+      var _ = server.awaitLine(Pattern.compile("run wcn network move 127.0.0.1=127.0.0.2"));
       var _ = server.awaitLine(Pattern.compile("The network is backed up"));
       assertThat(wcn("network status --wait --dir %s", folder).done())
           .contains("The newest verified backup is");
