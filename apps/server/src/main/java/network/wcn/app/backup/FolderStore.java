@@ -3,9 +3,13 @@ package network.wcn.app.backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.relay.rules.Content;
@@ -14,10 +18,14 @@ import network.wcn.relay.rules.Content;
  * Keeps backups in a folder. It is never created: a missing one may be a disk that is not mounted.
  */
 public record FolderStore(Path folder) implements BackupStore {
+  /** A file that nobody has written to for so long is of a process that was killed. */
+  private static final Duration ABANDONED_AFTER = Duration.ofMinutes(10);
+
   @Override
   public void write(String name, Content content) throws IOException {
     Path partial = Files.createTempFile(folder, name + ".", ".partial");
     try {
+      deleteAbandoned(Files.getLastModifiedTime(partial).toInstant());
       try (OutputStream out = Files.newOutputStream(partial)) {
         content.writeTo(out);
       }
@@ -26,6 +34,20 @@ public record FolderStore(Path folder) implements BackupStore {
       FileTree.sync(folder);
     } finally {
       Files.deleteIfExists(partial);
+    }
+  }
+
+  /** Such files could fill the disk. {@code now} is of the disk's clock, which dates them. */
+  private void deleteAbandoned(Instant now) {
+    try (DirectoryStream<Path> partials =
+        Files.newDirectoryStream(folder, "*.wcn.[0-9]*.partial")) {
+      for (Path file : partials) {
+        if (Files.getLastModifiedTime(file).toInstant().plus(ABANDONED_AFTER).isBefore(now)) {
+          Files.deleteIfExists(file);
+        }
+      }
+    } catch (IOException | DirectoryIteratorException _) {
+      // Another machine was faster, or they are another user's. The backup does not depend on it.
     }
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -74,6 +75,19 @@ class BackupScheduleTest {
   @Test
   void aClockThatWasFarAheadStopsNoBackup() throws IOException {
     assertEquals(List.of(9_000L, 24L, 0L), hoursAfterChecksAt(0, 9_000, 24));
+  }
+
+  @Test
+  void whatAKilledMachineHasLeftGoesBeforeTheNextBackupButNotWhatAnotherIsWriting()
+      throws IOException {
+    String name = new BackupName(NETWORK, START).file();
+    Path left = Files.createFile(folder.resolve(name + ".1.partial"));
+    Files.setLastModifiedTime(left, FileTime.from(Instant.EPOCH));
+    Path growing = Files.createFile(folder.resolve(name + ".2.partial"));
+
+    assertEquals(List.of(1L), hoursAfterChecksAt(1));
+    assertThat(left).doesNotExist();
+    assertThat(growing).exists();
   }
 
   @Test
