@@ -38,6 +38,11 @@ public final class AwsHttp implements SdkHttpService {
     System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), AwsHttp.class.getName());
   }
 
+  /** Returns a client like the default one, which waits so long for the next byte of an answer. */
+  public static SdkHttpClient client(Duration readTimeout) {
+    return UrlConnectionHttpClient.create(url -> open(url, readTimeout));
+  }
+
   @Override
   public SdkHttpClient.Builder<?> createHttpClientBuilder() {
     return new Builder();
@@ -46,11 +51,11 @@ public final class AwsHttp implements SdkHttpService {
   private static final class Builder implements SdkHttpClient.Builder<Builder> {
     @Override
     public SdkHttpClient buildWithDefaults(AttributeMap serviceDefaults) {
-      return UrlConnectionHttpClient.create(AwsHttp::open);
+      return client(TIMEOUT);
     }
   }
 
-  private static HttpURLConnection open(URI url) {
+  private static HttpURLConnection open(URI url, Duration readTimeout) {
     try {
       Optional<URI> proxy = proxyFor(url);
       HttpURLConnection connection =
@@ -58,7 +63,7 @@ public final class AwsHttp implements SdkHttpService {
               ? openThrough(proxy.get(), url)
               : (HttpURLConnection) url.toURL().openConnection();
       connection.setConnectTimeout((int) TIMEOUT.toMillis());
-      connection.setReadTimeout((int) TIMEOUT.toMillis());
+      connection.setReadTimeout((int) readTimeout.toMillis());
       return connection;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -32,6 +33,9 @@ final class S3Store implements BackupStore {
 
   private static final int PART_GROWTH_BYTES = 8 << 10;
 
+  /** The wait for an answer begins while megabytes of a part are still in the socket's buffer. */
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
+
   private final S3Client client;
   private final String bucket;
   private final String prefix;
@@ -40,6 +44,7 @@ final class S3Store implements BackupStore {
     AwsHttp.install(System::getenv);
     S3ClientBuilder builder =
         S3Client.builder()
+            .httpClient(AwsHttp.client(READ_TIMEOUT))
             .region(Region.of(settings.region()))
             // Many servers know no newer checksums, and each backup is read back anyway.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
