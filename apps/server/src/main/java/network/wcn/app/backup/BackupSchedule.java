@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class BackupSchedule {
   private static final Logger log = LoggerFactory.getLogger(BackupSchedule.class);
   private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
 
+  /** A check that takes this much longer than the interval is reported: its store may hang. */
+  private static final Duration GRACE = Duration.ofMinutes(10);
+
   private final ScheduleSettings settings;
   private final OperatorId network;
   private final Instant databaseBegunAt;
@@ -38,6 +42,7 @@ public final class BackupSchedule {
   private final InstantSource clock;
   private volatile Optional<Instant> newest = Optional.empty();
   private volatile Optional<String> problem = Optional.empty();
+  private volatile Optional<Instant> checkingSince = Optional.empty();
 
   /** Writes and verifies one backup. */
   @FunctionalInterface
@@ -101,12 +106,20 @@ public final class BackupSchedule {
             .put("interval_seconds", settings.interval().toSeconds());
     newest.ifPresent(
         time -> page.put("age_seconds", Math.max(0, time.until(clock.instant()).toSeconds())));
-    problem.ifPresent(text -> page.put("problem", text));
+    checkingSince
+        .filter(since -> since.plus(settings.interval()).plus(GRACE).isBefore(clock.instant()))
+        .map(since ->
+            "it has not ended since "
+                + since
+                + "; its store hangs, or is too slow for the interval")
+        .or(() -> problem)
+        .ifPresent(text -> page.put("problem", text));
     return page;
   }
 
   /** Makes a backup if one is due, and then deletes the oldest. */
   void check() {
+    checkingSince = Optional.of(clock.instant().truncatedTo(ChronoUnit.SECONDS));
     try (BackupStore store = settings.store().get()) {
       newest = verified(store.names()).stream().findFirst().map(BackupName::begunAt);
       if (newest
@@ -121,6 +134,8 @@ public final class BackupSchedule {
           Optional.of(
               e instanceof IOException files ? InputException.describe(files) : e.toString());
       log.error("The network's backup has failed, and is tried again", e);
+    } finally {
+      checkingSince = Optional.empty();
     }
   }
 

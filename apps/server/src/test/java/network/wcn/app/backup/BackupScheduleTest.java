@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.wcn.domain.identity.OperatorId;
@@ -24,21 +25,26 @@ class BackupScheduleTest {
   private Instant now = START;
   private Instant databaseBegunAt = START;
   private boolean isReadable = true;
+  private Runnable whileWriting = () -> {};
+
+  private BackupSchedule schedule() {
+    return new BackupSchedule(
+        new ScheduleSettings(() -> new FolderStore(folder), Duration.ofDays(1), 2),
+        NETWORK,
+        databaseBegunAt,
+        (store, name) -> {
+          store.write(name, out -> out.write(1));
+          whileWriting.run();
+          if (!isReadable) {
+            throw new IOException("it is damaged");
+          }
+        },
+        () -> now);
+  }
 
   private BackupSchedule checkAt(int hour) {
     now = START.plus(Duration.ofHours(hour));
-    BackupSchedule schedule =
-        new BackupSchedule(
-            new ScheduleSettings(() -> new FolderStore(folder), Duration.ofDays(1), 2),
-            NETWORK,
-            databaseBegunAt,
-            (store, name) -> {
-              store.write(name, out -> out.write(1));
-              if (!isReadable) {
-                throw new IOException("it is damaged");
-              }
-            },
-            () -> now);
+    BackupSchedule schedule = schedule();
     schedule.check();
     return schedule;
   }
@@ -70,6 +76,23 @@ class BackupScheduleTest {
     assertEquals(List.of(24L, 0L), hoursAfterChecksAt(0, 24));
     databaseBegunAt = START.plus(Duration.ofHours(30));
     assertEquals(List.of(96L, 72L, 24L, 0L), hoursAfterChecksAt(48, 72, 96));
+  }
+
+  @Test
+  void aBackupThatDoesNotEndIsReported() {
+    BackupSchedule schedule = schedule();
+    List<Boolean> reported = new ArrayList<>();
+    whileWriting =
+        () -> {
+          for (int hour : List.of(23, 25)) {
+            now = START.plus(Duration.ofHours(hour));
+            reported.add(schedule.status().has("problem"));
+          }
+        };
+    schedule.check();
+    reported.add(schedule.status().has("problem"));
+
+    assertEquals(List.of(false, true, false), reported);
   }
 
   @Test
