@@ -45,6 +45,11 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     return ready.has("ready");
   }
 
+  /** Returns whether the machine votes, is ready, and says nothing against its voter. */
+  boolean hasBackedVoter() {
+    return machine.isVoter() && ready.path("ready").asBoolean() && !ready.has("voter");
+  }
+
   /**
    * Returns the problems of these machines; first of the silent ones, for which others may wait.
    */

@@ -66,7 +66,7 @@ final class NetworkDoctor {
     NetworkDoctor doctor = new NetworkDoctor(status.plan());
     List<MachineHealth> machines = status.machines();
     machines.forEach(doctor::machine);
-    doctor.voters(status.voters());
+    doctor.voters(status.voters(), machines);
     List<CompletableFuture<Report>> reports =
         machines.stream()
             .filter(MachineHealth::answers)
@@ -87,9 +87,9 @@ final class NetworkDoctor {
             : "start it, or open that port to this machine");
   }
 
-  private void voters(VoterTable voters) {
+  private void voters(VoterTable voters, List<MachineHealth> machines) {
     int count = voters.members().size();
-    List<String> problems = new VoterProblems(plan, voters).list();
+    List<String> problems = new VoterProblems(plan, voters, machines).list();
     checkup.require("voters", problems.isEmpty(), count + " members", String.join("; ", problems));
     checkup.recommend(
         "number of voters",

@@ -96,7 +96,7 @@ record NetworkStatus(
 
   /** Returns what keeps a machine or a voter from serving, the most urgent first. */
   private List<String> problems() {
-    VoterProblems ofVoters = new VoterProblems(plan, voters);
+    VoterProblems ofVoters = new VoterProblems(plan, voters, machines);
     return ofVoters.lacksNetwork()
         ? ofVoters.list()
         : Stream.of(

@@ -8,7 +8,7 @@ import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.cli.contract.VoterTable;
 
 /** Says what keeps the voters from being those of a plan, and healthy. */
-record VoterProblems(NetworkPlan plan, VoterTable table) {
+record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHealth> machines) {
   /** Returns whether no machine can be ready, because the voters have no network yet. */
   boolean lacksNetwork() {
     return isFounding() || awaitsImport();
@@ -29,6 +29,11 @@ record VoterProblems(NetworkPlan plan, VoterTable table) {
         .isPresent();
   }
 
+  private boolean hasMajorityOutOfReach() {
+    long backed = machines.stream().filter(MachineHealth::hasBackedVoter).count();
+    return !table.hasMajority() && backed > plan.voters().size() / 2;
+  }
+
   /** Returns the problems, the most urgent first. */
   List<String> list() {
     if (isFounding()) {
@@ -37,6 +42,14 @@ record VoterProblems(NetworkPlan plan, VoterTable table) {
     if (awaitsImport()) {
       return List.of(
           "the voters have no network; run wcn admin import (docs/server.md, Restore the voters)");
+    }
+    if (hasMajorityOutOfReach()) {
+      // The advice to restore the voters would be wrong here.
+      return Stream.concat(
+              Stream.of(
+                  "the machines say that the voters have a majority, but it does not answer here"),
+              table.voters().stream().flatMap(voter -> VoterTable.adviceFor(voter).stream()))
+          .toList();
     }
     return Stream.concat(table.advice().stream(), outside()).toList();
   }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -92,6 +95,32 @@ class NetworkStatusTest {
     NetworkStatus status = withGroup(plan.voters(), Optional.empty());
 
     assertTrue(status.lines().getLast().contains("run wcn admin import"));
+  }
+
+  @Test
+  void votersThatOnlyThisMachineDoesNotReachNeedNoRestore() {
+    ObjectNode ready = JsonNodeFactory.instance.objectNode().put("ready", true);
+
+    assertFalse(withSilentVoters(ready).contains("restore"));
+    assertTrue(withSilentVoters(ready.put("voter", "no_quorum")).contains("restore"));
+  }
+
+  private String withSilentVoters(JsonNode ready) {
+    return new NetworkStatus(
+            plan,
+            Optional.empty(),
+            plan.machines().stream()
+                .map(machine -> new MachineHealth(machine, ready, MissingNode.getInstance()))
+                .toList(),
+            new VoterTable(
+                plan.voters().stream()
+                    .map(voter -> new VoterHealth(voter, Optional.empty(), "timed out"))
+                    .toList(),
+                Optional.empty()),
+            MissingNode.getInstance(),
+            BackupStatus.NONE)
+        .lines()
+        .toString();
   }
 
   private NetworkStatus withGroup(List<VoterAddress> members, Optional<OperatorId> network) {
