@@ -47,7 +47,7 @@ final class RestoredRecords {
       log.atWarn()
           .addKeyValue("file", file)
           .log(
-              "Restored records are not loaded, since the database is in use. Delete the file, or move data away");
+              "Restored records are not loaded, since the database is in use. Delete the file; or move data away, and copy the whole folder again");
       return;
     }
     log.atInfo().addKeyValue("file", file).log("Loading restored records");
