@@ -52,6 +52,8 @@ class GrowingNetworkIT {
         machines.stopAll();
         NAMES.forEach(name -> machines.startAt(name, 11 + NAMES.indexOf(name)));
         String _ = machines.network("status --wait").done();
+        assertThat(wcn("server --dir %s doctor", net.resolve("kv1.test")).out())
+            .containsPattern("[12] of 2 can be reached");
         machines.stop("kv1.test");
         assertRecords(client.records());
         write(client.records(), 10);

@@ -83,6 +83,7 @@ public final class NodeDoctor {
       try (ClusterContract contract = adapters.contracts().get()) {
         ClusterView view =
             ClusterTracker.firstView(contract, new ClusterViewReader(adapters.onChainData()));
+        adapters.addresses().follow(view.contract());
         checkup.require("contract", true, "version " + view.version(), "");
         if (!tryClusterKey(checkup, view, transport)) {
           return;
