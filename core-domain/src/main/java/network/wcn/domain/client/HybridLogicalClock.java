@@ -34,6 +34,13 @@ public final class HybridLogicalClock {
   /** Beyond this, the record that was read longest ago is forgotten. */
   private static final int MAX_RECORDS_AHEAD = 100_000;
 
+  /**
+   * The step above a version from the future. A conditional write takes the very next version, and
+   * must not tie with a plain write beside it. Writes of one record are further apart than this, so
+   * the time of day still catches up.
+   */
+  private static final long STEP_MICROS = 10;
+
   /** Versions from the future by the hash of their record, as keys can be large. Latest last. */
   private final SequencedMap<Long, Long> ahead = new LinkedHashMap<>();
 
@@ -54,7 +61,7 @@ public final class HybridLogicalClock {
     Long raised =
         ahead.isEmpty()
             ? null
-            : ahead.computeIfPresent(hash(key), (_, seen) -> Math.max(last, seen + 1));
+            : ahead.computeIfPresent(hash(key), (_, seen) -> Math.max(last, seen + STEP_MICROS));
     return new RecordVersion(raised == null ? last : raised);
   }
 

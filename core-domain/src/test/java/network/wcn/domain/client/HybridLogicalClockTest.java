@@ -108,15 +108,15 @@ class HybridLogicalClockTest {
         new Answer.Page(new MapPage(List.of(new MapEntry(field, ahead)), false)),
         NOON);
 
-    assertEquals(new RecordVersion(NOON + 51), clock.next(KEY, NOON));
-    assertEquals(new RecordVersion(NOON + 51), clock.next(map.field(field), NOON));
+    assertEquals(new RecordVersion(NOON + 60), clock.next(KEY, NOON));
+    assertEquals(new RecordVersion(NOON + 60), clock.next(map.field(field), NOON));
   }
 
   @Test
   void aWriteAtTheVeryTimeOfAVersionThatWasReadComesAfterIt() {
     clock.observe(KEY, new RecordVersion(NOON + 50), NOON);
 
-    assertEquals(new RecordVersion(NOON + 51), clock.next(KEY, NOON + 50));
+    assertEquals(new RecordVersion(NOON + 60), clock.next(KEY, NOON + 50));
   }
 
   @Test

@@ -1,16 +1,19 @@
 package network.wcn.domain.replication.conditional;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.client.HybridLogicalClock;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
@@ -52,6 +55,17 @@ class DecisionLogTest {
   void aWriteComesDirectlyAfterWhatItReplacesSoThatPlainWritesBesideItWin() {
     record = Optional.of(OLD);
     assertEquals(applied(MICROS - 6), set(1, IS_OLD));
+  }
+
+  @Test
+  void aPlainWriteBesideItAlsoWinsIfItsClientsClockIsBehindTheValueThatBothHaveRead() {
+    long slowMicros = MICROS - 5_000;
+    var read = new LiveRecord(OLD.payload(), new Expiration(NOW + 9), IS_OLD.version());
+    var clock = new HybridLogicalClock();
+    clock.observe(new Operation.Get(KEY), new Answer.Found(Optional.of(read)), slowMicros);
+    record = Optional.of(OLD);
+
+    assertTrue(clock.next(KEY, slowMicros).isAfter(set(1, IS_OLD).version()));
   }
 
   @Test
