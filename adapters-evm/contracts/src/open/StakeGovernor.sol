@@ -58,6 +58,8 @@ contract StakeGovernor is
 
     /// All proposals before this index have ended.
     uint256 private firstOpen;
+    // Written through a storage pointer, which Slither does not follow.
+    // slither-disable-next-line uninitialized-state
     mapping(address proposer => uint256[MAX_OPEN_PER_PROPOSER]) private latestOf;
 
     event QuorumSet(uint16 quorumBps);

@@ -76,7 +76,13 @@ class ContractLintIT {
           "sources",
           sources,
           "settings",
-          Map.of("evmVersion", "cancun", "optimizer", Map.of("enabled", true)));
+          Map.of(
+              "evmVersion",
+              "cancun",
+              "optimizer",
+              Map.of("enabled", true),
+              "metadata",
+              Map.of("appendCBOR", false)));
     }
   }
 
