@@ -158,8 +158,9 @@ class MovedViewIT {
       devnet.network().update(file -> onRaft(file, home));
       startEmptyVoter(devnet);
       network.owner("admin", "import", backup, "--yes");
-      restartNodes(devnet, 1);
-      restartNodes(devnet, 2);
+      devnet.servers().stream()
+          .filter(name -> name.role() == ServerName.Role.NODE)
+          .forEach(devnet::restart);
       devnet.kill(ServerName.CHAIN);
       assertEquals(before, viewOf(devnet));
 
@@ -189,12 +190,5 @@ class MovedViewIT {
     } finally {
       new Devnet(home).kill(List.of(ServerName.CHAIN));
     }
-  }
-
-  private static void restartNodes(Devnet devnet, int index) {
-    List<ServerName> nodes =
-        devnet.servers().stream().filter(name -> name.index() == index).toList();
-    int _ = devnet.stop(nodes);
-    devnet.start(nodes);
   }
 }
