@@ -1,33 +1,54 @@
 package network.wcn.devnet;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import network.wcn.tck.process.ChildProcess;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Checks what {@code ./wcn package} has made: an operator joins a network, containers serve, and a
+ * Checks what {@code ./wcn package} makes: an operator joins a network, containers serve, and a
  * second build gives the same.
- *
- * <p>Needs root, and half an hour: {@code ./wcn test -Dwcn.long=true}.
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class PackagesIT {
-  private static void run(String script) throws Exception {
+  /** The scripts' exit status if a program that they need is missing. */
+  private static final int TOOL_IS_MISSING = 69;
+
+  @BeforeAll
+  static void makePackages() throws Exception {
     ChildProcess.run(
-        new ProcessBuilder(
-            ProjectDirectory.root().resolve("packaging").resolve(script).toString()));
+        new ProcessBuilder(ProjectDirectory.root().resolve("wcn").toString(), "package"));
+  }
+
+  private static void run(String script) throws Exception {
+    String path = ProjectDirectory.root().resolve("packaging").resolve(script).toString();
+    try (ChildProcess process = ChildProcess.start(new ProcessBuilder(path))) {
+      int status = process.awaitExit();
+      String told = String.join("\n", process.lines());
+      assumeFalse(status == TOOL_IS_MISSING && process.lines().size() == 1, told);
+      assertEquals(0, status, told);
+    }
+  }
+
+  private static void runAsRoot(String script) throws Exception {
+    assumeTrue(System.getProperty("user.name").equals("root"), "it boots Debian, which takes root");
+    run(script);
   }
 
   @Tag("rolling-upgrade")
   @Test
   void anOperatorJoinsUpgradesAndLeavesByThePageForTheFirstHour() throws Exception {
-    run("first-hour");
+    runAsRoot("first-hour");
   }
 
   @Test
   void threeHostsMakeANetworkThatIsMendedAndGrowsByItsPage() throws Exception {
-    run("three-hosts");
+    runAsRoot("three-hosts");
   }
 
   @Tag("container-user")
