@@ -44,16 +44,14 @@ final class ConditionalHistory {
       this.start = start;
     }
 
-    /** A plain write may tie with another, so {@code version} itself counts. */
+    /**
+     * A plain write may tie with another, so {@code version} itself counts. A tie with a
+     * conditional write is reported, even the rare one of a writer that had not read the record.
+     */
     private boolean mayBeAtOrAfter(RecordVersion version) {
       RecordVersion least =
-          applied.isNone() ? condition.map(Request::leastUnder).orElse(write.version()) : applied;
+          applied.isNone() ? condition.map(Condition::version).orElse(write.version()) : applied;
       return !isRefused && (least.isNone() || !version.isAfter(least));
-    }
-
-    private static RecordVersion leastUnder(Condition condition) {
-      RecordVersion expected = condition.version();
-      return expected.isNone() ? expected : new RecordVersion(expected.micros() + 1);
     }
   }
 
