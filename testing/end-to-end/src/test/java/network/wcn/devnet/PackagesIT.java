@@ -30,7 +30,8 @@ class PackagesIT {
     try (ChildProcess process = ChildProcess.start(new ProcessBuilder(path))) {
       int status = process.awaitExit();
       String told = String.join("\n", process.lines());
-      assumeFalse(status == TOOL_IS_MISSING && process.lines().size() == 1, told);
+      boolean couldNotBegin = status == TOOL_IS_MISSING && process.lines().size() == 1;
+      assumeFalse(couldNotBegin, told);
       assertEquals(0, status, told);
     }
   }
