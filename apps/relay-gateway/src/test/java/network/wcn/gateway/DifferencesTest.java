@@ -133,6 +133,7 @@ class DifferencesTest {
       strings = {
         "GET h",
         "INCR h",
+        "APPEND h v",
         "GETSET h v",
         "SET h v XX",
         "HGETALL s",

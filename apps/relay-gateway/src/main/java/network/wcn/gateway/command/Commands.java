@@ -10,6 +10,7 @@ import static network.wcn.gateway.command.Command.Keys.FIELD_PAIRS;
 import static network.wcn.gateway.command.Command.Keys.FIRST;
 import static network.wcn.gateway.command.KeyType.HASH;
 import static network.wcn.gateway.command.KeyType.STRING;
+import static network.wcn.gateway.command.KeyType.checkedIfAbsent;
 import static network.wcn.gateway.command.TimeForm.EX;
 import static network.wcn.gateway.command.TimeForm.EXAT;
 import static network.wcn.gateway.command.TimeForm.PX;
@@ -41,12 +42,12 @@ final class Commands {
           writing("getset", 3, FIRST, StringCommands::getset),
           writing("getdel", 2, FIRST, STRING.checkedOnMiss(StringCommands::getdel)),
           writing("delifeq", 3, FIRST, STRING.checkedOnMiss(StringCommands::delifeq)),
-          writing("append", 3, FIRST, STRING.checkedFirst(StringCommands::append)),
-          writing("incr", 2, FIRST, STRING.checkedFirst(CounterCommands.incr(1))),
-          writing("incrby", 3, FIRST, STRING.checkedFirst(CounterCommands.incr(1))),
-          writing("decr", 2, FIRST, STRING.checkedFirst(CounterCommands.incr(-1))),
-          writing("decrby", 3, FIRST, STRING.checkedFirst(CounterCommands.incr(-1))),
-          writing("incrbyfloat", 3, FIRST, STRING.checkedFirst(CounterCommands::incrbyfloat)),
+          writing("append", 3, FIRST, checkedIfAbsent(StringCommands::append)),
+          writing("incr", 2, FIRST, checkedIfAbsent(CounterCommands.incr(1))),
+          writing("incrby", 3, FIRST, checkedIfAbsent(CounterCommands.incr(1))),
+          writing("decr", 2, FIRST, checkedIfAbsent(CounterCommands.incr(-1))),
+          writing("decrby", 3, FIRST, checkedIfAbsent(CounterCommands.incr(-1))),
+          writing("incrbyfloat", 3, FIRST, checkedIfAbsent(CounterCommands::incrbyfloat)),
           writing("hincrby", 4, FIELD_PAIRS, HASH.checkedFirst(CounterCommands::hincrby)),
           writing("hincrbyfloat", 4, FIELD_PAIRS, HASH.checkedFirst(CounterCommands::hincrbyfloat)),
           writing("eval", -3, ANY, CounterCommands::eval),

@@ -44,6 +44,16 @@ enum KeyType {
     };
   }
 
+  /** For an atomic step that may create its string; one that finds it pays nothing. */
+  static Command.Handler checkedIfAbsent(Command.Handler step) {
+    Command.Handler creating = STRING.checkedFirst(step);
+    return (store, arguments) ->
+        store
+            .string(arguments.key())
+            .atomically(draft -> draft.get().map(_ -> step.run(store.ofOnly(draft), arguments)))
+            .orElseGet(() -> creating.run(store, arguments));
+  }
+
   /** For a command that changes nothing if its key is absent; one that finds it pays nothing. */
   Command.Handler checkedOnMiss(Command.Handler handler) {
     return (store, arguments) -> {
