@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import static network.wcn.gateway.command.Requests.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,7 +9,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
@@ -32,16 +32,6 @@ class HashLifetimeTest {
   @AfterEach
   void stop() {
     client.close();
-  }
-
-  private static Reply run(Store on, String requests) {
-    Reply reply = Reply.OK;
-    for (String request : requests.split("; ", -1)) {
-      Arguments words = new Arguments(Stream.of(request.split(" ")).map(Bytes::utf8).toList());
-      reply =
-          ((Command.OfRecords) Commands.find(words.name()).orElseThrow()).handler().run(on, words);
-    }
-    return reply;
   }
 
   private long secondsOf(String key, String field) {

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Operation;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,10 +33,8 @@ class KeyTypeTest {
       Records records = client.namespace(SecretKey.random());
       records.set("s", "5", TTL);
       Store store = new Store(records, network::now, new Store.Options(TTL, false, false));
-      Arguments words = new Arguments(Stream.of(request.split(" ")).map(Bytes::utf8).toList());
-      var command = (Command.OfRecords) Commands.find(words.name()).orElseThrow();
 
-      var _ = command.handler().run(store, words);
+      var _ = Requests.run(store, request);
 
       assertThat(records.get("s").orElseThrow().value().toUtf8()).isEqualTo(result);
       assertThat(asked).isNotEmpty().noneMatch(Operation.HScan.class::isInstance);
