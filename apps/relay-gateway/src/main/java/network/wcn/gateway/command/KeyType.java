@@ -44,7 +44,7 @@ enum KeyType {
     };
   }
 
-  /** For an atomic step that may create its string; one that finds it pays nothing. */
+  /** For an atomic step on a string: looks for a hash only if the string does not exist. */
   static Command.Handler checkedIfAbsent(Command.Handler step) {
     Command.Handler creating = STRING.checkedFirst(step);
     return (store, arguments) ->
