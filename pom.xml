@@ -849,18 +849,6 @@
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
-    <!-- -Dwcn.long=true: some long tests measure CPU time, so one class runs at a time. -->
-    <profile>
-      <id>long</id>
-      <activation>
-        <property>
-          <name>wcn.long</name>
-        </property>
-      </activation>
-      <properties>
-        <wcn.it.forks.waiting>1</wcn.it.forks.waiting>
-      </properties>
-    </profile>
     <!-- -Dwcn.programs: only what programs consist of, so no tests. -->
     <profile>
       <id>programs</id>
