@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import network.wcn.tck.process.ChildProcess;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,20 +20,39 @@ class PackagesIT {
   /** The scripts' exit status if a program that they need is missing. */
   private static final int TOOL_IS_MISSING = 69;
 
+  private static ChildProcess secondBuild;
+
+  /** A build keeps only one core busy, so both run at once. */
   @BeforeAll
   static void makePackages() throws Exception {
+    secondBuild = start("build-again");
     ChildProcess.run(
         new ProcessBuilder(ProjectDirectory.root().resolve("wcn").toString(), "package"));
   }
 
-  private static void run(String script) throws Exception {
+  /** The script removes its copy only if it runs to its end. */
+  @AfterAll
+  static void awaitSecondBuild() throws InterruptedException {
+    int _ = secondBuild.awaitExit();
+    secondBuild.close();
+  }
+
+  private static ChildProcess start(String script) throws Exception {
     String path = ProjectDirectory.root().resolve("packaging").resolve(script).toString();
-    try (ChildProcess process = ChildProcess.start(new ProcessBuilder(path))) {
-      int status = process.awaitExit();
-      String told = String.join("\n", process.lines());
-      boolean couldNotBegin = status == TOOL_IS_MISSING && process.lines().size() == 1;
-      assumeFalse(couldNotBegin, told);
-      assertEquals(0, status, told);
+    return ChildProcess.start(new ProcessBuilder(path));
+  }
+
+  private static void assertSucceeds(ChildProcess script) throws Exception {
+    int status = script.awaitExit();
+    String told = String.join("\n", script.lines());
+    boolean couldNotBegin = status == TOOL_IS_MISSING && script.lines().size() == 1;
+    assumeFalse(couldNotBegin, told);
+    assertEquals(0, status, told);
+  }
+
+  private static void run(String script) throws Exception {
+    try (ChildProcess process = start(script)) {
+      assertSucceeds(process);
     }
   }
 
@@ -60,6 +80,6 @@ class PackagesIT {
 
   @Test
   void buildingAgainElsewhereGivesEqualBytes() throws Exception {
-    run("build-again");
+    assertSucceeds(secondBuild);
   }
 }
