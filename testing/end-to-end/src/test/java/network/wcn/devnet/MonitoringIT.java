@@ -2,7 +2,7 @@ package network.wcn.devnet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -28,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Checks that operators can watch a network with a browser, and with Prometheus and our {@code
  * ops/}.
- *
- * <p>Needs the Debian packages chromium and prometheus: {@code ./wcn test -Dwcn.long=true}.
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class MonitoringIT {
@@ -55,10 +53,12 @@ class MonitoringIT {
     network.close();
   }
 
-  private static ChildProcess start(String debianPackage, String... command) throws IOException {
-    assumeTrue(
-        Files.exists(Path.of("/usr/bin", command[0])), "needs apt-get install " + debianPackage);
-    return ChildProcess.start(new ProcessBuilder(command));
+  private static ChildProcess start(String... command) {
+    try {
+      return ChildProcess.start(new ProcessBuilder(command));
+    } catch (IOException missing) {
+      return abort(missing.getMessage());
+    }
   }
 
   @Test
@@ -68,7 +68,6 @@ class MonitoringIT {
             .formatted(file.operators().getFirst().nodes().getFirst().metricsPort());
     try (ChildProcess browser =
         start(
-            "chromium",
             "chromium",
             "--headless",
             "--no-sandbox",
@@ -103,7 +102,6 @@ class MonitoringIT {
     int port = TestPorts.reserve();
     try (ChildProcess _ =
         start(
-            "prometheus",
             "prometheus",
             "--config.file=" + settings,
             "--storage.tsdb.path=" + directory.resolve("prometheus"),
