@@ -2,7 +2,6 @@ package network.wcn.devnet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Checks that operators can watch a network with a browser, and with Prometheus and our {@code
@@ -57,7 +57,7 @@ class MonitoringIT {
     try {
       return ChildProcess.start(new ProcessBuilder(command));
     } catch (IOException missing) {
-      return abort(missing.getMessage());
+      throw new TestAbortedException("needs " + command[0], missing);
     }
   }
 
