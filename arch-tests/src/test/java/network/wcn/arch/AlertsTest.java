@@ -2,10 +2,6 @@ package network.wcn.arch;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Objects;
-import java.util.stream.Stream;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,12 +12,7 @@ class AlertsTest {
   @Tag("alerts")
   @Test
   void anOperatorWithoutItsDatabaseIsDownAndAnAlertSaysSoAfterAQuarterOfAnHour() throws Exception {
-    assumeTrue(isOnPath("promtool"), "needs promtool, of Prometheus");
+    assumeTrue(ChildProcess.isOnPath("promtool"), "needs promtool, of Prometheus");
     ChildProcess.run(new ProcessBuilder("promtool", "test", "rules", "../ops/alerts.test.yml"));
-  }
-
-  private static boolean isOnPath(String program) {
-    return Stream.of(Objects.requireNonNull(System.getenv("PATH")).split(":", -1))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
   }
 }

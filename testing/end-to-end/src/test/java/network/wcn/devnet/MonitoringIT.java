@@ -2,6 +2,7 @@ package network.wcn.devnet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Checks that operators can watch a network with a browser, and with Prometheus and our {@code
@@ -53,12 +53,9 @@ class MonitoringIT {
     network.close();
   }
 
-  private static ChildProcess start(String... command) {
-    try {
-      return ChildProcess.start(new ProcessBuilder(command));
-    } catch (IOException missing) {
-      throw new TestAbortedException("needs " + command[0], missing);
-    }
+  private static ChildProcess start(String... command) throws IOException {
+    assumeTrue(ChildProcess.isOnPath(command[0]), "needs " + command[0]);
+    return ChildProcess.start(new ProcessBuilder(command));
   }
 
   @Test

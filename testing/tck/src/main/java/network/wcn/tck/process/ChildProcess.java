@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs another program for tests: reads its output line by line, and kills it at the latest when
@@ -44,6 +46,12 @@ public final class ChildProcess implements AutoCloseable {
 
   public static ChildProcess start(ProcessBuilder command) throws IOException {
     return new ChildProcess(command.redirectErrorStream(true).start());
+  }
+
+  /** Returns whether a program is installed, so that a test can be skipped without it. */
+  public static boolean isOnPath(String program) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
   }
 
   /** Runs a command to its end; fails with what it wrote unless its exit status is 0. */
