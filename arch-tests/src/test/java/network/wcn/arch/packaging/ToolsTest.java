@@ -85,6 +85,22 @@ class ToolsTest {
   }
 
   @Test
+  void aSecondBuildSaysThatItWaitsAndTakesTheLockAfterTheFirst() throws Exception {
+    String told =
+        shell.run(
+            """
+            root=$PWD
+            source "$project/packaging/tools"
+            exec 7>lock
+            take_lock 7 nobody
+            (take_lock 8 'the first'; flock --nonblock lock true || echo locked) 8>lock 2>&1 |
+              { read -rt 60 line || true; echo "$line"; flock --unlock 7; cat; }
+            """);
+
+    assertEquals("wcn: waiting for the first...\nlocked", told);
+  }
+
+  @Test
   void packagingSaysThatFaketimeIsMissingBeforeItBuilds() throws Exception {
     shell.standIn("mvn", "echo Apache Maven 3.9.10");
     shell.standIn("dpkg", "echo amd64");
