@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.bench.load.ResourceUse;
 import network.wcn.cli.Main;
@@ -42,9 +41,7 @@ class AttackIT {
 
   private static final int NODES = 10;
 
-  /** How long the CPU time is measured. */
-  private static final int SECONDS = 15;
-
+  private static final int MEASURED_SECONDS = 15;
   private static final int MAX_WAITING_SECONDS = 60;
 
   /**
@@ -119,7 +116,7 @@ class AttackIT {
     assertTrue(memoryAfter.isLike(memoryBefore), memoryBefore + ", then " + memoryAfter);
   }
 
-  /** Handshakes cost a node the most, so it must refuse those that come too fast. */
+  /** Waits until every node has refused handshakes that came too fast. */
   private void awaitRateLimitOfEveryNode(ChildProcess attackers) throws Exception {
     for (DevnetFile.Operator operator : DevnetFile.read(Path.of(network())).operators()) {
       for (DevnetFile.Server node : operator.nodes()) {
@@ -131,9 +128,10 @@ class AttackIT {
     }
   }
 
-  private static double refusedAsTooFast(DevnetFile.Server node) throws IOException {
-    URI page = URI.create("http://127.0.0.1:%d/metrics".formatted(node.metricsPort()));
-    return new PrometheusText(HttpPage.get(page).body().toUtf8())
+  private static double refusedAsTooFast(DevnetFile.Server node) {
+    HttpReply page =
+        HttpPage.ofLocalPort(node.metricsPort(), "/metrics", HttpPage.TIMEOUT).orElseThrow();
+    return new PrometheusText(page.body().toUtf8())
         .values("wcn_rpc_quic_server_connections_dropped", "reason", "rate_limit")
         .sum();
   }
@@ -143,7 +141,7 @@ class AttackIT {
       throws Exception {
     ResourceUse begin = ResourceUse.of(servers);
     long began = System.nanoTime();
-    for (int i = 0; i < SECONDS; i++) {
+    for (int i = 0; i < MEASURED_SECONDS; i++) {
       attackers.awaitLine(NUMBER);
     }
     return ResourceUse.of(servers).cpuMicrosSince(begin) * 1e3 / (System.nanoTime() - began);
