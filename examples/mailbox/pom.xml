@@ -17,7 +17,7 @@
     <dependency>
       <groupId>network.wcn</groupId>
       <artifactId>wcn-client</artifactId>
-      <version>0.5.0</version>
+      <version>0.6.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -102,7 +102,7 @@ class InstalledClientIT {
 
   private static List<String> entries(String classifier) throws IOException {
     Path jar =
-        REPOSITORY.resolve("network/wcn/wcn-client/0.5.0/wcn-client-0.5.0" + classifier + ".jar");
+        REPOSITORY.resolve("network/wcn/wcn-client/0.6.0/wcn-client-0.6.0" + classifier + ".jar");
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       return zip.stream().map(ZipEntry::getName).toList();
     }
