@@ -52,7 +52,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: db}
             exp_annotations:
-              summary: The disk of db has not answered for 15 s or more. See docs/runbooks.md, Full or failing disks.
+              summary: The disk of db has not answered for 15 s or more. See docs/operate/recovery.md#full-or-failing-disks.
       - {alertname: WcnDiskStalled, eval_time: 30m}
 
   - name: a backup that is dated a year ahead does not silence the alert
@@ -79,7 +79,7 @@ tests:
             exp_annotations:
               summary: >-
                 The database of a has lost data, and waits for 10.0.0.3, which may hold the only copy of some records.
-                Start that, or accept the loss with wcn db release. See docs/runbooks.md, After everything was off.
+                Start that, or accept the loss with wcn db release. See docs/operate/recovery.md#recovering-from-a-full-outage.
       - {alertname: WcnRefillWaits, eval_time: 8m}
 
   - name: a missing backup is told after an hour, since a new database has none at first

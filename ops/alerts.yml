@@ -49,11 +49,11 @@ groups:
         expr: wcn_db_store_trouble > 0
         for: 1m
         annotations:
-          summary: "{{ $labels.instance }} refuses writes: {{ $labels.kind }}. See docs/runbooks.md, Full or failing disks."
+          summary: "{{ $labels.instance }} refuses writes: {{ $labels.kind }}. See docs/operate/recovery.md#full-or-failing-disks."
       - alert: WcnDiskStalled
         expr: wcn_disk_oldest_call_seconds >= 15 or increase(wcn_disk_stalls[10m]) > 0
         annotations:
-          summary: "The disk of {{ $labels.instance }} has not answered for 15 s or more. See docs/runbooks.md, Full or failing disks."
+          summary: "The disk of {{ $labels.instance }} has not answered for 15 s or more. See docs/operate/recovery.md#full-or-failing-disks."
       - alert: WcnDiskNearlyFull
         expr: wcn_disk_available_space / wcn_disk_total_space < 0.15
         for: 10m
@@ -77,7 +77,7 @@ groups:
         annotations:
           summary: >-
             The database of {{ $labels.instance }} has lost data, and waits for {{ $labels.name }}, which may hold the only copy of some records.
-            Start that, or accept the loss with wcn db release. See docs/runbooks.md, After everything was off.
+            Start that, or accept the loss with wcn db release. See docs/operate/recovery.md#recovering-from-a-full-outage.
       - alert: WcnIsolated
         expr: wcn_isolated == 1
         for: 2m

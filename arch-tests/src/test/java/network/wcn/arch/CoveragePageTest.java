@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/coverage.md} names the tests that show each requirement. */
+/** Checks that {@code docs/develop/coverage.md} names the tests that show each requirement. */
 class CoveragePageTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^(\\|[^|\n]*\\| `([a-z-]+)` \\|)[^|\n]*\\|$");
@@ -20,7 +20,7 @@ class CoveragePageTest {
   /** Corrects the page and fails, if it does not name the tests that have a row's tag. */
   @Test
   void everyRequirementIsShownByTheTestsThatHaveItsTag() throws IOException {
-    Path file = Path.of("../docs/coverage.md");
+    Path file = Path.of("../docs/develop/coverage.md");
     String page = Files.readString(file);
     Map<String, Set<String>> tests = Documents.below(Path.of("..")).testsByTag();
     Set<String> tags = new TreeSet<>();

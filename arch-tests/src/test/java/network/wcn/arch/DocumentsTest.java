@@ -40,26 +40,28 @@ class DocumentsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "auditing",
-        "read-write-path",
-        "consistency",
-        "integrating",
-        "threats",
-        "performance"
+        "internals/auditing",
+        "internals/read-write-path",
+        "internals/consistency",
+        "develop/adapters",
+        "internals/threats",
+        "reference/performance"
       })
   void classesAndTestsThatAPageNamesExist(String page) throws IOException {
     assertEquals(List.of(), Documents.below(Path.of("..")).missingCode("docs/" + page + ".md"));
   }
 
   @Test
-  void theReadmeLinksEveryPage() throws IOException {
-    String readme = Files.readString(Path.of("../README.md"));
-    try (Stream<Path> pages = Files.list(Path.of("../docs"))) {
+  void theIndexLinksEveryPage() throws IOException {
+    Path docs = Path.of("../docs");
+    String index = Files.readString(docs.resolve("README.md"));
+    try (Stream<Path> pages = Files.walk(docs)) {
       assertEquals(
           List.of(),
           pages
-              .map(page -> "docs/" + page.getFileName())
-              .filter(page -> page.endsWith(".md") && !readme.contains("(" + page + ")"))
+              .map(page -> docs.relativize(page).toString())
+              .filter(page -> page.endsWith(".md") && !page.equals("README.md"))
+              .filter(page -> !index.contains("(" + page + ")"))
               .toList());
     }
   }

@@ -36,7 +36,7 @@ class OperatingPageTest {
 
   @Test
   void describesEveryVariableAsTheCodeDoes() throws IOException {
-    String page = Documents.below(Path.of("..")).text("docs/settings.md");
+    String page = Documents.below(Path.of("..")).text("docs/reference/settings.md");
     Environment node = new Environment(Map.of());
     NodeSettings.read(node);
     Environment database = new Environment(Map.of());
@@ -55,12 +55,12 @@ class OperatingPageTest {
   @Test
   void namesEveryMetric() throws IOException {
     Documents project = Documents.below(Path.of(".."));
-    assertNamed(project.inServerSources(METRIC, ""), project.text("docs/metrics.md"), 20);
+    assertNamed(project.inServerSources(METRIC, ""), project.text("docs/reference/metrics.md"), 20);
   }
 
   @Test
   void alertsAndDashboardUseMetricsThatExist() throws IOException {
-    String page = Documents.below(Path.of("..")).text("docs/metrics.md");
+    String page = Documents.below(Path.of("..")).text("docs/reference/metrics.md");
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       Set<String> names =
           Pattern.compile("\\b(?:wcn|futures?)_[a-z_]+")

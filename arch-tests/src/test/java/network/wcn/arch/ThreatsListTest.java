@@ -15,8 +15,8 @@ import network.wcn.domain.api.Api;
 import org.junit.jupiter.api.Test;
 
 /**
- * Fails when {@code docs/threats.md} does not say what a liar achieves with a message or a
- * function.
+ * Fails when {@code docs/internals/threats.md} does not say what a liar achieves with a message or
+ * a function.
  */
 class ThreatsListTest {
   private static final Path ROOT = Path.of(System.getProperty("wcn.root"));
@@ -52,7 +52,7 @@ class ThreatsListTest {
   }
 
   private static List<String> rows() throws IOException {
-    return Files.readAllLines(ROOT.resolve("docs/threats.md")).stream()
+    return Files.readAllLines(ROOT.resolve("docs/internals/threats.md")).stream()
         .filter(line -> line.startsWith("| "))
         .toList();
   }

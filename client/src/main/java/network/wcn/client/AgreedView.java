@@ -18,7 +18,7 @@ import network.wcn.port.time.Deadline;
  * Keeps the view for verified namespaces, which is never taken on one node's word. It is asked for
  * anew when something suggests that it has changed. Safe for use by many threads.
  *
- * @see "docs/verified.md#why-it-holds"
+ * @see "docs/use/verified-namespaces.md#why-it-is-correct"
  */
 final class AgreedView implements AutoCloseable {
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);

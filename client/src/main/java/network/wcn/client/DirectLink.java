@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread calls {@link #maintain}; everything else is safe for use by many threads.
  *
- * @see "docs/protocol.md#direct-api"
+ * @see "docs/internals/protocol.md#direct-api"
  */
 final class DirectLink implements AutoCloseable {
   private static final Duration HELLO_INTERVAL = Duration.ofSeconds(30);

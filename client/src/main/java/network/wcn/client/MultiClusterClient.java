@@ -20,7 +20,7 @@ import network.wcn.wire.identity.SecretKey;
  * }
  * }</pre>
  *
- * @see "docs/regions.md#a-namespace-within-one-region"
+ * @see "docs/deploy/regions.md#a-namespace-within-one-region"
  */
 public final class MultiClusterClient implements AutoCloseable {
   private final WcnClient defaultCluster;

@@ -25,7 +25,7 @@ import network.wcn.wire.onchain.PrivateSettings;
  * Checks single nodes, for example before a migration: whether they answer, have the listed
  * identity, and know the current view. Safe for use by many threads.
  *
- * @see "docs/protocol.md#cluster-api"
+ * @see "docs/internals/protocol.md#cluster-api"
  */
 public final class NodeProbe implements AutoCloseable {
   private static final LinkSettings SETTINGS =

@@ -36,7 +36,7 @@ import network.wcn.wire.json.AuthJson;
  * neither a timer nor equal clocks. One thread for each node serves the operations that wait, many
  * with one token. Safe for use by many threads.
  *
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 final class PrivateNamespaces {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);

@@ -33,7 +33,7 @@ import network.wcn.domain.record.RecordVersion;
  * OperationException.Kind#CLOSED} may take effect, once. After any other kind it never does. An
  * interrupt does not stop the write, so it gives {@code UNKNOWN_OUTCOME}, and the flag stays set.
  *
- * @see "docs/conditional-writes.md"
+ * @see "docs/use/compare-and-set.md"
  */
 public final class RecordHandle {
   private final NamespaceOperations operations;

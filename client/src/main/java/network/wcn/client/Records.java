@@ -116,7 +116,7 @@ public final class Records {
    *
    * @param count about how many keys at most
    * @param cursor 0, or that of the page before
-   * @see "docs/consistency.md#listing"
+   * @see "docs/internals/consistency.md#listing"
    */
   public KeyPage listKeys(Bytes prefix, int count, int cursor) {
     return Futures.await(operations.listKeys(prefix, count, cursor));

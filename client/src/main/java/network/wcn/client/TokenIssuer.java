@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Gets access tokens from one node, over a connection that it opens for the first and keeps. For
  * one thread; its methods block.
  *
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 final class TokenIssuer implements AutoCloseable {
   private final ClientNode node;

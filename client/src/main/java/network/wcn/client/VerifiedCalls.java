@@ -32,7 +32,7 @@ import network.wcn.port.time.Ticker;
  * attempt. Its calls go to the replicas' own nodes, and never to a coordinator or through a
  * forwarder. Safe for use by many threads.
  *
- * @see "docs/verified.md"
+ * @see "docs/use/verified-namespaces.md"
  */
 final class VerifiedCalls implements AutoCloseable {
   private static final Logger LOG = System.getLogger(VerifiedCalls.class.getName());

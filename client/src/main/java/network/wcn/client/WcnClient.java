@@ -186,7 +186,7 @@ public final class WcnClient implements AutoCloseable {
    *     or a second bootstrap node
    * @throws OperationException if the nodes do not agree, or the network's owner does not allow
    *     verified namespaces
-   * @see "docs/verified.md"
+   * @see "docs/use/verified-namespaces.md"
    */
   public Records verifiedNamespace(SecretKey key) {
     return verifiedNamespace(

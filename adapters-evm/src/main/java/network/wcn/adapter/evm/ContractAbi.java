@@ -24,7 +24,7 @@ import network.wcn.wire.MalformedMessageException;
 /**
  * Encodes calls to the cluster's smart contract and decodes its answers.
  *
- * @see "docs/contract.md#the-view"
+ * @see "docs/internals/contract.md#the-view"
  */
 final class ContractAbi {
   static final String SETTINGS = "(uint16,uint8,bytes)";

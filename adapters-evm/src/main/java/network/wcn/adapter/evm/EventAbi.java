@@ -25,7 +25,7 @@ import org.web3j.utils.Numeric;
 /**
  * Decodes the smart contract's events, which tell nodes of changes, from the log of a block.
  *
- * @see "docs/contract.md#the-view"
+ * @see "docs/internals/contract.md#the-view"
  */
 final class EventAbi {
   private static final String INDEXED = "indexed ";

@@ -23,7 +23,7 @@ import network.wcn.port.metrics.Metrics;
  * contract's version is the truth; logs and notifications are hints. Calls of one key go out one
  * after another in this process, and give way to those of other processes.
  *
- * @see "docs/contract.md#the-view"
+ * @see "docs/internals/contract.md#the-view"
  */
 public final class EvmClusterContract implements ClusterContract {
   private final EvmSettings settings;

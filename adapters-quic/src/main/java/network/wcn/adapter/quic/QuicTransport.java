@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Connections are spread over one or more {@link EventLoop}s, on which callbacks run, too. The
  * loops share only limits and metrics.
  *
- * @see "docs/protocol.md#quic-and-tls"
- * @see "docs/protocol.md#preamble"
- * @see "docs/protocol.md#calls"
+ * @see "docs/internals/protocol.md#quic-and-tls"
+ * @see "docs/internals/protocol.md#preamble"
+ * @see "docs/internals/protocol.md#calls"
  */
 public final class QuicTransport implements RpcTransport {
   final QuicSettings settings;

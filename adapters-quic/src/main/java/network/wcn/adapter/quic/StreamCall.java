@@ -16,7 +16,7 @@ import network.wcn.wire.handshake.FrameHeader;
  * <p>The stream's first byte names the method: if it is not a unary call, another listener takes
  * over. A failed call has no answer: the server finishes its side without a byte.
  *
- * @see "docs/protocol.md#calls"
+ * @see "docs/internals/protocol.md#calls"
  */
 final class StreamCall extends ServedCall implements QuicStream.Listener, QuicStream.Piece {
   private enum State {

@@ -6,8 +6,8 @@
  * one thread for them. A transport has such a stack for each of its event loops. {@code
  * ServerConnection} and {@code ClientConnection} are the two ends of a connection.
  *
- * @see "docs/protocol.md#preamble"
- * @see "docs/protocol.md#calls"
+ * @see "docs/internals/protocol.md#preamble"
+ * @see "docs/internals/protocol.md#calls"
  */
 @NullMarked
 package network.wcn.adapter.quic;

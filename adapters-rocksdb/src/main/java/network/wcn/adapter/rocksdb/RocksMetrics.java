@@ -11,7 +11,7 @@ import org.rocksdb.Statistics;
 /**
  * Collects RocksDB's metrics under the reference's names, so that dashboards work with both.
  *
- * @see "docs/metrics.md"
+ * @see "docs/reference/metrics.md"
  */
 final class RocksMetrics {
   /** Properties summed over the column families, and the names they are exported by. */

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
         "Carries messages between WalletConnect apps and wallets. Without a command it runs.",
     footer = {
       "",
-      "Settings are the server's variables (WCN_NODES, RELAY_URLS, ...); see docs/relay.md.",
+      "Settings are the server's variables (WCN_NODES, RELAY_URLS, ...); see docs/use/relay.md.",
       "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
     })
 public final class RelayCommand extends CommandGroup implements TopLevelCommand {

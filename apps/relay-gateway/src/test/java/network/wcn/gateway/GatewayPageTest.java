@@ -15,8 +15,8 @@ class GatewayPageTest {
   @Test
   void thePagesDescribeEveryVariableAsTheCodeDoes() throws IOException {
     String pages =
-        Files.readString(Path.of("../../docs/gateway.md"))
-            + Files.readString(Path.of("../../docs/settings.md"));
+        Files.readString(Path.of("../../docs/use/redis.md"))
+            + Files.readString(Path.of("../../docs/reference/settings.md"));
     Environment in = new Environment(Map.of());
     GatewaySettings _ = GatewaySettings.read(in);
     assertEquals(

@@ -74,7 +74,7 @@ class RelaySettingsTest {
 
   @Test
   void thePageDescribesEverySettingOfTheRelay() throws IOException {
-    String page = Files.readString(Path.of("../../docs/relay.md"));
+    String page = Files.readString(Path.of("../../docs/use/relay.md"));
     Environment in = new Environment(Map.of());
     var _ = RelaySettings.read(in);
     assertEquals(

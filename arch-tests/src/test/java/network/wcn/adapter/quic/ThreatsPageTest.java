@@ -24,7 +24,7 @@ import network.wcn.wire.handshake.FrameHeader;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the limits in {@code docs/threats.md} are those of the code. */
+/** Checks that the limits in {@code docs/internals/threats.md} are those of the code. */
 class ThreatsPageTest {
   private static final Map<String, String> VARIABLES = variables();
 
@@ -63,12 +63,12 @@ class ThreatsPageTest {
   private static void assertSays(String page, String row, String limit) {
     assertTrue(
         page.lines().anyMatch(line -> line.startsWith("| " + row) && line.contains(limit)),
-        () -> "no row of docs/threats.md begins with \"" + row + "\" and says: " + limit);
+        () -> "no row of docs/internals/threats.md begins with \"" + row + "\" and says: " + limit);
   }
 
   @Test
   void limitsAreThoseOfTheCode() throws IOException {
-    String page = Files.readString(Path.of("../docs/threats.md"));
+    String page = Files.readString(Path.of("../docs/internals/threats.md"));
     ServerSettings node = NodeSettings.from(VARIABLES).primaryServer();
     assertSays(page, "node, primary, unknown peers", limits(PeerClass.UNKNOWN, node));
     assertSays(page, "node, primary, listed clients", limits(PeerClass.CLIENT, node));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * src/test/resources/released}, so this needs neither their jars nor the history. {@code
  * ReleasedCallsIT} checks what needs a running network.
  *
- * @see "docs/compatibility.md"
+ * @see "docs/reference/compatibility.md"
  */
 class ReleasedTest {
   private static final Path ROOT = Path.of("..");

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The APIs that nodes and databases offer. Whoever connects first names the one to use.
  *
- * @see "docs/protocol.md#preamble"
+ * @see "docs/internals/protocol.md#preamble"
  */
 public enum Api {
   /** What clients call; served by nodes. */

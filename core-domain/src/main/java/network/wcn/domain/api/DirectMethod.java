@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * The remote calls of clients that call replicas themselves: the twelve operations of {@link
  * StorageMethod}, and one more.
  *
- * @see "docs/protocol.md#direct-api"
+ * @see "docs/internals/protocol.md#direct-api"
  */
 public final class DirectMethod {
   /** Presents a client's token, if it has one, and asks for the node's time. */

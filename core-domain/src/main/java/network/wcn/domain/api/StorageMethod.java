@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * The remote calls that read, write and copy records, served by nodes and databases. Only those of
  * this project know those from ID 14 on; others end such a call.
  *
- * @see "docs/protocol.md#storage-api"
+ * @see "docs/internals/protocol.md#storage-api"
  */
 public final class StorageMethod {
   public static final RpcMethod GET = RpcMethod.unary(0, "Get");

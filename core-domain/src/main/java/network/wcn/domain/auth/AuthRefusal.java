@@ -3,7 +3,7 @@ package network.wcn.domain.auth;
 /**
  * Why a node gives no token, or does not accept one.
  *
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 public enum AuthRefusal {
   UNAUTHORIZED(1, "neither the contract nor this node lists the client"),

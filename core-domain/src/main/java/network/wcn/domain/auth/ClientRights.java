@@ -22,7 +22,7 @@ import network.wcn.domain.membership.ClusterView;
  * <p>A client never copies shards. Rights are checked at each operation, so none outlives its
  * reason.
  *
- * @see "docs/protocol.md#private-namespaces"
+ * @see "docs/internals/protocol.md#private-namespaces"
  */
 public final class ClientRights {
   /**

@@ -32,7 +32,7 @@ import network.wcn.domain.operation.Refusal;
  * <p>Any node may coordinate any client's operation, so operators are not protected from each
  * other.
  *
- * @see "docs/keyspace.md#time-rules-of-a-keyspace-change"
+ * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public final class NodeRights {
   private NodeRights() {}

@@ -20,7 +20,7 @@ import java.util.SequencedMap;
  * <p>Not safe for use by several threads at once.
  *
  * @param <S> what names an operator; compared by {@code equals}
- * @see "docs/consistency.md#when-a-clock-is-wrong"
+ * @see "docs/internals/consistency.md#clock-skew"
  */
 public final class CorrectedClock<S> {
   /** How many operators count, those heard last. */

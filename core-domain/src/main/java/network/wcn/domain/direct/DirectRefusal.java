@@ -5,7 +5,7 @@ import network.wcn.domain.operation.Refusal;
 /**
  * Why a node does not serve a {@link DirectRequest}. None is final: the client asks a coordinator.
  *
- * @see "docs/protocol.md#direct-api"
+ * @see "docs/internals/protocol.md#direct-api"
  */
 public enum DirectRefusal {
   NAMESPACE(Refusal.unauthorized()),

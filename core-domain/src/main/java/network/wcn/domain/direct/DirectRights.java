@@ -32,7 +32,7 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * <p>Each call needs a namespace of the client, the keyspace that is in force, and an operator that
  * holds the key. A node cannot check that the client also calls the other replicas.
  *
- * @see "docs/threats.md#direct-calls"
+ * @see "docs/internals/threats.md#direct-calls"
  */
 public final class DirectRights {
   /** How far the time of a read may be from the node's: clocks differ, and reads take time. */

@@ -10,7 +10,7 @@ import network.wcn.domain.Checks;
  *
  * <p>Never prints itself; {@link #secretText()} is the text form.
  *
- * @see "docs/protocol.md#identity"
+ * @see "docs/internals/protocol.md#identity"
  */
 public final class ClusterKey {
   public static final int SIZE_BYTES = 32;

@@ -50,7 +50,7 @@ public record Namespace(OperatorId operator, int index) {
   /**
    * Returns the private namespace of whoever holds the secret key of {@code publicKey}.
    *
-   * @see "docs/protocol.md#private-namespaces"
+   * @see "docs/internals/protocol.md#private-namespaces"
    */
   public static Namespace ofKey(Bytes publicKey) {
     Bytes hash = Sha256.of(Bytes.utf8("WCN-KEY-NS-V1"), publicKey);
@@ -61,7 +61,7 @@ public record Namespace(OperatorId operator, int index) {
    * Returns the verified namespace whose records are signed with the secret key of {@code
    * publicKey}.
    *
-   * @see "docs/protocol.md#verified-namespaces"
+   * @see "docs/internals/protocol.md#verified-namespaces"
    */
   public static Namespace verifiedOfKey(Bytes publicKey) {
     Bytes hash = Sha256.of(Bytes.utf8("WCN-VERIFIED-NS-V1"), publicKey);
@@ -78,7 +78,7 @@ public record Namespace(OperatorId operator, int index) {
    * Reads {@code <operator address>/<index>}; the index may carry a {@code +} and leading zeros.
    *
    * @throws IllegalArgumentException if {@code text} is anything else
-   * @see "docs/protocol.md#identity"
+   * @see "docs/internals/protocol.md#identity"
    */
   public static Namespace parse(String text) {
     Matcher form = FORM.matcher(text);

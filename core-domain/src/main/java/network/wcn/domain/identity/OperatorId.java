@@ -28,7 +28,7 @@ public record OperatorId(Bytes address) implements Comparable<OperatorId> {
    * Reads 40 hex digits in any case behind none, one or two {@code 0x}.
    *
    * @throws IllegalArgumentException if {@code text} is anything else
-   * @see "docs/protocol.md#identity"
+   * @see "docs/internals/protocol.md#identity"
    */
   public static OperatorId parse(String text) {
     String digits = text;

@@ -13,7 +13,7 @@ import network.wcn.domain.Checks;
  *
  * @param multihash {@code varint code || varint length || digest}, minimal varints; code 0 with a
  *     digest of at most 42 bytes or code 0x12 with at most 64
- * @see "docs/protocol.md#identity"
+ * @see "docs/internals/protocol.md#identity"
  */
 public record PeerId(Bytes multihash) implements Comparable<PeerId> {
   /** What stands before the public key in the peer ID of an Ed25519 key. */

@@ -30,7 +30,7 @@ import network.wcn.domain.operation.Refusal;
  *
  * <p>Not safe for use by several threads. Times in milliseconds are of a monotonic clock.
  *
- * @see "docs/consistency.md#one-operator-one-vote"
+ * @see "docs/internals/consistency.md#duplicate-instances"
  */
 public final class DatabaseInstance {
   /** How often nodes make claims, and pass heartbeats on. */

@@ -21,7 +21,7 @@ public final class KeyPosition {
    *
    * @param key any length, including empty
    * @return unsigned 64-bit position
-   * @see "docs/keyspace.md#positions-and-shards"
+   * @see "docs/internals/keyspace.md#positions-and-shards"
    */
   public static long of(Bytes key) {
     byte[] hashed = new byte[Long.BYTES + key.size()];

@@ -16,7 +16,7 @@ import java.util.function.IntPredicate;
  * table of up to 320 KiB. For 256 operators that takes about 0.1 s of one core, and ten times as
  * long with a {@link Placement}. Make it off the path of requests and share it; it never changes.
  *
- * @see "docs/keyspace.md#replica-sets"
+ * @see "docs/internals/keyspace.md#replica-sets"
  */
 public final class Keyspace {
   /** The fewest operators with which a network begins, and that strategy 0 needs. */

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param region like {@code eu} or {@code us-east}; empty if not given
  * @param organization empty if the operator is an organization of its own
- * @see "docs/contract.md#operator-data"
+ * @see "docs/internals/contract.md#operator-data"
  */
 public record Labels(String region, String organization) {
   /** The longest organization, in bytes of UTF-8. */

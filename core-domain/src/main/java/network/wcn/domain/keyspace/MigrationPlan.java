@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param from the keyspace that is replaced
  * @param to the keyspace that replaces it
- * @see "docs/keyspace.md#keyspace-changes"
+ * @see "docs/internals/keyspace.md#keyspace-changes"
  */
 public record MigrationPlan(Keyspace from, Keyspace to) {
   /** The operator of slot {@code receiver} copies the shard from that of slot {@code source}. */

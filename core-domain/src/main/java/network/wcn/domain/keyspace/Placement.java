@@ -17,7 +17,7 @@ import network.wcn.domain.Checks;
  * @param replicas how many operators hold each shard: three or five, or one if it is the only
  *     member
  * @param members kept by ascending slot
- * @see "docs/keyspace.md#placement"
+ * @see "docs/internals/keyspace.md#placement"
  */
 public record Placement(int replicas, List<Member> members) implements Layout {
   /** The weight of a member for which the owner sets none. */

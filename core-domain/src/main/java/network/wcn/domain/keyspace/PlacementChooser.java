@@ -8,7 +8,7 @@ import java.util.List;
  * WeightedScore score} up, and takes each one with which the set can still get the best {@link
  * Spread}.
  *
- * @see "docs/keyspace.md#placement"
+ * @see "docs/internals/keyspace.md#placement"
  */
 final class PlacementChooser implements ReplicaChooser {
   private final List<Placement.Member> members;

@@ -9,7 +9,7 @@ import network.wcn.domain.Checks;
  * <p>A record belongs to the shard that the upper 16 bits of its {@link KeyPosition} name.
  *
  * @param index shard number, 0 to 65,535 inclusive
- * @see "docs/keyspace.md#positions-and-shards"
+ * @see "docs/internals/keyspace.md#positions-and-shards"
  */
 public record ShardId(int index) implements Comparable<ShardId> {
   public static final int COUNT = 1 << 16;

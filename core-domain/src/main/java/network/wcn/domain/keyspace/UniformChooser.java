@@ -4,7 +4,7 @@ package network.wcn.domain.keyspace;
  * Chooses replicas by strategy 0: the five operators with the lowest {@linkplain ShardHash hashes},
  * compared unsigned. Of equal hashes the smaller slot comes first.
  *
- * @see "docs/keyspace.md#replica-sets"
+ * @see "docs/internals/keyspace.md#replica-sets"
  */
 final class UniformChooser implements ReplicaChooser {
   private static final int SIZE = UniformLayout.REPLICAS;

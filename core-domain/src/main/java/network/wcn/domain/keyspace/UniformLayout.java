@@ -9,7 +9,7 @@ import java.util.TreeSet;
  * all operators alike.
  *
  * @param slots of the members; kept ascending, each once
- * @see "docs/keyspace.md#replica-sets"
+ * @see "docs/internals/keyspace.md#replica-sets"
  */
 public record UniformLayout(List<Integer> slots) implements Layout {
   /** How many operators hold a shard. */

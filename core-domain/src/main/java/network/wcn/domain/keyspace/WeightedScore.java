@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * weight. With equal weights the order is that of the hashes, as in strategy 0.
  *
  * @see "Schindelhauer and Schomaker, Weighted Distributed Hash Tables, 2005"
- * @see "docs/keyspace.md#placement"
+ * @see "docs/internals/keyspace.md#placement"
  */
 final class WeightedScore {
   private static final int FRACTION_BITS = 24;

@@ -25,7 +25,7 @@ import network.wcn.domain.identity.PeerId;
  * operators make a key wrong, since that stops servers, and any operator can write any data. An
  * address that is not listed where it is expected proves nothing: there are tunnels and NAT.
  *
- * @see "docs/contract.md#checking-the-cluster-key"
+ * @see "docs/internals/contract.md#checking-the-cluster-key"
  */
 public final class ClusterKeyCheck {
   private static final int MIN_WITNESSES_AGAINST = 2;

@@ -6,7 +6,7 @@ import java.util.Optional;
  * Decodes operator data and network settings, which the smart contract stores as plain bytes. An
  * interface, since the byte formats belong to the module wire-format.
  *
- * @see "docs/contract.md#operator-data"
+ * @see "docs/internals/contract.md#operator-data"
  */
 public interface ContractDataReader {
   /** Returns the operator of {@code entry}, a {@link CorruptedOperator} if it cannot be read. */

@@ -17,7 +17,7 @@ import network.wcn.domain.identity.OperatorId;
  * @param migration the latest migration
  * @param maintenance the account that holds the maintenance permit
  * @param version of this view, unsigned 128 bits; grows by one per change
- * @see "docs/contract.md#the-view"
+ * @see "docs/internals/contract.md#the-view"
  */
 public record ContractView(
     OperatorId owner,

@@ -17,7 +17,7 @@ import network.wcn.domain.keyspace.ShardId;
  * <p>The grace period is for a node that has served. One that has just started is connecting until
  * every shard has a replica to spare, at most for as long.
  *
- * @see "docs/operating.md#health"
+ * @see "docs/reference/http.md#health"
  */
 public final class Isolation {
   private static final int LOSSES_WITHOUT_EFFECT = 1;

@@ -18,7 +18,7 @@ import network.wcn.domain.identity.PeerId;
  * @param own the addresses of its machine, and its public one
  * @param expectsListing whether its settings say at which of them it is listed
  * @param callers the address from which each node has called last
- * @see "docs/contract.md#checking-the-cluster-key"
+ * @see "docs/internals/contract.md#checking-the-cluster-key"
  */
 public record KeyEvidence(
     PeerId self,

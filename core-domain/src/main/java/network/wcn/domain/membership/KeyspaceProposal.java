@@ -12,7 +12,7 @@ import network.wcn.domain.keyspace.Placement;
  *
  * @param settings have to be in the contract before the migration starts
  * @param keyspace the migration's target
- * @see "docs/contract.md#placements"
+ * @see "docs/internals/contract.md#placements"
  */
 public record KeyspaceProposal(NetworkSettings settings, KeyspaceSpec keyspace) {
   private static final int NUMBERS = 256 - KeyspaceSpec.FIRST_PLACEMENT;

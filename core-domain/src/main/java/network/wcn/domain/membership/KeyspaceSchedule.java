@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * <p>All times are nanoseconds since the Unix epoch; {@link #unixNanos} makes them.
  *
  * @param switchNanos the instant from which the new version counts
- * @see "docs/keyspace.md#time-rules-of-a-keyspace-change"
+ * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public record KeyspaceSchedule(
     long oldVersion, long newVersion, boolean migrating, long switchNanos, long skewNanos) {

@@ -26,7 +26,7 @@ import network.wcn.domain.record.TimeToLive;
  * @param placements by the numbers with which keyspaces name them
  * @param allowsVerifiedNamespaces whether nodes serve them, and protect their records in migrations
  * @param maxTtl the longest lifetime of a record: 30 days or more, or {@link TimeToLive#UNLIMITED}
- * @see "docs/contract.md#settings"
+ * @see "docs/internals/contract.md#settings"
  */
 public record NetworkSettings(
     int maxOperatorDataBytes,

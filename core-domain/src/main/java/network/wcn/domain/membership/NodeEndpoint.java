@@ -12,7 +12,7 @@ import network.wcn.domain.identity.PeerId;
  * @param privateAddress for the operator's own nodes and databases, decrypted, if it has one
  * @param primaryPort UDP port of clients' and nodes' operations, 0 to 65,535
  * @param secondaryPort UDP port of bulk and metrics, 0 to 65,535
- * @see "docs/contract.md#operator-data"
+ * @see "docs/internals/contract.md#operator-data"
  */
 public record NodeEndpoint(
     PeerId peerId,

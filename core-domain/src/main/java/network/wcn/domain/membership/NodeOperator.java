@@ -13,7 +13,7 @@ import network.wcn.domain.keyspace.Labels;
  * @param nodes at least one, in the order of the smart contract; node 0 comes first in labels
  * @param clients in the order of the contract; one client may appear more than once
  * @param labels what it says of itself; a keyspace has its own copy
- * @see "docs/contract.md#operator-data"
+ * @see "docs/internals/contract.md#operator-data"
  */
 public record NodeOperator(
     OperatorId id,

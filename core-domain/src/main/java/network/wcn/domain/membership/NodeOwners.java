@@ -28,7 +28,7 @@ import network.wcn.domain.identity.PeerId;
  *
  * <p>Otherwise it counts for nobody. Not safe for use by several threads.
  *
- * @see "docs/consistency.md#one-operator-one-vote"
+ * @see "docs/internals/consistency.md#duplicate-instances"
  */
 public final class NodeOwners {
   private static final int MIN_WITNESSES = 2;

@@ -17,7 +17,7 @@ import network.wcn.domain.identity.OperatorId;
  * unknown address is looked up at slot 0. So the zero address counts as an operator while slot 0 is
  * empty, and an address that was listed twice can still count after it was removed.
  *
- * @see "docs/contract.md#surprises"
+ * @see "docs/internals/contract.md#surprises"
  */
 final class OperatorSlots {
   private static final OperatorEntry NOBODY = new OperatorEntry(OperatorId.ZERO, Bytes.empty());

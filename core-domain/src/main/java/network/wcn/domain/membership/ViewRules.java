@@ -16,7 +16,7 @@ import network.wcn.domain.keyspace.Placement;
  *
  * <p>An old keyspace that is no longer used may name slots that are empty now.
  *
- * @see "docs/contract.md#the-view"
+ * @see "docs/internals/contract.md#the-view"
  */
 final class ViewRules {
   /** The last second of the year 9999. */

@@ -18,7 +18,7 @@ import network.wcn.domain.record.StoredRecord;
  * Here the {@link RecordKey} tells which of the two is meant. Our nodes add two {@linkplain
  * Extension more}.
  *
- * @see "docs/protocol.md#storage-api"
+ * @see "docs/internals/protocol.md#storage-api"
  */
 public sealed interface Operation {
   Namespace namespace();
@@ -157,7 +157,7 @@ public sealed interface Operation {
    * @param write a {@link Set} or {@link Del}. Its version is the time of the request; the
    *     coordinator chooses the record's
    * @param id random, and the same in every attempt
-   * @see "docs/conditional-writes.md"
+   * @see "docs/use/compare-and-set.md"
    */
   record Conditional(Write write, Condition condition, long id) implements Extension, OfRecord {
     public Conditional {

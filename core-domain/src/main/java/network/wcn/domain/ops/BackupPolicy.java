@@ -22,7 +22,7 @@ import network.wcn.domain.record.Retention;
  * @param interval from one success to the next backup, BACKUP_INTERVAL_SECS
  * @param retentionDays how long completed dumps are kept, BACKUP_RETENTION_DAYS; 0 and less for
  *     ever
- * @see "docs/operating.md#backups"
+ * @see "docs/operate/backup.md#database-backups"
  */
 public record BackupPolicy(Duration interval, int retentionDays) {
   private static final Duration RETRY_AFTER = Duration.ofMinutes(15);

@@ -3,7 +3,7 @@ package network.wcn.domain.ops;
 /**
  * Why a backup cannot be made or restored, with the codes that operators' scripts see.
  *
- * @see "docs/operating.md#admin-port"
+ * @see "docs/reference/http.md#admin-port"
  */
 public enum DumpProblem {
   /** The path is missing, leaves the dump directory, or names no completed dump. */

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param interval from one run to the next, STORAGE_GC_INTERVAL_SECS
  * @param keepHistory whether to keep expired records until told to clean up, STORAGE_KEEP_HISTORY
- * @see "docs/settings.md#database-settings"
+ * @see "docs/reference/settings.md#database-settings"
  */
 public record GcPolicy(Duration interval, boolean keepHistory) {
   /**

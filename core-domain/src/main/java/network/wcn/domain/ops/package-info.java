@@ -4,7 +4,7 @@
  *
  * <p>Start reading at {@link network.wcn.domain.ops.BackupPolicy}.
  *
- * @see "docs/operating.md#backups"
+ * @see "docs/operate/backup.md#database-backups"
  */
 @NullMarked
 package network.wcn.domain.ops;

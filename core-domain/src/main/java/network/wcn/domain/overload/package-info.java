@@ -3,7 +3,7 @@
  * now, which wait, and which it refuses. Start with {@link
  * network.wcn.domain.overload.AdmissionQueue}.
  *
- * @see "docs/design.md#overload"
+ * @see "docs/internals/design.md#overload"
  */
 @NullMarked
 package network.wcn.domain.overload;

@@ -9,7 +9,7 @@ import network.wcn.domain.Bytes;
  * <p>Up to 127 bytes, a shorter field comes first. Longer fields are ordered by the bytes of their
  * encoded length: 128 ({@code 80 01}), 256 ({@code 80 02}), then 129 ({@code 81 01}).
  *
- * @see "docs/protocol.md#stored-form"
+ * @see "docs/internals/protocol.md#stored-form"
  */
 public final class FieldOrder implements Comparator<Bytes> {
   public static final FieldOrder INSTANCE = new FieldOrder();

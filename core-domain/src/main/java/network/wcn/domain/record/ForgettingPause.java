@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param forgottenByUnixSeconds the latest time by which the database, or an operator that it has
  *     copied from, has forgotten records
  * @param endUnixSeconds when it may forget again
- * @see "docs/consistency.md#after-everything-was-off"
+ * @see "docs/internals/consistency.md#after-a-full-outage"
  */
 public record ForgettingPause(long forgottenByUnixSeconds, long endUnixSeconds) {
   /** A shorter downtime makes few values old. */

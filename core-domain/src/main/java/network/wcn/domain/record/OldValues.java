@@ -6,7 +6,7 @@ import network.wcn.domain.Bytes;
  * Tells which values are so old that replicas may have forgotten their deletion, and how to remove
  * one. Reads and copies of shards let the majority decide whether such a value counts.
  *
- * @see "docs/consistency.md#deleted-stays-deleted"
+ * @see "docs/internals/consistency.md#deletes-and-tombstone-gc"
  */
 public final class OldValues {
   private OldValues() {}

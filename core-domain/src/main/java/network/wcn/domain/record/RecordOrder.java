@@ -9,7 +9,7 @@ import network.wcn.domain.keyspace.KeyPosition;
  *
  * <p>Single records come before fields of maps, each in the order of the stored key.
  *
- * @see "docs/protocol.md#stored-form"
+ * @see "docs/internals/protocol.md#stored-form"
  */
 public final class RecordOrder implements Comparator<RecordKey> {
   public static final RecordOrder INSTANCE = new RecordOrder();

@@ -20,8 +20,8 @@ package network.wcn.domain.record;
  * and takes the last rule alike, with 120 s.
  *
  * @param maxTtlSeconds how far ahead of the clock a value may expire
- * @see "docs/design.md#consistency"
- * @see "docs/protocol.md#stored-form"
+ * @see "docs/internals/design.md#consistency"
+ * @see "docs/internals/protocol.md#stored-form"
  */
 public record Retention(long maxTtlSeconds) {
   /** How long after its version a record without payload is remembered. */

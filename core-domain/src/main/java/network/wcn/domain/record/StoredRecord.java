@@ -10,7 +10,7 @@ import network.wcn.domain.Bytes;
  *
  * @param header everything but the value: kind, expiration and versions
  * @param payload the value; empty unless the header's kind is {@link PayloadKind#VALUE}
- * @see "docs/design.md#consistency"
+ * @see "docs/internals/design.md#consistency"
  */
 public record StoredRecord(RecordHeader header, Bytes payload) {
   /**

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Times are those of a monotonic clock. Not safe for use by several threads at once.
  *
  * @param <K> what names an operator
- * @see "docs/regions.md#around-a-cut"
+ * @see "docs/deploy/regions.md#partial-partitions"
  */
 public final class ForwarderChoice<K> {
   private static final int MAX_FAILURES = 3;

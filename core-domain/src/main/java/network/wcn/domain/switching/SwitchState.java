@@ -27,7 +27,7 @@ import network.wcn.domain.record.StoredRecord;
  * gets none while {@code PREPARED}, since a node that still calls the old one could delete the
  * record there.
  *
- * @see "docs/switching.md"
+ * @see "docs/deploy/switching.md"
  */
 public record SwitchState(Direction direction, Phase phase) {
   private static final List<RpcMethod> READING_TRANSFERS =

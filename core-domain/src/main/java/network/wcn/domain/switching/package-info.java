@@ -5,7 +5,7 @@
  * <p>Start reading at {@link network.wcn.domain.switching.SwitchState}. Copies between operators
  * are in {@code network.wcn.domain.transfer}.
  *
- * @see "docs/switching.md"
+ * @see "docs/deploy/switching.md"
  */
 @NullMarked
 package network.wcn.domain.switching;

@@ -38,7 +38,7 @@ import network.wcn.domain.record.Retention;
  *
  * @param missing the shards for which the database does not vote
  * @param keyspaceVersion of all requests so far; present only while {@link State#UNDECIDED}
- * @see "docs/runbooks.md#refilling-a-database"
+ * @see "docs/operate/recovery.md#rebuilding-a-database"
  */
 public record Completeness(State state, MissingShards missing, OptionalLong keyspaceVersion) {
 

@@ -38,7 +38,7 @@ import network.wcn.domain.transfer.TransferSchedule.Miss;
  * so that a node that crashed, or another one, goes on from there. Not safe for use by several
  * threads.
  *
- * @see "docs/keyspace.md#time-rules-of-a-keyspace-change"
+ * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public final class MigrationDriver {
   private static final long SECOND = 1_000_000_000L;

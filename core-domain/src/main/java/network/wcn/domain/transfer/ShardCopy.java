@@ -36,7 +36,7 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  *
  * <p>Not safe for use by several threads at once.
  *
- * @see "docs/consistency.md#deleted-stays-deleted"
+ * @see "docs/internals/consistency.md#deletes-and-tombstone-gc"
  */
 public final class ShardCopy {
   private final List<Pass> passes = new ArrayList<>();

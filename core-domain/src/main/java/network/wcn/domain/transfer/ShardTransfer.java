@@ -32,7 +32,7 @@ import network.wcn.domain.keyspace.ShardSet;
  *     for all other records
  * @param joiners slots of the operators that get the shards in a running migration. They take
  *     writes already, so a refill that has to read all replicas reads them, too
- * @see "docs/keyspace.md#time-rules-of-a-keyspace-change"
+ * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public record ShardTransfer(
     List<ShardSet.Range> ranges,

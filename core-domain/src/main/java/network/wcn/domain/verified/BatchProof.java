@@ -15,7 +15,7 @@ import network.wcn.domain.Sha256;
  * <p>Leaves and inner nodes are hashed with different prefixes, so that neither can pass for the
  * other.
  *
- * @see "docs/protocol.md#verified-namespaces"
+ * @see "docs/internals/protocol.md#verified-namespaces"
  */
 final class BatchProof {
   private static final byte FORMAT = 1;

@@ -25,7 +25,7 @@ import network.wcn.domain.record.TimeToLive;
  * that order: a deletion beats a value, and a later change of the expiration an earlier one. A
  * {@link BatchProof} comes last, so that it changes nothing about that.
  *
- * @see "docs/protocol.md#verified-namespaces"
+ * @see "docs/internals/protocol.md#verified-namespaces"
  */
 public final class SignedRecord {
   static final int PUBLIC_KEY_SIZE_BYTES = 32;

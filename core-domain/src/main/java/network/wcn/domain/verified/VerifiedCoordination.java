@@ -31,7 +31,7 @@ import network.wcn.domain.replication.coordination.CoordinatorEffect;
  * latest when all calls are reported. After a refusal that may be retried, make a new attempt with
  * the same operation. Used by one thread at a time.
  *
- * @see "docs/verified.md#why-it-holds"
+ * @see "docs/use/verified-namespaces.md#why-it-is-correct"
  */
 public final class VerifiedCoordination {
   /** How long a write-back waits for the last replica, whose answer often makes it needless. */

@@ -12,7 +12,7 @@ import network.wcn.domain.membership.ContractView;
  * nothing it asks its bootstrap nodes. Of those it takes only a later view: they are fewer, and may
  * lag. Each poll is one {@link ViewVote}.
  *
- * @see "docs/verified.md#why-it-holds"
+ * @see "docs/use/verified-namespaces.md#why-it-is-correct"
  */
 public final class ViewRefresh {
   /** Grows while searches find no change: a liar can suggest one all the time. */

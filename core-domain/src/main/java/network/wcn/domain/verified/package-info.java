@@ -5,7 +5,7 @@
  * {@link network.wcn.domain.verified.VerifiedCoordination}, which is what a client does. The
  * signature scheme comes from outside, as {@link network.wcn.domain.verified.Signatures}.
  *
- * @see "docs/verified.md"
+ * @see "docs/use/verified-namespaces.md"
  */
 @NullMarked
 package network.wcn.domain.verified;

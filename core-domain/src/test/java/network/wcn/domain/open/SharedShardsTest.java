@@ -8,7 +8,9 @@ import network.wcn.domain.keyspace.ShardId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of {@code docs/open-network.md}, by the formula and by counting real shards. */
+/**
+ * The table of {@code docs/staking/open-network.md}, by the formula and by counting real shards.
+ */
 class SharedShardsTest {
   @ParameterizedTest
   @CsvSource({

@@ -15,7 +15,7 @@ import network.wcn.port.metrics.Metrics;
  * neither may load much. EVM chains are built in: {@code http}, {@code https}, {@code ws} and
  * {@code wss}.
  *
- * @see "docs/integrating.md#a-chain-adapter"
+ * @see "docs/develop/adapters.md#a-chain-adapter"
  */
 public interface ChainProvider {
   /** Returns the scheme of this provider's URLs, in lower case. */

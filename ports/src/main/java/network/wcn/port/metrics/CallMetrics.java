@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Counts the calls of one kind and measures how long they take, for operators' monitoring.
  *
- * @see "docs/metrics.md"
+ * @see "docs/reference/metrics.md"
  */
 public final class CallMetrics {
   private static final double NANOS_PER_SECOND = 1e9;

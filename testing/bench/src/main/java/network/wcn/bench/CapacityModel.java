@@ -15,7 +15,7 @@ package network.wcn.bench;
  * @param databaseMicros the same of all databases
  * @param nodeCores of all nodes of one operator
  * @param databaseCores of its database
- * @see "docs/performance.md#capacity"
+ * @see "docs/reference/performance.md#capacity"
  */
 record CapacityModel(double nodeMicros, double databaseMicros, int nodeCores, int databaseCores) {
   static final int MEASURED_OPERATORS = 5;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code wcn bench compare}: measures the table of {@code docs/performance.md}. */
+/** {@code wcn bench compare}: measures the table of {@code docs/reference/performance.md}. */
 @Command(
     name = "compare",
     description = {

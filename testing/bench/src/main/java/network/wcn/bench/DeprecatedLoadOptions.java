@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 /**
  * Options that {@code wcn bench} had in earlier releases; hidden, and mapped to today's.
  *
- * @see "docs/compatibility.md"
+ * @see "docs/reference/compatibility.md"
  */
 final class DeprecatedLoadOptions {
   @Option(names = "--concurrency", hidden = true)

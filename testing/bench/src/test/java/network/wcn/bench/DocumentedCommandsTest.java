@@ -66,7 +66,7 @@ class DocumentedCommandsTest {
             .matcher(Files.readString(root.resolve("pom.xml")))
             .results()
             .map(module -> root.resolve(module.group(1)).resolve("README.md"));
-    try (Stream<Path> docs = Files.list(root.resolve("docs"))) {
+    try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
       return Stream.concat(docs, readmes)
           .filter(file -> file.toString().endsWith(".md") && Files.exists(file))
           .toList();

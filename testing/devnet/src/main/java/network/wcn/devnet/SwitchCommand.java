@@ -32,7 +32,7 @@ final class SwitchCommand implements Runnable {
       paramLabel = "PORT",
       description =
           "For a database: starts it on PORT and the next two, beside the one that runs. Nodes"
-              + " call it from their next start on. See docs/switching.md.")
+              + " call it from their next start on. See docs/deploy/switching.md.")
   private @Nullable Integer besidePort;
 
   @Override

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Records what clients of real processes see under faults, and has Porcupine check it.
  *
- * @see "docs/auditing.md#histories-of-real-processes"
+ * @see "docs/internals/auditing.md#histories-of-real-processes"
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class PorcupineIT {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands and calls the routes that releases have had, and fails when a status has
  * changed or a JSON member is gone. With {@code -Dwcn.release=true} it records today's answers.
  *
- * @see "docs/compatibility.md"
+ * @see "docs/reference/compatibility.md"
  */
 class ReleasedCallsIT {
   private static final Path RECORDS = Path.of("src/test/resources/released");

@@ -21,7 +21,7 @@ import network.wcn.domain.record.RecordKey;
  * keys differ. Keys, fields, versions and expirations are not encrypted, and an operator can still
  * withhold a value or answer an earlier one of the same record. Safe for use by many threads.
  *
- * @see "docs/protocol.md#client-encryption"
+ * @see "docs/internals/protocol.md#client-encryption"
  */
 public final class RecordCipher {
   private static final Bytes FORMAT_2 = Bytes.of((byte) 2);

@@ -5,7 +5,7 @@ import network.wcn.domain.Checks;
 /**
  * A server's answer to a new connection: accepted, or why not.
  *
- * @see "docs/protocol.md#preamble"
+ * @see "docs/internals/protocol.md#preamble"
  */
 public sealed interface ConnectionStatus {
   int SIZE_BYTES = 4;

@@ -3,7 +3,7 @@ package network.wcn.wire.handshake;
 /**
  * The four bytes before each message (frame), which tell its receiver how many bytes follow.
  *
- * @see "docs/protocol.md#calls"
+ * @see "docs/internals/protocol.md#calls"
  */
 public final class FrameHeader {
   public static final int SIZE_BYTES = 4;

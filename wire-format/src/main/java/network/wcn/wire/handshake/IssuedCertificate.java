@@ -46,7 +46,7 @@ import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
  *
  * @param der the certificate, in the binary form that TLS sends
  * @param key its private key; not the identity key
- * @see "docs/protocol.md#quic-and-tls"
+ * @see "docs/internals/protocol.md#quic-and-tls"
  */
 public record IssuedCertificate(Bytes der, PrivateKey key) {
   private static final AlgorithmIdentifier ECDSA_SHA256 =

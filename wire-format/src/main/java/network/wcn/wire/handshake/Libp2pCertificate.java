@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * other nodes leave them empty, which the JDK's certificate class refuses.
  *
  * @param peer who presented it
- * @see "docs/protocol.md#quic-and-tls"
+ * @see "docs/internals/protocol.md#quic-and-tls"
  */
 public record Libp2pCertificate(PeerId peer) {
   static final ASN1ObjectIdentifier EXTENSION = new ASN1ObjectIdentifier("1.3.6.1.4.1.53594.1.1");

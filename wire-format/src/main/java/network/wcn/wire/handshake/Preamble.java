@@ -13,7 +13,7 @@ import network.wcn.domain.api.Api;
  * whatever follows: the client can carry many calls in one stream. A server that can do so too
  * appends the same bytes to its status, only when they were offered.
  *
- * @see "docs/protocol.md#preamble"
+ * @see "docs/internals/protocol.md#preamble"
  */
 public final class Preamble {
   public static final int PROTOCOL_VERSION = 0;

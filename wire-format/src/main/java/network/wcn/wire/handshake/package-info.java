@@ -5,9 +5,9 @@
  * network.wcn.wire.handshake.Preamble}. Sockets, TLS and the calls themselves live in the transport
  * adapters.
  *
- * @see "docs/protocol.md#quic-and-tls"
- * @see "docs/protocol.md#preamble"
- * @see "docs/protocol.md#calls"
+ * @see "docs/internals/protocol.md#quic-and-tls"
+ * @see "docs/internals/protocol.md#preamble"
+ * @see "docs/internals/protocol.md#calls"
  */
 @NullMarked
 package network.wcn.wire.handshake;

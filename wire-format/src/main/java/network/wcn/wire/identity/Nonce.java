@@ -13,7 +13,7 @@ import network.wcn.domain.identity.PeerId;
  * what a client signed for it.
  *
  * @param network address of the smart contract, {@code 0x} and lower-case digits
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 public record Nonce(Bytes value, long expiresAt, PeerId server, String network) {
   private static final Bytes PREFIX = Bytes.utf8("WCN-NS-AUTH-V1\0");

@@ -13,7 +13,7 @@ import org.bouncycastle.util.Arrays;
  *
  * <p>Never prints itself; {@link #secretText()} is the text form. Safe for use by many threads.
  *
- * @see "docs/protocol.md#identity"
+ * @see "docs/internals/protocol.md#identity"
  */
 public final class SecretKey {
   public static final int SIZE_BYTES = 32;

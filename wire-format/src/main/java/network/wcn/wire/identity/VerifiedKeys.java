@@ -11,7 +11,7 @@ import network.wcn.domain.verified.Signatures;
 /**
  * Derives the key that signs the records of a verified namespace.
  *
- * @see "docs/protocol.md#verified-namespaces"
+ * @see "docs/internals/protocol.md#verified-namespaces"
  */
 public final class VerifiedKeys {
   private static final String HMAC = "HmacSHA256";

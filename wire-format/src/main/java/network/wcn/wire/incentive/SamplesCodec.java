@@ -40,7 +40,7 @@ import network.wcn.wire.identity.SecretKey;
  * section up to the space before it. A section without these is written in format 1, which earlier
  * releases read.
  *
- * @see "docs/rewards.md#check-a-report"
+ * @see "docs/staking/rewards.md#check-a-report"
  */
 public final class SamplesCodec {
   private static final String SIGNED = "signed ";

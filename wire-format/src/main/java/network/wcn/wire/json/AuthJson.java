@@ -12,7 +12,7 @@ import network.wcn.wire.identity.Nonce;
 /**
  * Reads and writes the JSON messages by which clients get access tokens and show them to nodes.
  *
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 public final class AuthJson {
   static final JsonType<PeerId> PEER_ID = JsonType.STRING.map(PeerId::parse, PeerId::toString);

@@ -9,7 +9,7 @@ import network.wcn.domain.membership.ContractView;
  * Reads and writes the JSON messages by which clients learn from a node who belongs to the network.
  * Operator data and network settings stay the bytes that the contract stores.
  *
- * @see "docs/protocol.md#cluster-api"
+ * @see "docs/internals/protocol.md#cluster-api"
  */
 public final class ClusterJson {
   /** Asks for the view or the features; its text means nothing. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * its fields in order; a known field twice is refused, unknown ones are passed over. Every method
  * reads the value that comes next and throws {@link MalformedMessageException} when it is another.
  *
- * @see "docs/protocol.md#json"
+ * @see "docs/internals/protocol.md#json"
  */
 final class JsonReader {
   /** Nesting beyond this is refused; no message of the network nests deeper than 8. */

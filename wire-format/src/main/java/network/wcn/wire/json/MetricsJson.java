@@ -7,7 +7,7 @@ import network.wcn.domain.incentive.Usage;
 /**
  * Reads and writes the JSON messages by which nodes ask each other and databases for metrics.
  *
- * @see "docs/protocol.md#metrics-api"
+ * @see "docs/internals/protocol.md#metrics-api"
  */
 public final class MetricsJson {
   /** Asks for the metrics of the node that is called. */

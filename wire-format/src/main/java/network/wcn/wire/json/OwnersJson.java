@@ -19,7 +19,7 @@ import network.wcn.domain.membership.NodeOwners;
  * Reads a node's answer to {@link MetricsJson#OWNERS}: its operator, and who listed other nodes
  * first.
  *
- * @see "docs/protocol.md#metrics-api"
+ * @see "docs/internals/protocol.md#metrics-api"
  */
 public final class OwnersJson {
   private static final JsonFactory FACTORY = new JsonFactory();

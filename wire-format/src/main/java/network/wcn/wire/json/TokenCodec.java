@@ -16,7 +16,7 @@ import network.wcn.wire.identity.SecretKey;
 /**
  * Signs access tokens (JSON Web Tokens) for clients, and checks those that clients show to a node.
  *
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 public final class TokenCodec {
   /** Compared as a whole, so that no token chooses how it is checked. */

@@ -2,7 +2,7 @@
  * The JSON messages of the cluster and metrics APIs. Begin with {@link
  * network.wcn.wire.json.ClusterJson}.
  *
- * @see "docs/protocol.md#json"
+ * @see "docs/internals/protocol.md#json"
  */
 @NullMarked
 package network.wcn.wire.json;

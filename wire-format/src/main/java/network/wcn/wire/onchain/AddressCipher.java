@@ -19,7 +19,7 @@ import org.bouncycastle.crypto.params.KeyParameter;
  * digest of the node's peer ID is the tweak. Nothing is authenticated: under a wrong key, or at the
  * node of another peer ID, an address decrypts to a wrong one. Safe for use by many threads.
  *
- * @see "docs/contract.md#address-encryption"
+ * @see "docs/internals/contract.md#address-encryption"
  */
 record AddressCipher(ClusterKey key) {
   static final int CHECK_VALUE_SIZE_BYTES = 4;

@@ -16,7 +16,7 @@ import network.wcn.domain.membership.SlotMask;
 /**
  * Makes the calls with which the owner starts a migration to a layout.
  *
- * @see "docs/contract.md#placements"
+ * @see "docs/internals/contract.md#placements"
  */
 public final class KeyspaceCalls {
   private KeyspaceCalls() {}

@@ -14,7 +14,7 @@ import network.wcn.wire.MalformedMessageException;
  * Tells nodes and clients what the smart contract's bytes mean: operators with their nodes, and the
  * network's settings. Safe for use by many threads.
  *
- * @see "docs/contract.md#operator-data"
+ * @see "docs/internals/contract.md#operator-data"
  */
 public final class OnChainData implements ContractDataReader {
   private final OperatorDataCodec operators;

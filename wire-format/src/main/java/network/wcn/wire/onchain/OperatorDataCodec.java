@@ -25,7 +25,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * <p>Schema 1 is written; schema 0, which knows no private addresses, is read as well. Labels
  * follow behind the data, where the reference does not look. Safe for use by many threads.
  *
- * @see "docs/contract.md#operator-data"
+ * @see "docs/internals/contract.md#operator-data"
  */
 public final class OperatorDataCodec {
   private static final int WITHOUT_PRIVATE_ADDRESS = 0;

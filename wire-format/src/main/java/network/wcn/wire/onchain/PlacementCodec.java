@@ -15,7 +15,7 @@ import network.wcn.wire.postcard.PostcardWriter;
 /**
  * Encodes and decodes the setting that holds the placements of keyspaces.
  *
- * @see "docs/contract.md#placements"
+ * @see "docs/internals/contract.md#placements"
  */
 final class PlacementCodec {
   private static final int FORMAT = 1;

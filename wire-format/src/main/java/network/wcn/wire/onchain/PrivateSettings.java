@@ -18,7 +18,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  *
  * @param hostNames by which nodes are found, in place of their listed addresses
  * @param sealedPlan machines, clients and their keys, encrypted for the owner; may be empty
- * @see "docs/contract.md#settings"
+ * @see "docs/internals/contract.md#settings"
  */
 public record PrivateSettings(Map<PeerId, String> hostNames, Bytes sealedPlan) {
   private static final int FORMAT_OF_NAMES = 1;

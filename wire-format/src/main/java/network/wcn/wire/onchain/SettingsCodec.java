@@ -22,7 +22,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * unknown IDs and of unexpected sizes are ignored, and the default holds. Schema 0, two varints, is
  * read as well.
  *
- * @see "docs/contract.md#settings"
+ * @see "docs/internals/contract.md#settings"
  */
 public final class SettingsCodec {
   private static final int TWO_VARINTS = 0;

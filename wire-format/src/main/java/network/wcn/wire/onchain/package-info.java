@@ -2,7 +2,7 @@
  * Data that the contract stores without reading it: operators with encrypted addresses, and network
  * settings. Begin with {@link network.wcn.wire.onchain.OperatorDataCodec}.
  *
- * @see "docs/contract.md#operator-data"
+ * @see "docs/internals/contract.md#operator-data"
  */
 @NullMarked
 package network.wcn.wire.onchain;

@@ -20,7 +20,7 @@ import network.wcn.wire.MalformedMessageException;
  * MalformedMessageException} when the bytes are not a value of its type; the reader is of no use
  * afterwards.
  *
- * @see "docs/protocol.md#postcard"
+ * @see "docs/internals/protocol.md#postcard"
  */
 public final class PostcardReader {
   private final byte[] source;

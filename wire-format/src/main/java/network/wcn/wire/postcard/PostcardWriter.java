@@ -11,7 +11,7 @@ import network.wcn.domain.Bytes;
 /**
  * Writes values in postcard, the network's binary format. Varints have their shortest form.
  *
- * @see "docs/protocol.md#postcard"
+ * @see "docs/internals/protocol.md#postcard"
  */
 public final class PostcardWriter {
   private static final int MAX_VARINT_BYTES = 10;

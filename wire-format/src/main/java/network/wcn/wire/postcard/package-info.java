@@ -1,7 +1,7 @@
 /**
  * Postcard, the network's binary format, as far as the network uses it.
  *
- * @see "docs/protocol.md#postcard"
+ * @see "docs/internals/protocol.md#postcard"
  */
 @NullMarked
 package network.wcn.wire.postcard;

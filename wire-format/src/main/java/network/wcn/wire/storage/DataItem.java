@@ -11,7 +11,7 @@ import network.wcn.wire.stored.StoredValue;
 /**
  * A message by which databases copy many records to each other: one record, or the end.
  *
- * @see "docs/protocol.md#bulk-transfer"
+ * @see "docs/internals/protocol.md#bulk-transfer"
  */
 public sealed interface DataItem {
   /** One stored record; key and value have the {@linkplain network.wcn.wire.stored stored form}. */

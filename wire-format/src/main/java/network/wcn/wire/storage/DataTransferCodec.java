@@ -15,7 +15,7 @@ import network.wcn.wire.stored.RowTable;
  *
  * <p>Decoders throw {@link network.wcn.wire.MalformedMessageException} for any other payload.
  *
- * @see "docs/protocol.md#bulk-transfer"
+ * @see "docs/internals/protocol.md#bulk-transfer"
  */
 public final class DataTransferCodec {
   private static final int OK = 0;

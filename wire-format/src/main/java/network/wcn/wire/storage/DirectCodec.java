@@ -14,7 +14,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * Encodes and decodes the calls of clients that call replicas themselves. The responses to their
  * operations are those of {@link StorageCodec}.
  *
- * @see "docs/protocol.md#direct-api"
+ * @see "docs/internals/protocol.md#direct-api"
  */
 public final class DirectCodec {
   private static final int OK = 0;

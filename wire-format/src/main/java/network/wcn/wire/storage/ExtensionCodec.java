@@ -17,7 +17,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * {@code get_exp}. So every node passes it on, and who does not know it changes nothing, and shows
  * so by a plain answer.
  *
- * @see "docs/protocol.md#conditional-writes-and-listing"
+ * @see "docs/internals/protocol.md#compare-and-set-and-listing"
  */
 final class ExtensionCodec {
   static final int CONDITIONAL = 4;

@@ -15,7 +15,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * @param replica the operator to call
  * @param method one of the twelve operations, so that a forwarded call is never forwarded again
  * @param request the payload for that replica
- * @see "docs/protocol.md#forwarding"
+ * @see "docs/internals/protocol.md#forwarding"
  */
 public record ForwardRequest(OperatorId replica, RpcMethod method, Bytes request) {
   /**

@@ -25,7 +25,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * Encodes what nodes and databases tell each other so that an operator votes with one database.
  * Decoders throw {@link MalformedMessageException}.
  *
- * @see "docs/protocol.md#claims-and-heartbeats"
+ * @see "docs/internals/protocol.md#claims-and-heartbeats"
  */
 public final class InstanceCodec {
   private static final Bytes RUN_MARKER = Bytes.of(new byte[] {(byte) 0xf7, 'R', 'U', 'N'});

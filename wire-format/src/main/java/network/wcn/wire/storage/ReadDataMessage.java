@@ -8,7 +8,7 @@ import network.wcn.domain.operation.Refusal;
  * <p>It belongs to bulk transfer, by which operators copy whole shards from each other. A client's
  * read is answered with what {@link StorageCodec} encodes.
  *
- * @see "docs/protocol.md#bulk-transfer"
+ * @see "docs/internals/protocol.md#bulk-transfer"
  */
 public sealed interface ReadDataMessage {
   /** Items follow; {@code isSelective} if only those of the shards that the request named. */

@@ -16,7 +16,7 @@ import network.wcn.domain.keyspace.ShardSet;
  *     together with {@code among}
  * @param isVerifiedOnly whether records outside of verified namespaces may be left out; only
  *     together with {@code among}
- * @see "docs/protocol.md#bulk-transfer"
+ * @see "docs/internals/protocol.md#bulk-transfer"
  */
 public record ReadDataRequest(
     long first,

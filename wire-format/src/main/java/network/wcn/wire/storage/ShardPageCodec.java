@@ -16,7 +16,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * <p>Every decoder throws {@link network.wcn.wire.MalformedMessageException} when the payload is no
  * such message.
  *
- * @see "docs/protocol.md#our-extensions"
+ * @see "docs/internals/protocol.md#our-extensions"
  */
 public final class ShardPageCodec {
   /** Size of an entry without key: namespace, empty key, no field, and a hash. */

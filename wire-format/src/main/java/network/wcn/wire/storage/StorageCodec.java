@@ -25,8 +25,8 @@ import network.wcn.wire.postcard.PostcardWriter;
  * does not look, as a {@linkplain Trailer trailer}. One that is unknown or damaged is taken as
  * absent, never as an error. Who serves clients must not act on trailers that clients send.
  *
- * @see "docs/protocol.md#storage-api"
- * @see "docs/protocol.md#our-extensions"
+ * @see "docs/internals/protocol.md#storage-api"
+ * @see "docs/internals/protocol.md#our-extensions"
  */
 public final class StorageCodec {
   private static final int OK = 0;

@@ -10,7 +10,7 @@ import network.wcn.wire.postcard.PostcardWriter;
 /**
  * Encodes and decodes the time that a node tells its clients.
  *
- * @see "docs/protocol.md#our-extensions"
+ * @see "docs/internals/protocol.md#our-extensions"
  */
 public final class TimeCodec {
   /** The request, which says nothing. */

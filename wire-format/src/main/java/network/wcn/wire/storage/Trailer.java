@@ -15,7 +15,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * <p>A reader that does not know the version passes over it, as the reference implementation passes
  * over whatever follows a value. A later version may also put more behind the body's known fields.
  *
- * @see "docs/protocol.md#our-extensions"
+ * @see "docs/internals/protocol.md#our-extensions"
  */
 final class Trailer {
   private static final Bytes MARKER = Bytes.of(new byte[] {(byte) 0xf7, 'W', 'C', 'N'});

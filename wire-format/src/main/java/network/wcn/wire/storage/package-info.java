@@ -5,7 +5,7 @@
  * <p>Start reading at {@link network.wcn.wire.storage.StorageCodec}. Frames themselves, and the
  * byte that names a call, belong to the transport.
  *
- * @see "docs/protocol.md#storage-api"
+ * @see "docs/internals/protocol.md#storage-api"
  */
 @NullMarked
 package network.wcn.wire.storage;

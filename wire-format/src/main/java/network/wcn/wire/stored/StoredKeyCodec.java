@@ -17,7 +17,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * key}, a field of a map under the same and the field as a postcard byte string. Keys sort by
  * position; the fields of one map lie side by side in {@link network.wcn.domain.record.FieldOrder}.
  *
- * @see "docs/protocol.md#stored-form"
+ * @see "docs/internals/protocol.md#stored-form"
  */
 public final class StoredKeyCodec {
   private static final int HEAD_SIZE_BYTES = Long.BYTES + Integer.BYTES;

@@ -34,8 +34,8 @@ import network.wcn.wire.postcard.PostcardWriter;
  * @param expires when the record dies, seconds since the Unix epoch, unsigned 64 bits
  * @param updated version in microseconds, unsigned 64 bits
  * @param created version where {@code updated} is absent, unsigned 64 bits
- * @see "docs/protocol.md#stored-form"
- * @see "docs/design.md#consistency"
+ * @see "docs/internals/protocol.md#stored-form"
+ * @see "docs/internals/design.md#consistency"
  */
 public record StoredValue(
     Optional<Bytes> payload, long expires, OptionalLong updated, long created) {

@@ -4,7 +4,7 @@
  * <p>Start reading at {@link network.wcn.wire.stored.StoredValue}. How an engine lays out its files
  * is its own business; this is what leaves a database.
  *
- * @see "docs/protocol.md#stored-form"
+ * @see "docs/internals/protocol.md#stored-form"
  */
 @NullMarked
 package network.wcn.wire.stored;

@@ -26,7 +26,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
 
-/** The bytes are written from docs/protocol.md. */
+/** The bytes are written from docs/internals/protocol.md. */
 class ExtensionCodecTest {
   private static final RecordKey KEY = new RecordKey.Single(Namespace.SHARED, Bytes.utf8("k"));
   private static final RecordVersion FIVE = new RecordVersion(5);

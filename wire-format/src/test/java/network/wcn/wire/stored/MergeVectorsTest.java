@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestFactory;
  * Checks that clients see the same after merges as in the reference implementation, wherever
  * operations came in the order of their versions.
  *
- * @see "docs/design.md#consistency"
+ * @see "docs/internals/design.md#consistency"
  */
 class MergeVectorsTest {
   private static final Namespace NAMESPACE = new Namespace(OperatorId.ZERO, 0);

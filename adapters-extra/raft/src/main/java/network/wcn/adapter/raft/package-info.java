@@ -4,7 +4,7 @@
  * <p>Start with {@code LedgerStateMachine}, the replicated state. {@code Voter} runs it on Apache
  * Ratis. Nodes and commands use {@code RaftClusterContract}, which needs no class of Ratis.
  *
- * @see "docs/voters.md"
+ * @see "docs/operate/voters.md"
  */
 @NullMarked
 package network.wcn.adapter.raft;

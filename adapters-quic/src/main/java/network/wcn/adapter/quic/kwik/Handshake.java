@@ -52,7 +52,7 @@ import tech.kwik.core.impl.TransportError;
  * cryptography. Its own state machines are of no use: the server asks for no certificate, and the
  * client refuses the network's. Whose certificate it is, the caller checks afterwards.
  *
- * @see "docs/protocol.md#quic-and-tls"
+ * @see "docs/internals/protocol.md#quic-and-tls"
  * @see "RFC 8446 sections 2 and 4, RFC 9001 section 4"
  */
 final class Handshake {

@@ -23,7 +23,7 @@
  *
  * <p>Only the event thread uses these classes. Times are nanoseconds of a monotonic clock.
  *
- * @see "docs/threats.md#quic-and-tls"
+ * @see "docs/internals/threats.md#quic-and-tls"
  */
 @NullMarked
 package network.wcn.adapter.quic.kwik;

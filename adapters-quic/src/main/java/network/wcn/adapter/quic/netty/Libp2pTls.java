@@ -23,7 +23,7 @@ import network.wcn.wire.handshake.IssuedCertificate;
  * network.wcn.wire.handshake.Libp2pCertificate} checks the certificate itself, for all QUIC
  * libraries.
  *
- * @see "docs/protocol.md#quic-and-tls"
+ * @see "docs/internals/protocol.md#quic-and-tls"
  */
 final class Libp2pTls {
   private static final char[] NO_PASSWORD = {};

@@ -19,7 +19,7 @@ import network.wcn.domain.ops.DumpRow;
 /**
  * Answers operators' HTTP requests to list, make and restore backups.
  *
- * @see "docs/operating.md#admin-port"
+ * @see "docs/reference/http.md#admin-port"
  */
 final class DumpRoutes {
   private static final int MAX_DAYS = 1000;

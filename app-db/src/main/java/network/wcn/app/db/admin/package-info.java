@@ -3,7 +3,7 @@
  *
  * <p>Start reading at {@link network.wcn.app.db.admin.AdminServer}.
  *
- * @see "docs/operating.md#admin-port"
+ * @see "docs/reference/http.md#admin-port"
  */
 @NullMarked
 package network.wcn.app.db.admin;

@@ -12,7 +12,7 @@ import network.wcn.domain.ops.DumpStatus;
 /**
  * Converts entries of the list of backups to JSON, for operators and the list's file, and back.
  *
- * @see "docs/operating.md#admin-port"
+ * @see "docs/reference/http.md#admin-port"
  */
 public final class DumpRowJson {
   private static final double MILLIS_PER_SECOND = 1000;

@@ -11,7 +11,7 @@
  *
  * <p>Start reading at {@link network.wcn.app.db.backup.Backups}.
  *
- * @see "docs/operating.md#backups"
+ * @see "docs/operate/backup.md#database-backups"
  */
 @NullMarked
 package network.wcn.app.db.backup;

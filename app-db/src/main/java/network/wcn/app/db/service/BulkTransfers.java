@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>At most {@value #MAX_CONCURRENT} of a kind run at once, so that our nodes need not wait for
  * operators that read slowly. Others wait; comparisons are refused instead.
  *
- * @see "docs/protocol.md#our-extensions"
+ * @see "docs/internals/protocol.md#our-extensions"
  */
 final class BulkTransfers {
   private static final Logger log = LoggerFactory.getLogger(BulkTransfers.class);

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>A database that no node has used yet is ready, so that a script can wait for it before it
  * starts the nodes.
  *
- * @see "docs/runbooks.md#refilling-a-database"
+ * @see "docs/operate/recovery.md#rebuilding-a-database"
  */
 final class CompletenessTracker implements FillListener {
   private static final Logger log = LoggerFactory.getLogger(CompletenessTracker.class);

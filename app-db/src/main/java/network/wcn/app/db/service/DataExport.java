@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Sends all records of a key range, also expired and deleted ones, to a node that copies them to
  * another operator ({@code read_data}).
  *
- * @see "docs/protocol.md#bulk-transfer"
+ * @see "docs/internals/protocol.md#bulk-transfer"
  */
 final class DataExport {
   private static final Logger log = LoggerFactory.getLogger(DataExport.class);

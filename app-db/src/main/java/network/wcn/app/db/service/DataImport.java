@@ -21,7 +21,7 @@ import network.wcn.wire.storage.DataTransferCodec;
  * has lost only the rest. A record that the engine cannot hold is left out, since any sender would
  * send it again. So is a forged one: else a liar could stop every copy.
  *
- * @see "docs/protocol.md#bulk-transfer"
+ * @see "docs/internals/protocol.md#bulk-transfer"
  */
 final class DataImport {
   private static final int BATCH_FRAMES = 512;

@@ -18,7 +18,7 @@ import network.wcn.wire.json.MetricsJson;
 /**
  * Sends the database's metrics to the operator's nodes, as Prometheus text, and its usage.
  *
- * @see "docs/protocol.md#metrics-api"
+ * @see "docs/internals/protocol.md#metrics-api"
  */
 final class DatabaseMetricsService implements RpcService {
 

@@ -44,7 +44,7 @@ import network.wcn.wire.storage.StorageCodec;
  * <p>Keyspace versions are ignored: the node has checked them. An operation whose caller has given
  * up is dropped.
  *
- * @see "docs/protocol.md#storage-api"
+ * @see "docs/internals/protocol.md#storage-api"
  */
 final class DatabaseService implements RpcService {
 

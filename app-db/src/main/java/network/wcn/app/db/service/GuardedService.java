@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Answers the claims of nodes, and passes all other calls on if {@link InstanceGuard} allows them.
  *
- * @see "docs/protocol.md#claims-and-heartbeats"
+ * @see "docs/internals/protocol.md#claims-and-heartbeats"
  */
 final class GuardedService implements RpcService, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GuardedService.class);

@@ -13,7 +13,7 @@ import network.wcn.domain.identity.PeerId;
  * All settings of a database server, read from environment variables.
  *
  * @param allowedPeers who may connect; everyone if empty
- * @see "docs/settings.md#database-settings"
+ * @see "docs/reference/settings.md#database-settings"
  */
 public record DatabaseSettings(
     CommonSettings common,

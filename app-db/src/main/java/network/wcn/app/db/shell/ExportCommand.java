@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
     description = {
       "Copies this database into an empty, running database of the reference.",
       "First run it with --from while this database serves, then with --final. If it is",
-      "interrupted, the same command goes on where it stopped. See docs/switching.md."
+      "interrupted, the same command goes on where it stopped. See docs/deploy/switching.md."
     })
 final class ExportCommand extends CopyCommand {
   @Option(

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
     description = {
       "Copies a running database of the reference into an empty directory.",
       "First run it while that database serves, then with --final. If it is interrupted, the same",
-      "command goes on where it stopped. See docs/switching.md."
+      "command goes on where it stopped. See docs/deploy/switching.md."
     })
 final class ImportCommand extends CopyCommand {
   @Option(

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "switch",
     description = {
       "Replaces a database of the reference by this one, or back, while the operator serves.",
-      "Our server has to run in the directory. See docs/switching.md."
+      "Our server has to run in the directory. See docs/deploy/switching.md."
     })
 final class SwitchCommand extends CommandGroup {
   private static final Duration SERVER_TIMEOUT = Duration.ofSeconds(30);

@@ -12,7 +12,7 @@ import network.wcn.port.time.Ticker;
 /**
  * Frees disk space: rewrites the database's files without old expired and deleted records.
  *
- * @see "docs/operating.md#admin-port"
+ * @see "docs/reference/http.md#admin-port"
  */
 public final class GarbageCollection {
 

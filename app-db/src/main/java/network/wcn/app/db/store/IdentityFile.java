@@ -32,7 +32,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  * <p>The file also holds its own creation time, or its inode number where the file system has no
  * such time. A copy has another one, and so knows that it is a copy.
  *
- * @see "docs/runbooks.md#wrong-directories-and-copies"
+ * @see "docs/operate/recovery.md#wrong-directories-and-copies"
  */
 public final class IdentityFile {
   private static final String NAME = "IDENTITY.json";

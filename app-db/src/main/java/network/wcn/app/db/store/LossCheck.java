@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param isLost whether the database may lack any write
  * @param position the {@linkplain CommitFile commit position} that the files are known to reach
- * @see "docs/runbooks.md#lost-files"
+ * @see "docs/operate/recovery.md#lost-files"
  */
 record LossCheck(boolean isLost, long position) {
   private static final Logger log = LoggerFactory.getLogger(LossCheck.class);
@@ -77,7 +77,8 @@ record LossCheck(boolean isLost, long position) {
   static void report(String cause) {
     log.atError()
         .addKeyValue("cause", cause)
-        .addKeyValue("advice", "find what changes the files: see docs/runbooks.md, Lost files")
+        .addKeyValue(
+            "advice", "find what changes the files: see docs/operate/recovery.md#lost-files")
         .log("The database may have lost writes, and answers no reads until it is refilled");
   }
 }

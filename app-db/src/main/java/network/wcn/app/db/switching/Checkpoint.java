@@ -17,7 +17,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  *
  * @param source see {@link CopySource#name}
  * @param progress how far the copy is
- * @see "docs/switching.md#files"
+ * @see "docs/deploy/switching.md#files"
  */
 public record Checkpoint(String source, CopyProgress progress) {
   private static final String FILE = "IMPORT";
@@ -52,7 +52,7 @@ public record Checkpoint(String source, CopyProgress progress) {
           CopyException.Kind.INCOMPLETE_SOURCE,
           directory
               + " holds an unfinished import. Finish it with \"wcn db import --final\", see"
-              + " docs/switching.md");
+              + " docs/deploy/switching.md");
     }
     return progress;
   }

@@ -16,7 +16,7 @@ import network.wcn.wire.storage.ReadDataRequest;
  * The answer to one {@code read_data}, record by record. It ends only when the database has
  * confirmed the number of records, so a transfer that is cut short never looks like a deletion.
  *
- * @see "docs/protocol.md#bulk-transfer"
+ * @see "docs/internals/protocol.md#bulk-transfer"
  */
 final class RemoteCursor implements ExportCursor {
   private final FrameStream stream;

@@ -17,7 +17,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  * @param reference the other database
  * @param bytesPerSecond what the copy reads at most; 0 for no limit
  * @param missingSince {@link LocalDatabase#missingSince} when the copy began
- * @see "docs/switching.md#files"
+ * @see "docs/deploy/switching.md#files"
  */
 record SwitchFile(
     SwitchState state, DatabaseAddress reference, long bytesPerSecond, long missingSince) {

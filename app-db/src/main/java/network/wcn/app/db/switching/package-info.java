@@ -4,7 +4,7 @@
  * <p>Start reading at {@link network.wcn.app.db.switching.DatabaseCopy}. The rules are in {@code
  * network.wcn.domain.switching}.
  *
- * @see "docs/switching.md"
+ * @see "docs/deploy/switching.md"
  */
 @NullMarked
 package network.wcn.app.db.switching;

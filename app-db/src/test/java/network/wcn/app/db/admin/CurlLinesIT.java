@@ -16,11 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the curl commands of {@code docs/operating.md} in a shell. Only port, password and path are
- * replaced. Features 003-029, 003-031 and 003-032.
+ * Runs the curl commands of {@code docs/reference/http.md} in a shell. Only port, password and path
+ * are replaced. Features 003-029, 003-031 and 003-032.
  */
 class CurlLinesIT extends AdminPortFixture {
-  private static final Path MANUAL = Path.of("../docs/operating.md");
+  private static final Path MANUAL = Path.of("../docs/reference/http.md");
 
   @BeforeEach
   void isThereCurl() throws Exception {

@@ -231,7 +231,7 @@ class DumpFormatTest {
     Path secret = Files.writeString(directory.resolve("SECRET"), "correct horse \r\nbattery\r\n");
     Files.move(dump(Optional.of(DumpSecret.read(secret))), directory.resolve("BACKUP.dump"));
     String line =
-        Files.readAllLines(Path.of("../docs/operating.md")).stream()
+        Files.readAllLines(Path.of("../docs/reference/backup-formats.md")).stream()
             .filter(text -> text.contains("openssl enc -d"))
             .findFirst()
             .orElseThrow();

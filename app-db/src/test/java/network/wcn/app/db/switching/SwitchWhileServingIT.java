@@ -52,7 +52,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/switching.md with the real commands and a real server, while a node writes. */
+/**
+ * Follows docs/deploy/switching.md with the real commands and a real server, while a node writes.
+ */
 @Timeout(600)
 class SwitchWhileServingIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Follows docs/switching.md with the real commands and a real server. */
+/** Follows docs/deploy/switching.md with the real commands and a real server. */
 @Timeout(300)
 class SwitchingCommandsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -194,9 +194,9 @@ class SwitchingCommandsIT {
     Files.writeString(data().resolve("CURRENT"), "MANIFEST-000005\n");
     Files.writeString(data().resolve("IDENTITY"), "5d0d3f5e");
 
-    assertTrue(refusalOfServer().contains("docs/switching.md"));
+    assertTrue(refusalOfServer().contains("docs/deploy/switching.md"));
     assertEquals(ExitStatus.FAILED, run("inspect", "--dir=" + data()));
-    assertTrue(err.toString().contains("docs/switching.md"), err::toString);
+    assertTrue(err.toString().contains("docs/deploy/switching.md"), err::toString);
   }
 
   @Test

@@ -46,7 +46,7 @@ public interface NodeAdapters {
    * node.
    *
    * @param peers returns what the other operators say while the chain does not answer
-   * @see "docs/operating.md#start-and-stop"
+   * @see "docs/operate/separate-servers.md#start-and-stop"
    */
   default ClusterTracker track(
       ClusterContract contract, Function<ClusterView, Collection<ContractView>> peers) {

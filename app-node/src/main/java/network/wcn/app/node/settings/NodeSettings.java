@@ -25,7 +25,7 @@ import network.wcn.port.rpc.ServerSettings;
  * @param maxIdleConnectionTimeout when servers close a silent connection; zero for never
  * @param operator whose node this is; needed only where another operator lists this node, too
  * @param publicAddress of this machine; other nodes listed there are called at 127.0.0.1
- * @see "docs/settings.md#node-settings"
+ * @see "docs/reference/settings.md#node-settings"
  */
 public record NodeSettings(
     CommonSettings common,

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Ends all nodes and databases that this user runs here, at once, and keeps them from "
           + "starting.",
-      "For a break-in: what to do next is in docs/runbooks.md."
+      "For a break-in: what to do next is in docs/operate/recovery.md."
     })
 final class LockdownCommand implements Callable<Integer> {
   @ParentCommand private NodeCommand node = new NodeCommand();
@@ -50,7 +50,7 @@ final class LockdownCommand implements Callable<Integer> {
         isOver
             ? "Servers may start again; installed ones by: systemctl start wcn-db wcn-node@1 ..."
             : "Locked down: servers end within a second. Next, from another machine: new keys, see"
-                + " docs/runbooks.md#after-a-break-in",
+                + " docs/operate/keys.md#after-a-break-in",
         new JsonObject()
             .put("locked_down", !isOver)
             .put("file", lockdown.file().toAbsolutePath().toString()));

@@ -56,7 +56,7 @@ final class SettingsCommand extends CommandGroup {
         contract
             .output()
             .warn(
-                "verified namespaces do not hold against an operator that runs a voter, as every machine of wcn network does: see docs/verified.md");
+                "verified namespaces do not hold against an operator that runs a voter, as every machine of wcn network does: see docs/use/verified-namespaces.md");
       }
       return Change.of(
           "",

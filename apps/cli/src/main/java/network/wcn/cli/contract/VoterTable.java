@@ -25,7 +25,7 @@ import network.wcn.port.time.Ticker;
  */
 public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) {
   public static final String NO_MAJORITY =
-      "the voters have no majority, so the view cannot change and no node can start; see docs/voters.md, Back up and restore";
+      "the voters have no majority, so the view cannot change and no node can start; see docs/operate/voters.md#back-up-and-restore";
 
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);

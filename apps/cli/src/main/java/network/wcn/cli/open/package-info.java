@@ -1,7 +1,7 @@
 /**
  * The commands of an open network: opening it, joining and leaving, backing, and voting.
  *
- * @see "docs/open-network.md"
+ * @see "docs/staking/open-network.md"
  */
 @NullMarked
 package network.wcn.cli.open;

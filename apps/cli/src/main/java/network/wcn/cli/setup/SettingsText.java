@@ -13,7 +13,7 @@ import network.wcn.wire.identity.SecretKey;
 /**
  * Makes the text of a file of settings.
  *
- * @see "docs/settings.md#files-of-settings"
+ * @see "docs/reference/settings.md#settings-files"
  */
 public final class SettingsText {
   private static final Pattern PLAIN = Pattern.compile("[\\w.,:/@+=-]+");

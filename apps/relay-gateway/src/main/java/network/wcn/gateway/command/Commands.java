@@ -25,7 +25,7 @@ import network.wcn.gateway.resp.Reply;
 /**
  * The table of the commands that are served. {@link Unsupported} has those that are refused.
  *
- * @see "docs/gateway.md#commands"
+ * @see "docs/reference/redis-commands.md#commands"
  */
 final class Commands {
   static final List<Command> SERVED =

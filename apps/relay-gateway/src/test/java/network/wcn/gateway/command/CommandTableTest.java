@@ -41,7 +41,7 @@ class CommandTableTest {
   }
 
   private static List<String> rows() throws IOException {
-    return Files.readAllLines(Path.of("../../docs/gateway.md")).stream()
+    return Files.readAllLines(Path.of("../../docs/reference/redis-commands.md")).stream()
         .dropWhile(line -> !line.startsWith("| command |"))
         .takeWhile(line -> line.startsWith("|"))
         .toList();

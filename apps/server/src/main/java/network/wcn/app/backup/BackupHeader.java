@@ -14,7 +14,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * @param view with the sealed plan, in which the owner finds the key of {@code maker}
  * @param maker the account for whose key the records are encrypted
  * @param begunAt the backup has every write that was acknowledged before
- * @see "docs/backups.md#the-file"
+ * @see "docs/reference/backup-formats.md#network-backup"
  */
 public record BackupHeader(ViewBackup view, OperatorId maker, Instant begunAt) {
   static final Bytes MAGIC = Bytes.utf8("WCNNET");

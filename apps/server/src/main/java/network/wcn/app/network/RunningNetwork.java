@@ -63,7 +63,7 @@ final class RunningNetwork implements AutoCloseable {
     } catch (ChainException e) {
       network.close();
       throw new CommandException(
-          "nothing was changed: %s. See wcn network status. If the voters are others by now, run wcn network pull --from HOST; if most are lost for good, see docs/server.md, Restore the voters"
+          "nothing was changed: %s. See wcn network status. If the voters are others by now, run wcn network pull --from HOST; if most are lost for good, see docs/operate/recovery.md#restore-the-voters"
               .formatted(e.getMessage()),
           e);
     } catch (CommandException e) {

@@ -66,7 +66,7 @@ public final class SingleMachine {
         .filter(name -> !Files.exists(folder.resolve(name + ".env")))
         .forEach(name ->
             warnings.add(
-                "--%1$s counts only at the first start; write %1$s.env, see docs/server.md"
+                "--%1$s counts only at the first start; write %1$s.env, see docs/reference/server.md"
                     .formatted(name)));
     machineIn(folder)
         .ifPresent(machine -> {

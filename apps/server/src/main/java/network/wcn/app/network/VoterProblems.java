@@ -41,7 +41,7 @@ record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHealth> mac
     }
     if (awaitsImport()) {
       return List.of(
-          "the voters have no network; run wcn admin import (docs/server.md, Restore the voters)");
+          "the voters have no network; run wcn admin import (docs/operate/recovery.md#restore-the-voters)");
     }
     if (hasMajorityOutOfReach()) {
       // The advice to restore the voters would be wrong here.

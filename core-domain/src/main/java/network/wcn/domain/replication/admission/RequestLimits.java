@@ -21,7 +21,7 @@ import network.wcn.domain.replication.StorageRequest;
  * @param maxVersionBehindSeconds how far behind our clock a version may lie; older deletions are
  *     forgotten, and older values count only if a majority holds them
  * @param ttlLeewaySeconds how much the clocks of client and node may differ
- * @see "docs/design.md#consistency"
+ * @see "docs/internals/design.md#consistency"
  */
 public record RequestLimits(
     long maxTtlSeconds,

@@ -27,7 +27,7 @@ import network.wcn.domain.replication.admission.RequestLimits;
  *
  * @param record that the ballot is about
  * @param isComplete whether the database holds all that it has acknowledged of the shard
- * @see "docs/conditional-writes.md"
+ * @see "docs/use/compare-and-set.md"
  */
 public record Acceptor(RecordKey record, RequestTrailer.Ballot ballot, BooleanSupplier isComplete)
     implements GuardedWrite {

@@ -19,7 +19,7 @@ import network.wcn.domain.replication.ReplicaMetadata;
  *
  * @param decisions in the order of their requests' times
  * @param horizon requests up to this time may have been decided, and are not listed
- * @see "docs/conditional-writes.md#the-rule"
+ * @see "docs/internals/compare-and-set.md#the-algorithm"
  */
 public record DecisionLog(
     Optional<StoredRecord> write, List<Decision> decisions, RecordVersion horizon) {

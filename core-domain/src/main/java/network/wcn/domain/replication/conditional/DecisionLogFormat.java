@@ -15,7 +15,7 @@ import network.wcn.domain.record.StoredRecord;
 /**
  * The bytes of a {@link DecisionLog}, which replicas store without reading them.
  *
- * @see "docs/protocol.md#conditional-writes-and-listing"
+ * @see "docs/internals/protocol.md#compare-and-set-and-listing"
  */
 public final class DecisionLogFormat {
   private static final byte FORMAT = 1;

@@ -34,7 +34,7 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  *   Waiting ◀────────────────────┘
  * </pre>
  *
- * @see "docs/conditional-writes.md"
+ * @see "docs/use/compare-and-set.md"
  */
 final class ConditionalCoordination extends Coordination {
   /** Then the client asks another node. */

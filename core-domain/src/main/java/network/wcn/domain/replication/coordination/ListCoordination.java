@@ -31,7 +31,7 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
  * <p>A live key is shown by at least one replica of any quorum. It is sure to live if a whole
  * quorum shows the same record. Any other key is passed on as unsure, and the client reads it.
  *
- * @see "docs/consistency.md#listing"
+ * @see "docs/internals/consistency.md#listing"
  */
 final class ListCoordination extends Coordination {
   private final Operation.ListKeys list;

@@ -16,7 +16,7 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
  * expired, and if it dropped the new change too, the order of arrival would matter. As it is, they
  * merge whatever they get, and become equal.
  *
- * @see "docs/consistency.md#expired-stays-expired"
+ * @see "docs/internals/consistency.md#expired-records"
  */
 final class SetExpCoordination extends Coordination {
   private final Coordination read;

@@ -15,7 +15,7 @@ import network.wcn.domain.operation.Operation;
  * <p>Any two quorums of a shard share a replica. That is why a read meets every acknowledged write.
  * A replica is named by the slot of its operator.
  *
- * @see "docs/consistency.md#quorums"
+ * @see "docs/internals/consistency.md#quorums"
  */
 public sealed interface Quorum permits MajorityQuorum, JointQuorum {
   /** Returns the quorum that {@code operation} needs at {@code nowUnixNanos}. */

@@ -17,7 +17,7 @@ import network.wcn.port.rpc.PeerClass;
 /**
  * Counts connections, calls and errors of a transport, so that operators can watch them.
  *
- * @see "docs/metrics.md"
+ * @see "docs/reference/metrics.md"
  */
 public final class TransportMetrics {
   private static final String PEERS = "peers";

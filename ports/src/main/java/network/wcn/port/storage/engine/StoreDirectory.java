@@ -131,7 +131,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
           StoreException.Kind.FOREIGN,
           directory
               + " looks like a database of the reference implementation, which cannot be opened."
-              + " Copy it into an empty directory with \"wcn db switch\", see docs/switching.md");
+              + " Copy it into an empty directory with \"wcn db switch\", see docs/deploy/switching.md");
     }
   }
 

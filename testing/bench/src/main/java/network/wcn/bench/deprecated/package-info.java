@@ -2,7 +2,7 @@
  * Commands of earlier releases whose work integration tests do today. Each is hidden from the help,
  * says what replaced it, and runs that.
  *
- * @see "docs/compatibility.md"
+ * @see "docs/reference/compatibility.md"
  */
 @NullMarked
 package network.wcn.bench.deprecated;

@@ -13,7 +13,7 @@ import network.wcn.domain.record.StoredRecord;
  * <p>The newest payload and the newest expiration win, each by its own version. Engines use {@link
  * StoredRecord#merge}; the tests use this second implementation to check them.
  *
- * @see "docs/design.md#consistency"
+ * @see "docs/internals/design.md#consistency"
  */
 final class ExpectedMerge {
   private static final Comparator<StoredRecord> PAYLOAD =

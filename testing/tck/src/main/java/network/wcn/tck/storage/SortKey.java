@@ -14,7 +14,7 @@ import network.wcn.domain.record.RecordKey;
  * <p>Written from the description of the format, without its codec, so that the tests also find
  * errors of the codec.
  *
- * @see "docs/protocol.md#stored-form"
+ * @see "docs/internals/protocol.md#stored-form"
  */
 record SortKey(boolean isField, long position, Bytes namespace, Bytes key, Bytes field)
     implements Comparable<SortKey> {

@@ -35,7 +35,7 @@ import network.wcn.wire.json.TokenCodec;
  * Gives clients tokens for private namespaces that they prove to be theirs. Every node of the
  * network accepts them.
  *
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 public final class AuthService implements RpcService {
   private static final int NONCE_SIZE_BYTES = 32;

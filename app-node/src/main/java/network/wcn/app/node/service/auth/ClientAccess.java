@@ -20,7 +20,7 @@ import network.wcn.wire.json.ApiResult;
  * Applies {@link ClientRights} with this node's clock, list of clients and revoked tokens. Safe for
  * use by many threads.
  *
- * @see "docs/protocol.md#authentication-api"
+ * @see "docs/internals/protocol.md#authentication-api"
  */
 public final class ClientAccess {
   private final String network;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Starts, delays or refuses clients' operations of one cost, as an {@link AdmissionQueue} decides.
  * The transport's limits of calls and memory bound what waits. Safe for use by many threads.
  *
- * @see "docs/design.md#overload"
+ * @see "docs/internals/design.md#overload"
  */
 final class AdmissionControl {
   private static final Logger log = LoggerFactory.getLogger(AdmissionControl.class);

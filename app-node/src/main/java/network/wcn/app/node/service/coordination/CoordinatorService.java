@@ -43,7 +43,7 @@ import network.wcn.wire.storage.StorageCodec;
 /**
  * Serves clients: runs each operation on the replicas of its record.
  *
- * @see "docs/protocol.md#storage-api"
+ * @see "docs/internals/protocol.md#storage-api"
  */
 public final class CoordinatorService implements RpcService {
   private static final Duration REPAIR = Duration.ofSeconds(5);

@@ -45,7 +45,7 @@ import network.wcn.wire.storage.StorageCodec;
  * passes it on to our database, or to the replica that the client cannot reach. Safe for use by
  * many threads.
  *
- * @see "docs/protocol.md#direct-api"
+ * @see "docs/internals/protocol.md#direct-api"
  */
 public final class DirectService implements RpcService {
   /** Records that are repaired for clients at the same time; more are left to later reads. */

@@ -20,7 +20,7 @@ import network.wcn.wire.storage.StorageCodec;
  * Passes another node's operation on to a replica which that node cannot reach. It uses only our
  * own connections, so a call makes one hop. Safe for use by many threads.
  *
- * @see "docs/protocol.md#forwarding"
+ * @see "docs/internals/protocol.md#forwarding"
  */
 public final class Forwarder {
   private static final Bytes NO_ROUTE =

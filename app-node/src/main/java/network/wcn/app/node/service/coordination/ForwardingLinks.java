@@ -34,7 +34,7 @@ import network.wcn.wire.storage.StorageCodec;
  * Calls replicas for a coordinator, and asks a node of another operator to forward the call if no
  * node of the replica is connected. {@link ReplicaCall} decides when. Safe for use by many threads.
  *
- * @see "docs/protocol.md#forwarding"
+ * @see "docs/internals/protocol.md#forwarding"
  */
 public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<RpcLink> {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);

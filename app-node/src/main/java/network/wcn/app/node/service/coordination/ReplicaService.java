@@ -31,7 +31,7 @@ import network.wcn.wire.storage.StorageCodec;
 /**
  * Serves other nodes: passes their operations on to our own database, and its answers back.
  *
- * @see "docs/protocol.md#storage-api"
+ * @see "docs/internals/protocol.md#storage-api"
  */
 public final class ReplicaService implements RpcService {
 

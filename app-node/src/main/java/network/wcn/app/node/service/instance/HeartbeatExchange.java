@@ -43,7 +43,7 @@ import network.wcn.wire.storage.InstanceCodec;
  * Runs a {@link HeartbeatWitness}: exchanges the heartbeats of our database with the operator's
  * other nodes and with one node of each other operator. Safe for use by many threads.
  *
- * @see "docs/protocol.md#claims-and-heartbeats"
+ * @see "docs/internals/protocol.md#claims-and-heartbeats"
  */
 public final class HeartbeatExchange implements AutoCloseable {
   private static final Duration INTERVAL =

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>If a listener is 256 changes behind, or the node itself has missed a change, the stream ends
  * with an error, and the listener fetches the view again.
  *
- * @see "docs/protocol.md#cluster-api"
+ * @see "docs/internals/protocol.md#cluster-api"
  */
 public final class ClusterService implements RpcService, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ClusterService.class);

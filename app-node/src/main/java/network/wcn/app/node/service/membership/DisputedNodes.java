@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Keeps a node's {@link OwnerInquiry} going while several operators list one node, and answers that
  * of others. Safe for use by many threads.
  *
- * @see "docs/protocol.md#metrics-api"
+ * @see "docs/internals/protocol.md#metrics-api"
  */
 public final class DisputedNodes implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DisputedNodes.class);

@@ -160,7 +160,7 @@ public final class NodeInspector {
    * Returns how other operators see the cluster, for a node whose chain does not answer: one view
    * for each operator that answers within 2 s.
    *
-   * @see "docs/protocol.md#cluster-api"
+   * @see "docs/internals/protocol.md#cluster-api"
    */
   public Collection<ContractView> views(
       ClusterView view, BiFunction<ClusterView, Integer, List<NodeEndpoint>> nodesOfSlot) {

@@ -24,7 +24,7 @@ import network.wcn.wire.json.MetricsJson;
  * Shows the metrics of all nodes and databases of the cluster on one page. Each line has labels
  * that name its server. Servers that do not answer within 5 s are left out.
  *
- * @see "docs/protocol.md#metrics-api"
+ * @see "docs/internals/protocol.md#metrics-api"
  */
 public final class ClusterMetricsPage {
   private static final Duration TIME = Duration.ofSeconds(5);

@@ -30,7 +30,7 @@ import network.wcn.wire.json.MetricsJson;
  * database, how far its operator is in a migration, and whether it can reach the node that asks. A
  * client that the cluster lists may ask only what an oracle needs: usage and owners.
  *
- * @see "docs/protocol.md#metrics-api"
+ * @see "docs/internals/protocol.md#metrics-api"
  */
 public final class NodeMetricsService implements RpcService {
   private static final Set<String> FOR_CLIENTS = Set.of(MetricsJson.USAGE, MetricsJson.OWNERS);

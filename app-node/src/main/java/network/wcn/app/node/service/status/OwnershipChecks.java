@@ -94,7 +94,7 @@ final class OwnershipChecks {
               "database directory",
               false,
               text,
-              "see docs/runbooks.md, Wrong directories and copies"));
+              "see docs/operate/recovery.md#wrong-directories-and-copies"));
     } catch (LinkException fault) {
       checkup.recommend(
           "database directory", false, "not checked: " + fault.getMessage(), "run this again");

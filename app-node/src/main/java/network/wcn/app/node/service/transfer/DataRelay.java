@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * migration or after a loss of data. All transfers share the rate that the smart contract's
  * settings allow. Also answers {@code compare} for operators that hold the same shard.
  *
- * @see "docs/protocol.md#bulk-transfer"
- * @see "docs/keyspace.md#time-rules-of-a-keyspace-change"
+ * @see "docs/internals/protocol.md#bulk-transfer"
+ * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public final class DataRelay {
   private static final Logger log = LoggerFactory.getLogger(DataRelay.class);

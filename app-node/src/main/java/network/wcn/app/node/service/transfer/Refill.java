@@ -137,7 +137,7 @@ public final class Refill {
     Optional<String> problem = claims.problem(operator.idIn(view));
     if (problem.isPresent()) {
       throw new TransferException(
-          problem.get() + "; see docs/runbooks.md, Wrong directories and copies");
+          problem.get() + "; see docs/operate/recovery.md#wrong-directories-and-copies");
     }
   }
 

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * HealthRoutes.of(metrics, readiness, disk::isLive);
  * }</pre>
  *
- * @see "docs/runbooks.md#full-or-failing-disks"
+ * @see "docs/operate/recovery.md#full-or-failing-disks"
  */
 public final class DiskWatchdog implements DiskCalls, AutoCloseable {
   /** A server is not ready while a call has been running for this long. */

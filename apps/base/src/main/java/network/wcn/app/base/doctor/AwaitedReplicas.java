@@ -9,7 +9,7 @@ import network.wcn.app.base.command.Printable;
  * Says for whom a refill waits, and how to accept that they do not come back.
  *
  * @param names of the operators or machines; none if the refill waits for nobody
- * @see "docs/runbooks.md#after-everything-was-off"
+ * @see "docs/operate/recovery.md#recovering-from-a-full-outage"
  */
 public record AwaitedReplicas(List<String> names) {
   /** The member of a node's page {@code /status} that lists them. */

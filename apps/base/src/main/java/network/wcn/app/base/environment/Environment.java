@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * dummy value: read every setting, then call {@link #finish} before using any. Not safe for use by
  * several threads.
  *
- * @see "docs/operating.md#start-and-stop"
+ * @see "docs/operate/separate-servers.md#start-and-stop"
  */
 public final class Environment {
   private static final String IN_FILE = "_FILE";

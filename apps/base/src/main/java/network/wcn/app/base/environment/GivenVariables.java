@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the environment. A later file wins over an earlier one, and the environment over all. Upper and
  * lower case of names do not matter.
  *
- * @see "docs/settings.md#files-of-settings"
+ * @see "docs/reference/settings.md#settings-files"
  */
 public final class GivenVariables {
   /** Names the files of settings. */

@@ -10,7 +10,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 /**
  * Answers monitoring tools by HTTP, on every node and database: health and metrics.
  *
- * @see "docs/operating.md#health"
+ * @see "docs/reference/http.md#health"
  */
 public final class HealthRoutes {
   private HealthRoutes() {}

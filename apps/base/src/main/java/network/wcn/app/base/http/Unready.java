@@ -12,7 +12,7 @@ public enum Unready {
   REFILLING("wait: the other operators send what the database lacks"),
   UNFILLED(
       "nobody sends what the database lacks: wcn node doctor says whom it waits for; see"
-          + " docs/runbooks.md, Refilling a database"),
+          + " docs/operate/recovery.md#rebuilding-a-database"),
   CLOCK_WRONG("set the clock: timedatectl set-ntp true"),
   VIEW_STALE("run wcn node doctor: no provider of the chain answers"),
   NO_QUORUM("run wcn voter doctor: this voter has no majority behind it"),
@@ -20,13 +20,13 @@ public enum Unready {
   DISK_READ_ONLY("check the disk: dmesg says why it can only be read"),
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
   DISK_STALLED("check the disk and its link: dmesg says why calls do not return"),
-  CORRUPT("see docs/runbooks.md, Damaged files"),
+  CORRUPT("see docs/operate/recovery.md#damaged-files"),
   WRONG_DIRECTORY(
       "start the database on its own directory, or correct the node's settings: see"
-          + " docs/runbooks.md, Wrong directories and copies"),
+          + " docs/operate/recovery.md#wrong-directories-and-copies"),
   TWIN_DATABASE(
-      "stop one of the two databases, and let all nodes use the other: see docs/runbooks.md,"
-          + " Wrong directories and copies"),
+      "stop one of the two databases, and let all nodes use the other: see"
+          + " docs/operate/recovery.md#wrong-directories-and-copies"),
   DB_UNCONFIRMED("wait a moment: the node has to make sure that its database is the right one"),
   CONNECTING("wait a moment: it has just started, and does not reach the other operators yet"),
   NETWORK_UNREACHABLE("run the doctor of this server: the network does not answer its reads");

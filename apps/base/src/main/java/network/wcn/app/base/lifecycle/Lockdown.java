@@ -14,7 +14,7 @@ import network.wcn.app.base.environment.SettingType;
  * Stops servers after a break-in, and keeps them stopped: while a certain file exists, none runs.
  *
  * @param file holds the reason
- * @see "docs/runbooks.md#after-a-break-in"
+ * @see "docs/operate/keys.md#after-a-break-in"
  */
 public record Lockdown(Path file) {
   private static final String VARIABLE = "LOCKDOWN_FILE";

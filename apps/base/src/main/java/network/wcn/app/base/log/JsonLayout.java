@@ -16,7 +16,7 @@ import org.slf4j.event.KeyValuePair;
 /**
  * Formats one log record as a line of JSON, with the fields that the reference writes.
  *
- * @see "docs/operating.md#logs"
+ * @see "docs/operate/monitoring.md#logs"
  */
 final class JsonLayout extends LayoutBase<ILoggingEvent> {
   private static final DateTimeFormatter TIMESTAMP =

@@ -18,7 +18,7 @@ import org.slf4j.event.Level;
  *
  * @param root the level where no target fits, or nothing for {@code off}
  * @param targets the level of each, or nothing for {@code off}
- * @see "docs/operating.md#logs"
+ * @see "docs/operate/monitoring.md#logs"
  */
 public record LogLevels(Optional<Level> root, Map<String, Optional<Level>> targets) {
   static final LogLevels INFO = new LogLevels(Optional.of(Level.INFO), Map.of());

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Keeps a server from waiting for whoever reads its standard error, such as a hung journald.
  * Commands do not use it: their output must be complete.
  *
- * @see "docs/operating.md#logs"
+ * @see "docs/operate/monitoring.md#logs"
  */
 public final class StandardError {
   private static final int CAPACITY_BYTES = 4 << 20;

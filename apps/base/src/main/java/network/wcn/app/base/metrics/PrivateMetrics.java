@@ -14,7 +14,7 @@ import network.wcn.port.metrics.Metrics;
  *
  * <p>Series that differ only in a hidden label become one: counts add up, and so do gauges.
  *
- * @see "docs/metrics.md"
+ * @see "docs/reference/metrics.md"
  */
 public final class PrivateMetrics implements Metrics {
   private static final Set<String> PEER_LABELS = Set.of("remote_addr", "remote_peer_id");

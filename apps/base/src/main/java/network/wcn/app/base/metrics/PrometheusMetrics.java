@@ -16,7 +16,7 @@ import network.wcn.port.time.Ticker;
  * <p>A series appears with its first use. Nothing runs in the background: gauges are asked when
  * {@link #text} is called. Safe for use by many threads.
  *
- * @see "docs/metrics.md"
+ * @see "docs/reference/metrics.md"
  */
 public final class PrometheusMetrics implements Metrics {
   private static final double[] QUANTILES = {0, 0.5, 0.9, 0.95, 0.99, 0.999, 1};

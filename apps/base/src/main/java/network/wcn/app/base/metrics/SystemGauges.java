@@ -15,7 +15,7 @@ import network.wcn.port.metrics.Metrics;
  *
  * <p>Values that the platform does not provide are left out.
  *
- * @see "docs/metrics.md"
+ * @see "docs/reference/metrics.md"
  */
 public final class SystemGauges {
   private static final Path MEMORY = Path.of("/proc/meminfo");

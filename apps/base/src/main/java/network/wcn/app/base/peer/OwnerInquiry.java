@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Runs {@link NodeOwners}: tells which listed nodes count for an operator, and asks whose those are
  * that several operators list. Safe for use by many threads.
  *
- * @see "docs/protocol.md#metrics-api"
+ * @see "docs/internals/protocol.md#metrics-api"
  */
 public final class OwnerInquiry {
   private static final Logger log = LoggerFactory.getLogger(OwnerInquiry.class);

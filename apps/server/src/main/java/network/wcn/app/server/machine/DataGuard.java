@@ -55,7 +55,7 @@ final class DataGuard {
   /** With nobody to refill it, the machine would answer that no record exists. */
   private static void requireData(MachineSettings settings, VoterConfig voter) {
     Path database = settings.database().storage().directory();
-    String remedy = "the machine's data: mount its disk, or see docs/server.md#lost-data";
+    String remedy = "the machine's data: mount its disk, or see docs/operate/recovery.md#lost-data";
     if (isEmpty(voter.directory())) {
       throw refusal(
           voter.directory(), "is missing or empty, and voter.env names no other voter", remedy);
