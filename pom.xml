@@ -12,6 +12,7 @@
   <description>A WalletConnect Network node in Java.</description>
 
   <modules>
+    <module>testing/harness</module>
     <module>core-domain</module>
     <module>ports</module>
     <module>testing/anvil</module>
@@ -58,6 +59,8 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Where tests and benchmarks keep their data. -->
     <wcn.test.tmpdir>${java.io.tmpdir}</wcn.test.tmpdir>
+    <!-- Seconds after which a test JVM is killed; 0 for no limit. -->
+    <wcn.test.timeout>1800</wcn.test.timeout>
     <!-- Set by the profile "coverage". -->
     <wcn.test.agent></wcn.test.agent>
     <!-- Most tests are over before the full compiler (4) pays. -->
@@ -77,6 +80,7 @@
     <agent15.version>3.1</agent15.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <dagger.version>2.60.1</dagger.version>
@@ -146,6 +150,11 @@
       <dependency>
         <groupId>network.wcn</groupId>
         <artifactId>wcn-ports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-harness</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -688,6 +697,7 @@
             <argLine>${wcn.test.jvm} "-Djava.io.tmpdir=${wcn.test.tmpdir}" @{wcn.test.agent}</argLine>
             <forkCount>${wcn.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
+            <forkedProcessTimeoutInSeconds>${wcn.test.timeout}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <!-- So that -Dtest=X works with -am, whose other modules have no X. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -708,6 +718,7 @@
             <argLine>${wcn.test.jvm} -XX:TieredStopAtLevel=${wcn.it.compiler} "-Djava.io.tmpdir=${wcn.test.tmpdir}" @{wcn.test.agent}</argLine>
             <forkCount>${wcn.it.forks}</forkCount>
             <reuseForks>true</reuseForks>
+            <forkedProcessTimeoutInSeconds>${wcn.test.timeout}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <includes>
@@ -847,6 +858,74 @@
         <wcn.javadoc.checks>-Xdiags:compact</wcn.javadoc.checks>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- -Dwcn.harness: runs no tests, but writes what testing/harness needs to run them into each target folder. -->
+    <profile>
+      <id>harness</id>
+      <activation>
+        <property>
+          <name>wcn.harness</name>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <skipITs>true</skipITs>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test.classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-settings</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <propertiesEncoding>UTF-8</propertiesEncoding>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/testing/harness/src/templates</directory>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Dwcn.long: the long tests of one module take hours. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>wcn.long</name>
+        </property>
+      </activation>
+      <properties>
+        <wcn.test.timeout>14400</wcn.test.timeout>
       </properties>
     </profile>
     <!-- -Dwcn.programs: only what programs consist of, so no tests. -->

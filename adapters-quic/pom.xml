@@ -67,5 +67,10 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -19,5 +19,10 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-core-domain</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

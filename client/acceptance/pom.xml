@@ -59,6 +59,11 @@
       <artifactId>wcn-adapter-tck</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

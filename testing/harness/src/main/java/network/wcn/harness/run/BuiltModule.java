@@ -1,0 +1,83 @@
+package network.wcn.harness.run;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A module with compiled tests, as Maven's profile {@code harness} describes it in its target
+ * folder.
+ */
+final class BuiltModule {
+  private final Path directory;
+  private final Path target;
+  private final Properties settings = new Properties();
+
+  BuiltModule(Path directory) throws IOException {
+    this.directory = directory;
+    this.target = directory.toAbsolutePath().resolve("target");
+    try (Reader file = Files.newBufferedReader(target.resolve("test.properties"))) {
+      settings.load(file);
+    }
+  }
+
+  /** Divides the module's tests of a tier among as many JVMs as its pom.xml asks for. */
+  List<Fork> forks(Tier tier, List<String> properties) throws IOException {
+    List<String> classes = testClasses(tier);
+    String prefix = tier == Tier.EXTENDED ? "extended." : "";
+    int count = Math.min(number(prefix + "forks"), classes.size());
+    List<String> options = new ArrayList<>();
+    options.add("@" + target.resolve("test.options"));
+    options.add("-XX:TieredStopAtLevel=" + number(prefix + "compiler"));
+    options.addAll(properties);
+    options.addAll(List.of("-cp", classPath()));
+    return IntStream.range(0, count)
+        .mapToObj(index ->
+            new Fork(
+                directory,
+                options,
+                tier,
+                IntStream.iterate(index, i -> i < classes.size(), i -> i + count)
+                    .mapToObj(classes::get)
+                    .toList(),
+                directory.resolve("target/%s-reports/%d".formatted(tier, index + 1)),
+                Duration.ofSeconds(number("timeoutSeconds"))))
+        .toList();
+  }
+
+  private int number(String setting) {
+    return Integer.parseInt(settings.getProperty(setting));
+  }
+
+  private String classPath() throws IOException {
+    return String.join(
+        File.pathSeparator,
+        target.resolve("test-classes").toString(),
+        target.resolve("classes").toString(),
+        Files.readString(target.resolve("test.classpath")).strip());
+  }
+
+  private List<String> testClasses(Tier tier) throws IOException {
+    Path root = target.resolve("test-classes");
+    if (!Files.isDirectory(root)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(root)) {
+      return files
+          .map(file -> root.relativize(file).toString())
+          .filter(file -> file.endsWith(".class") && !file.contains("$"))
+          .map(file -> file.substring(0, file.lastIndexOf('.')).replace(File.separatorChar, '.'))
+          .filter(tier::includes)
+          .sorted()
+          .toList();
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package network.wcn.harness.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Runs the tests of all modules, a few JVMs at a time, and prints every failure and the totals. */
+public final class TestRun {
+  /** Each test JVM and its servers may take gigabytes of memory. */
+  private static final int MAX_JOBS = 4;
+
+  private TestRun() {}
+
+  /**
+   * Exits with status 1 if a test has failed.
+   *
+   * @param arguments a tier, or {@code report} to summarize the tests that Maven has run; then the
+   *     directories of the modules, and any {@code -Dname=value} for the tests
+   */
+  public static void main(String[] arguments)
+      throws IOException, InterruptedException, ExecutionException {
+    List<String> rest = List.of(arguments).subList(1, arguments.length);
+    List<String> properties = rest.stream().filter(word -> word.startsWith("-D")).toList();
+    List<Path> modules =
+        rest.stream().filter(word -> !properties.contains(word)).map(Path::of).toList();
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
+
+    Results results =
+        arguments[0].equals("report")
+            ? readMavenReports(modules)
+            : run(Tier.valueOf(arguments[0].toUpperCase(Locale.ROOT)), modules, properties);
+    results.summary().forEach(System.out::println);
+    System.exit(results.hasFailures() ? 1 : 0);
+  }
+
+  private static Results readMavenReports(List<Path> modules) throws IOException {
+    Results results = Results.NONE;
+    for (Path module : modules) {
+      results =
+          results
+              .plus(Results.read(module.resolve("target/surefire-reports")))
+              .plus(Results.read(module.resolve("target/failsafe-reports")));
+    }
+    return results;
+  }
+
+  private static Results run(Tier tier, List<Path> modules, List<String> properties)
+      throws IOException, InterruptedException, ExecutionException {
+    List<Fork> forks = new ArrayList<>();
+    for (Path module : modules) {
+      forks.addAll(new BuiltModule(module).forks(tier, properties));
+    }
+    Results results = run(forks);
+    return results.all().isEmpty()
+        ? Results.failure(tier.toString(), "No tests were found.")
+        : results;
+  }
+
+  /** Starts the longest forks first, so that no core is idle at the end. */
+  static Results run(List<Fork> forks) throws InterruptedException, ExecutionException {
+    // One more than there are cores, because many tests wait more than they compute.
+    int jobs =
+        Integer.getInteger(
+            "wcn.test.jobs", Math.min(Runtime.getRuntime().availableProcessors() + 1, MAX_JOBS));
+    System.out.printf("Running tests in %d JVMs, %d at a time...%n", forks.size(), jobs);
+    AtomicInteger finished = new AtomicInteger();
+    try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
+      List<Future<Results>> running =
+          forks.stream()
+              .sorted(Comparator.comparingInt(Fork::cost).reversed())
+              .map(fork -> threads.submit(() -> runAndShow(fork, finished, forks.size())))
+              .toList();
+      Results results = Results.NONE;
+      for (Future<Results> each : running) {
+        results = results.plus(each.get());
+      }
+      return results;
+    }
+  }
+
+  private static Results runAndShow(Fork fork, AtomicInteger finished, int count)
+      throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    Results results = fork.run();
+    System.out.printf(
+        "[%2d/%d] %-22s %4d s  %s%s%n",
+        finished.incrementAndGet(),
+        count,
+        fork.module(),
+        Duration.ofNanos(System.nanoTime() - startNanos).toSeconds(),
+        results.totals(),
+        results.hasFailures() ? "; see " + fork.output() : "");
+    return results;
+  }
+}
