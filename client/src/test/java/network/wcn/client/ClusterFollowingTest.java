@@ -1,7 +1,7 @@
 package network.wcn.client;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -90,9 +90,7 @@ class ClusterFollowingTest {
       network.announce(
           ClusterStreamItem.Event.of(
               new ContractEvent.NodeOperatorAdded(2, joined, BigInteger.TWO)));
-      while (client.openLinkCount() != 6) {
-        Thread.onSpinWait();
-      }
+      await().until(() -> client.openLinkCount() == 6);
     }
   }
 
@@ -106,9 +104,8 @@ class ClusterFollowingTest {
     network.show(view(entries, SlotMask.of(slots)));
     Keyspace keyspace = Keyspace.of(slots);
     try (WcnClient client = builder().connect()) {
-      while (client.dispatcher().holders().of(Bytes.empty()).test(FakeNodes.node(1))) {
-        assertFalse(Thread.interrupted(), "the keyspace is computed after connecting");
-      }
+      // The keyspace is computed after connecting.
+      await().until(() -> !client.dispatcher().holders().of(Bytes.empty()).test(FakeNodes.node(1)));
       for (int number = 0; number < 50; number++) {
         Bytes key = Bytes.utf8("key " + number);
         network.asked.clear();
@@ -146,9 +143,7 @@ class ClusterFollowingTest {
     network.show(view(ALICE, BOB));
     Set<InetSocketAddress> ofBob = Set.of(address(BOB, 1), address(BOB, 2));
     try (WcnClient client = builder().trust(BOB).connect()) {
-      while (network.viewSource.filter(ofBob::contains).isEmpty()) {
-        Thread.onSpinWait();
-      }
+      await().until(() -> network.viewSource.filter(ofBob::contains).isPresent());
       assertEquals(4, client.openLinkCount());
     }
   }

@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,9 +103,7 @@ class ConnectingTest {
             Duration.ofMinutes(1), Duration.ofMillis(100), 1, Duration.ofMinutes(1), Priority.HIGH);
     try (RpcTransport transport = QuicTransports.open(SecretKey.random());
         RpcLink link = transport.dial(dead.coordinator(), settings)) {
-      while (link.lastFailure().isEmpty()) {
-        Thread.onSpinWait();
-      }
+      await().until(() -> link.lastFailure().isPresent());
       assertEquals(
           new NodeFailure(dead, Reason.UNREACHABLE, "nothing listens at that UDP port"),
           NodeFailure.of(dead, link.lastFailure(), Optional.empty()));

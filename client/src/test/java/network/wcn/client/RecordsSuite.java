@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -140,9 +141,11 @@ public abstract class RecordsSuite {
   void anExpiredRecordIsGoneAndStaysGone() {
     records().hset(key, "field", "value", Duration.ofSeconds(1));
     records().set(key, "value", Duration.ofSeconds(1));
-    while (records().get(key).isPresent()) {
-      letTimePass();
-    }
+    await()
+        .until(() -> {
+          letTimePass();
+          return records().get(key).isEmpty();
+        });
 
     records().setExp(key, HOUR);
     records().hsetExp(key, "field", HOUR);

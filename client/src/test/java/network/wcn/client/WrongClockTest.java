@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import static network.wcn.client.FakeNodes.node;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -53,9 +54,7 @@ class WrongClockTest {
   private static void awaitVersion(Records records, String key) {
     long version = records.get(key).orElseThrow().version().micros();
     assertTrue(version < WallClock.system().unixMicros() + 10 * MICROS, "it is from the future");
-    while (WallClock.system().unixMicros() < version + 50_000) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> WallClock.system().unixMicros() >= version + 50_000);
   }
 
   @Test

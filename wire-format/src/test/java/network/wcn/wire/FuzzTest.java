@@ -45,6 +45,7 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.comparison.ShardPage;
+import network.wcn.harness.Seeds;
 import network.wcn.wire.encryption.EncryptionMode;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
@@ -78,7 +79,7 @@ import org.junit.jupiter.api.TestFactory;
  * <p>{@code -Dwcn.fuzz.rounds=N} and {@code -Dwcn.seed=N} try more and others.
  */
 class FuzzTest {
-  private static final long SEED = Long.getLong("wcn.seed", 20_260_211);
+  private static final long SEED = Seeds.first(20_260_211);
   private static final ClusterKey KEY = new ClusterKey(Bytes.wrap(new byte[32]));
   private static final SecretKey IDENTITY = new SecretKey(Bytes.wrap(new byte[32]));
   private static final Instant NOW = Instant.parse("2026-02-09T00:00:00Z");

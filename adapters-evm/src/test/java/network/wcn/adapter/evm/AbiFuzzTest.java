@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.harness.Seeds;
 import network.wcn.tck.cluster.RecordedValues;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dwcn.fuzz.rounds=N} and {@code -Dwcn.seed=N} try more and others.
  */
 class AbiFuzzTest {
-  private static final long SEED = Long.getLong("wcn.seed", 20_260_211);
+  private static final long SEED = Seeds.first(20_260_211);
   private static final int ROUNDS = Integer.getInteger("wcn.fuzz.rounds", 5_000);
   private static final int WORD_BYTES = 32;
   private static final long BASE_BYTES = 1 << 20;

@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,7 +41,7 @@ class EventFaultsIT extends EvmFaultFixture {
     assertEquals(BigInteger.TWO, heard.next().version());
 
     before.close();
-    await(() -> errorsOf(before.webSocketUrl()) > 0);
+    await().until(() -> errorsOf(before.webSocketUrl()) > 0);
     opened(DevelopmentChain.start(TestChain.ROOT, before.port(), state));
     owner(contract, before.httpUrl()).submit(update(2));
 
@@ -54,7 +55,7 @@ class EventFaultsIT extends EvmFaultFixture {
     OperatorId contract = deploy(killed);
     owner(contract, killed.httpUrl()).submit(update(1));
     // Blocks are saved a moment after they are mined.
-    await(() -> contains(state, "\"best_block_number\":3"));
+    await().until(() -> contains(state, "\"best_block_number\":3"));
     assertTrue(killed.process().destroyForcibly());
     killed.process().onExit().join();
 
@@ -103,7 +104,7 @@ class EventFaultsIT extends EvmFaultFixture {
 
     chain.rpc("anvil_reorg", 1, List.of());
     // The transaction is gone for good, so that its nonce is free for another one.
-    await(() -> told.getCount() == 0);
+    await().until(() -> told.getCount() == 0);
     assertEquals(BigInteger.ONE, owner.version());
     owner.submit(update(7));
 
@@ -130,7 +131,7 @@ class EventFaultsIT extends EvmFaultFixture {
 
     provider.refuse("eth_call", "busy");
     chain.rpc("anvil_reorg", 1, List.of());
-    await(() -> errorsOf(provider.url()) >= 20);
+    await().until(() -> errorsOf(provider.url()) >= 20);
     provider.behave();
 
     told.await();
@@ -215,9 +216,7 @@ class EventFaultsIT extends EvmFaultFixture {
 
     forgetful.change("eth_getLogs", _ -> JsonNodeFactory.instance.arrayNode());
     owner.submit(update(1));
-    while (metrics.count("wcn_chain_event_gaps") == 0) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> metrics.count("wcn_chain_event_gaps") != 0);
     forgetful.behave();
     owner.submit(update(2));
 

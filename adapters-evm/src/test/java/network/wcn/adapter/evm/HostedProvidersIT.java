@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -152,7 +153,7 @@ class HostedProvidersIT extends EvmFaultFixture {
     assertEquals(updated(1, 2), heard.next());
     assertEquals(2, metrics.gauge("wcn_chain_provider_in_use"));
     provider.behave();
-    await(() -> metrics.gauge("wcn_chain_provider_in_use") == 1);
+    await().until(() -> metrics.gauge("wcn_chain_provider_in_use") == 1);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,14 +68,16 @@ class OutageIT extends EvmFaultFixture {
     for (int i = 1; i <= 5; i++) {
       elsewhere.submit(update(i));
     }
-    await(() -> metrics.gauge("wcn_chain_view_age_seconds") >= seconds);
-    await(() -> !isAvailable(link.url("ws")));
+    await().until(() -> metrics.gauge("wcn_chain_view_age_seconds") >= seconds);
+    await().until(() -> !isAvailable(link.url("ws")));
     link.restore();
 
     for (int i = 1; i <= 5; i++) {
       assertEquals(updated(i, i + 1), heard.next());
     }
-    await(() -> metrics.gauge("wcn_chain_view_age_seconds") < 2 && isAvailable(link.url("ws")));
+    await()
+        .until(
+            () -> metrics.gauge("wcn_chain_view_age_seconds") < 2 && isAvailable(link.url("ws")));
     elsewhere.submit(update(6));
     assertEquals(updated(6, 7), heard.next());
     assertTrue(errorsOf(link.url("ws")) > 0);
@@ -90,10 +93,10 @@ class OutageIT extends EvmFaultFixture {
     chain.rpc("evm_setAutomine", false);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> call = threads.submit(() -> owner.submit(update(1)));
-      await(() -> chain.rpc("txpool_status").path("pending").asText().equals("0x1"));
+      await().until(() -> chain.rpc("txpool_status").path("pending").asText().equals("0x1"));
 
       fault.accept(link);
-      await(() -> !isAvailable(link.url("http")));
+      await().until(() -> !isAvailable(link.url("http")));
       chain.rpc("evm_setAutomine", true);
       chain.rpc("evm_mine");
       link.restore();

@@ -10,11 +10,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the smart contract and its rules in Java agree on many random calls. */
 class RandomTracesIT {
-  private static final long FIRST_SEED = Long.getLong("wcn.seed", 1);
+  private static final long FIRST_SEED = Seeds.first(1);
   private static final int TRACES = Integer.getInteger("wcn.traces", 60);
   private static final int STEPS = 60;
   private static final long GENESIS_SECONDS = 1_700_000_000;

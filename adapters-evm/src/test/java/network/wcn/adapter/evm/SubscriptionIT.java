@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,7 +40,7 @@ class SubscriptionIT extends EvmFaultFixture {
   private EvmClusterContract subscribe(EvmSettings settings) {
     EvmClusterContract reader = reader(contract, settings.withPollIntervals(TICK, NEVER));
     open.add(reader.subscribe(heard));
-    await(() -> metrics.gauge("wcn_chain_subscribed") == 1);
+    await().until(() -> metrics.gauge("wcn_chain_subscribed") == 1);
     return reader;
   }
 
@@ -53,7 +54,7 @@ class SubscriptionIT extends EvmFaultFixture {
     long requests = requestsTo(link.url("ws"));
     int writes = link.writeCount();
 
-    await(() -> link.writeCount() >= writes + 40);
+    await().until(() -> link.writeCount() >= writes + 40);
 
     assertEquals(requests, requestsTo(link.url("ws")));
     owner.submit(update(1));

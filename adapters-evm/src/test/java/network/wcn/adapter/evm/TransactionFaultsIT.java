@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,13 +41,9 @@ class TransactionFaultsIT extends EvmFaultFixture {
                 metrics));
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> call = threads.submit(() -> owner.submit(update(1)));
-      while (owner.version().equals(BigInteger.ONE)) {
-        Thread.onSpinWait();
-      }
+      await().until(() -> !owner.version().equals(BigInteger.ONE));
       chain.rpc("anvil_reorg", 1, List.of());
-      while (owner.version().equals(BigInteger.ONE)) {
-        Thread.onSpinWait();
-      }
+      await().until(() -> !owner.version().equals(BigInteger.ONE));
       chain.rpc("anvil_mine", "0x3");
       call.get();
     }
@@ -120,9 +117,7 @@ class TransactionFaultsIT extends EvmFaultFixture {
     chain.rpc("evm_setAutomine", false);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> call = threads.submit(() -> owner.submit(update(1)));
-      while (metrics.count("wcn_chain_fee_bumps") < 2) {
-        Thread.onSpinWait();
-      }
+      await().until(() -> metrics.count("wcn_chain_fee_bumps") >= 2);
       chain.rpc("evm_setAutomine", true);
       chain.rpc("evm_mine");
       call.get();
@@ -146,14 +141,14 @@ class TransactionFaultsIT extends EvmFaultFixture {
     chain.rpc("evm_setAutomine", false);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> call = threads.submit(() -> owner.submit(update(1)));
-      await(() -> chain.rpc("txpool_status").path("pending").asText().equals("0x1"));
+      await().until(() -> chain.rpc("txpool_status").path("pending").asText().equals("0x1"));
       service.refuse("eth_signTransaction", "locked");
       BigInteger first = offeredPrice(chain);
       int asked = service.requestCount();
-      await(() -> service.requestCount() >= asked + 5);
+      await().until(() -> service.requestCount() >= asked + 5);
       service.behave();
       AtomicReference<BigInteger> next = new AtomicReference<>(first);
-      await(() -> next.updateAndGet(_ -> offeredPrice(chain)).compareTo(first) > 0);
+      await().until(() -> next.updateAndGet(_ -> offeredPrice(chain)).compareTo(first) > 0);
 
       assertTrue(next.get().compareTo(first.shiftLeft(1)) < 0, "a quarter more, or two");
       chain.rpc("evm_mine");

@@ -1,5 +1,6 @@
 package network.wcn.adapter.quic;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -104,11 +105,14 @@ class BadNetworkIT extends RpcFixture {
 
   /** Calls until there is an answer, since a link may need a new connection first. */
   private void assertAnswers(RpcLink link) {
-    RecordedOutcome heard;
-    do {
-      assertTrue(link.awaitOpen(in(LONG)));
-      heard = call(link, StorageMethod.GET, Bytes.utf8("y"), Duration.ofSeconds(2));
-    } while (!heard.isAnswered());
+    RecordedOutcome heard =
+        await()
+            .until(
+                () -> {
+                  assertTrue(link.awaitOpen(in(LONG)));
+                  return call(link, StorageMethod.GET, Bytes.utf8("y"), Duration.ofSeconds(2));
+                },
+                RecordedOutcome::isAnswered);
     assertEquals(Bytes.utf8("y"), heard.answer());
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
+import network.wcn.harness.Seeds;
 import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dwcn.fuzz.rounds=N} and {@code -Dwcn.seed=N} try more and others.
  */
 class FramingFuzzTest {
-  private static final long SEED = Long.getLong("wcn.seed", 20_260_211);
+  private static final long SEED = Seeds.first(20_260_211);
   private static final int ROUNDS = Integer.getInteger("wcn.fuzz.rounds", 20_000);
   private static final int MAX_PAYLOAD_BYTES = 40;
 

@@ -1,7 +1,7 @@
 package network.wcn.adapter.quic;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -13,8 +13,6 @@ import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
-import network.wcn.port.time.Deadline;
-import network.wcn.port.time.Ticker;
 import network.wcn.tck.rpc.RpcFixture;
 import network.wcn.tck.rpc.TestService;
 import network.wcn.wire.identity.SecretKey;
@@ -73,10 +71,8 @@ class MovingClientTest extends RpcFixture {
 
   /** A call fails if the server closes the connection, and the link makes a new one. */
   private void awaitAnswer() {
-    Deadline deadline = in(LONG);
-    do {
-      assertFalse(deadline.hasPassed(Ticker.system()), "the connection stalls");
-      assertTrue(link.awaitOpen(deadline));
-    } while (!call(link, StorageMethod.GET, REQUEST).isAnswered());
+    await("the connection stalls")
+        .atMost(LONG)
+        .until(() -> link.isOpen() && call(link, StorageMethod.GET, REQUEST).isAnswered());
   }
 }

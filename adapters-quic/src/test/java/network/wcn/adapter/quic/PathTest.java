@@ -1,5 +1,6 @@
 package network.wcn.adapter.quic;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.port.rpc.RpcLink;
@@ -100,10 +100,12 @@ class PathTest extends RpcFixture {
     List<RecordedOutcome> calls = new ArrayList<>();
 
     // The first call hears nothing for a whole round trip, and the others begin meanwhile.
-    do {
-      calls.add(call(link, StorageMethod.GET, Bytes.utf8("x")));
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-    } while (!calls.getFirst().hasEnded());
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> {
+          calls.add(call(link, StorageMethod.GET, Bytes.utf8("x")));
+          return calls.getFirst().hasEnded();
+        });
 
     calls.forEach(each -> assertEquals(Bytes.utf8("x"), each.answer()));
     assertTrue(link.roundTrip().compareTo(roundTrip.minusMillis(20)) >= 0, "" + link.roundTrip());

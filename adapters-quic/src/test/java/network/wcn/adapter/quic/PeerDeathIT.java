@@ -1,5 +1,6 @@
 package network.wcn.adapter.quic;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.wcn.adapter.quic.library.QuicLibrary;
@@ -114,9 +113,7 @@ class PeerDeathIT extends RpcFixture {
   }
 
   private static void awaitClosed(RpcLink link) {
-    while (link.isOpen()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-    }
+    await().until(() -> !link.isOpen());
   }
 
   private static void signal(String signal, ChildProcess process)

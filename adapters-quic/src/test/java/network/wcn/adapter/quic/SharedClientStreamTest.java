@@ -1,9 +1,8 @@
 package network.wcn.adapter.quic;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -46,16 +45,16 @@ class SharedClientStreamTest {
             transport.unfinishedAnswers,
             (ClientConnection) stack.connecting().getFirst(),
             new OneStream());
-    WeakReference<ClientCall> last = new WeakReference<>(null);
-    for (int i = 0; i < 100; i++) {
-      last = new WeakReference<>(send(shared));
+    for (int i = 0; i < 99; i++) {
+      ClientCall _ = send(shared);
     }
+    ClientCall last = send(shared);
+    assertTrue(Reachability.from(this, shared).contains(last));
 
     stack.advance(TIMEOUT.multipliedBy(2));
     assertTrue(shared.hasRoomFor(SharedOutbox.MAX_BYTES - (2 << 20)));
 
-    System.gc();
-    assertNull(last.get());
+    assertFalse(Reachability.from(this, shared).contains(last));
   }
 
   private ClientCall send(SharedClientStream shared) {

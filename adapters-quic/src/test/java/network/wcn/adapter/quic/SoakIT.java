@@ -1,5 +1,6 @@
 package network.wcn.adapter.quic;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.port.rpc.FrameStream;
@@ -90,7 +93,7 @@ class SoakIT extends RpcFixture {
   }
 
   @Test
-  void loadLeavesNothingBehind() throws InterruptedException {
+  void loadLeavesNothingBehind() throws Exception {
     TestService database = TestService.database().streaming(stream -> echo(stream.frames()));
     int port = serverTransport().serve(SERVER, List.of(database)).port();
     RpcTransport client = clientTransport();
@@ -105,14 +108,13 @@ class SoakIT extends RpcFixture {
       rounds++;
     } while (!end.hasPassed(Ticker.system()));
 
-    Use after = Use.now();
     // A server keeps some closed connections for a while.
-    Deadline late = in(LONG);
-    while (!after.isNoMoreThan(before) && !late.hasPassed(Ticker.system())) {
-      after = Use.now();
-    }
+    Use after =
+        await("more is in use than before the load: " + before)
+            .atMost(LONG)
+            .pollInterval(Duration.ofMillis(200))
+            .until(Use::now, use -> use.isNoMoreThan(before));
     System.out.printf("%s: %d rounds, before %s, after %s%n", pair, rounds, before, after);
-    assertTrue(after.isNoMoreThan(before), "something was left behind");
   }
 
   private static void echo(FrameStream frames) {
@@ -182,13 +184,25 @@ class SoakIT extends RpcFixture {
           && directMib <= before.directMib + 16;
     }
 
-    static Use now() {
-      System.gc();
+    /** Returns the size of all reachable objects: the total at the end of the class histogram. */
+    private static long liveHeapBytes() throws JMException {
+      String histogram =
+          (String)
+              ManagementFactory.getPlatformMBeanServer()
+                  .invoke(
+                      new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                      "gcClassHistogram",
+                      new Object[] {new String[0]},
+                      new String[] {String[].class.getName()});
+      return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ')).strip());
+    }
+
+    static Use now() throws JMException {
       return new Use(
           ManagementFactory.getThreadMXBean().getThreadCount(),
           ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
               .getOpenFileDescriptorCount(),
-          ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20,
+          liveHeapBytes() >> 20,
           PlatformDependent.usedDirectMemory() >> 20);
     }
   }

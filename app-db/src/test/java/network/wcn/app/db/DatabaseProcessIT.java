@@ -1,5 +1,6 @@
 package network.wcn.app.db;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.lifecycle.Lockdown;
@@ -178,10 +178,8 @@ class DatabaseProcessIT {
         // A call is counted after its answer has left.
         String twoReads =
             "futures_finished_count{op_name=\"get\",future_name=\"storage_operation\"} 2";
-        String metrics = get(process, "/metrics").body();
-        while (!metrics.contains(twoReads)) {
-          metrics = get(process, "/metrics").body();
-        }
+        String metrics =
+            await().until(() -> get(process, "/metrics").body(), page -> page.contains(twoReads));
         assertEquals(engine.equals("borrowed"), metrics.contains("wcn_lmdb_file_bytes"));
 
         assertEquals(0, process.process().terminate());
@@ -289,10 +287,7 @@ class DatabaseProcessIT {
     }
   }
 
-  private static void awaitHealth(DatabaseProcess process, String body)
-      throws IOException, InterruptedException {
-    while (!get(process, "/health/ready").body().equals(body)) {
-      LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-    }
+  private static void awaitHealth(DatabaseProcess process, String body) {
+    await().until(() -> get(process, "/health/ready").body().equals(body));
   }
 }

@@ -2,7 +2,7 @@ package network.wcn.clientapp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-import static network.wcn.app.node.service.LocalNetwork.await;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -171,7 +171,7 @@ class ClientAppTest {
     var _ = start();
     assertEquals(List.of(Unready.NETWORK_UNREACHABLE), readiness.reasons());
     network.setAvailable(true);
-    await(() -> readiness.reasons().isEmpty());
+    await().until(() -> readiness.reasons().isEmpty());
   }
 
   @Test

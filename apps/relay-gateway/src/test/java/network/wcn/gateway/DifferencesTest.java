@@ -1,5 +1,6 @@
 package network.wcn.gateway;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.SkewedClients;
@@ -112,7 +112,7 @@ class DifferencesTest {
     expect("EXISTS s => :1");
     gateway.network.advance(Duration.ofMillis(20));
     expect("GET s => nil");
-    LocalNetwork.await(() -> gateway.app.records().get("s").isEmpty());
+    await().until(() -> gateway.app.records().get("s").isEmpty());
   }
 
   @Test

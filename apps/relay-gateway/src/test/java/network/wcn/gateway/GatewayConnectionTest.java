@@ -1,6 +1,6 @@
 package network.wcn.gateway;
 
-import static network.wcn.app.node.service.LocalNetwork.await;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +32,7 @@ class GatewayConnectionTest {
   void stop() throws IOException {
     client.close();
     // Whatever has happened, no memory stays reserved.
-    await(() -> hasMetric("wcn_gateway_buffer_bytes 0"));
+    await().until(() -> hasMetric("wcn_gateway_buffer_bytes 0"));
     gateway.close();
   }
 
@@ -108,8 +108,8 @@ class GatewayConnectionTest {
     assertEquals("+OK", client.call("SET k " + "v".repeat(400_000)));
     try (RespClient stuck = gateway.connect()) {
       stuck.send(RespClient.encode("GET k").repeat(1000));
-      await(() -> hasMetric("wcn_gateway_evicted_connections_total 1"));
-      await(() -> hasMetric("wcn_app_connections 1"));
+      await().until(() -> hasMetric("wcn_gateway_evicted_connections_total 1"));
+      await().until(() -> hasMetric("wcn_app_connections 1"));
       assertEquals(":400000", client.call("STRLEN k"));
     }
   }

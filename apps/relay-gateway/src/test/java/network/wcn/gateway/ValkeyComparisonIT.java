@@ -1,6 +1,6 @@
 package network.wcn.gateway;
 
-import static network.wcn.app.node.service.LocalNetwork.await;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +31,7 @@ class ValkeyComparisonIT {
   private static final int COMMANDS = 2000;
   private static final int RECORDED_COMMANDS = 400;
 
-  private final long firstSeed = Long.getLong("wcn.seed", System.nanoTime());
+  private final long firstSeed = Seeds.first(1);
   private final int port = TestPorts.reserve();
   private final List<Process> started = new ArrayList<>();
 
@@ -43,7 +44,7 @@ class ValkeyComparisonIT {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     started.add(valkey);
-    await(() -> !valkey.isAlive() || isListening());
+    await().until(() -> !valkey.isAlive() || isListening());
     assertTrue(valkey.isAlive());
   }
 

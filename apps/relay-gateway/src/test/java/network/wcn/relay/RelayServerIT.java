@@ -1,6 +1,6 @@
 package network.wcn.relay;
 
-import static network.wcn.app.node.service.LocalNetwork.await;
+import static network.wcn.harness.Waiting.await;
 import static network.wcn.relay.TestClient.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -102,7 +102,7 @@ class RelayServerIT {
     String large = "x".repeat(1 << 20);
     app.publish(OTHER, large);
     assertEquals(large, wallet.receiveText());
-    await(() -> first.metric("wcn_relay_wake_ups_sent_total{outcome=\"confirmed\"}") == 1);
+    await().until(() -> first.metric("wcn_relay_wake_ups_sent_total{outcome=\"confirmed\"}") == 1);
   }
 
   @Test
@@ -125,7 +125,7 @@ class RelayServerIT {
     again.call("irn_batchSubscribe", "{'topics':['" + TOPIC + "']}");
     assertEquals(
         List.of("only seen", "while offline"), List.of(again.receiveText(), again.receiveText()));
-    await(() -> other.metric("wcn_relay_wake_ups_sent_total{outcome=\"unanswered\"}") >= 1);
+    await().until(() -> other.metric("wcn_relay_wake_ups_sent_total{outcome=\"unanswered\"}") >= 1);
   }
 
   @Test
@@ -161,7 +161,9 @@ class RelayServerIT {
     TestClient cutOff = new TestClient(relay.url(), WALLET);
     cutOff.setReading(false);
     cutOff.send("{'id':1,'jsonrpc':'2.0','method':'irn_fetchMessages','params':" + topic + "}");
-    await(() -> relay.metric("wcn_relay_request_seconds_count{method=\"irn_fetchMessages\"}") == 1);
+    await()
+        .until(() ->
+            relay.metric("wcn_relay_request_seconds_count{method=\"irn_fetchMessages\"}") == 1);
 
     JsonNode again = new TestClient(relay.url(), WALLET).call("irn_fetchMessages", topic);
     assertEquals(1, again.at("/result/messages").size());
@@ -278,7 +280,7 @@ class RelayServerIT {
     http.shutdownNow();
 
     assertThrows(CompletionException.class, () -> new TestClient(url.replace("wss:", "ws:"), APP));
-    await(() -> log.count("it does not speak TLS") > 0);
+    await().until(() -> log.count("it does not speak TLS") > 0);
   }
 
   @Test
@@ -384,7 +386,7 @@ class RelayServerIT {
                   .formatted(TOPIC)),
           ((ObjectNode) json(body.toUtf8())).without("id"));
       call.sendResponseHeaders(202, -1);
-      await(() -> relay.metric("wcn_relay_notifications_total{outcome=\"sent\"}") == 1);
+      await().until(() -> relay.metric("wcn_relay_notifications_total{outcome=\"sent\"}") == 1);
     } finally {
       server.stop(0);
     }

@@ -28,6 +28,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
  */
 @SuppressWarnings("deprecation") // Its histories have no view, and no migration.
 class AuditHistoriesTest {
-  private static final long FIRST_SEED = Long.getLong("wcn.seed", 1);
+  private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES = 200;
   private static final int AUDITS = 200;
   private static final long START = 1_800_000_000;

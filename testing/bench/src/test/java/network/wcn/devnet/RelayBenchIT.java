@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -214,7 +215,7 @@ class RelayBenchIT {
 
   private static void idleConnections(Running relay) throws Exception {
     long pid = relay.process().pid();
-    TestDevnet.await(() -> relay.metric("wcn_app_connections") == 0, "connections stay");
+    await("connections stay").until(() -> relay.metric("wcn_app_connections") == 0);
     long heapBefore = liveHeapBytes(pid);
     long residentBefore = residentBytes(pid);
     Queue<RelayPeer> peers = new ConcurrentLinkedQueue<>();

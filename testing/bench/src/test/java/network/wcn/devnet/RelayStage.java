@@ -1,5 +1,7 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,10 +84,9 @@ final class RelayStage implements AutoCloseable {
                 "RELAY_MAX_SUBSCRIPTIONS",
                 "100000"));
     ProcessHandle process = place.startServer("relay-" + port, relay);
-    TestDevnet.await(
-        () -> Devnet.page(port + 1, "/health/ready").filter(HttpReply::isOk).isPresent(),
-        Duration.ofMinutes(2),
-        "a relay is not ready");
+    await("a relay is not ready")
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> Devnet.page(port + 1, "/health/ready").filter(HttpReply::isOk).isPresent());
     return new Running(port, process);
   }
 

@@ -1,14 +1,11 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.metrics.PrometheusText;
@@ -27,7 +24,6 @@ import network.wcn.tck.process.TestPorts;
  * Starts a network with five operators for a test, which changes it by commands, as people would.
  */
 final class TestDevnet implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Path directory;
   private final Devnet devnet;
@@ -144,26 +140,9 @@ final class TestDevnet implements AutoCloseable {
     DevnetFile now = file();
     for (DevnetFile.NamedServer server : now.servers()) {
       if (!server.name().isDatabase() && devnet.isRunning(server.name())) {
-        await(
-            () -> metric(server, "wcn_node_cluster_version") >= newest,
-            server.name() + " does not know version " + newest);
+        await(server.name() + " does not know version " + newest)
+            .until(() -> metric(server, "wcn_node_cluster_version") >= newest);
       }
-    }
-  }
-
-  static void await(BooleanSupplier condition, String failure) {
-    await(condition, TIMEOUT, failure);
-  }
-
-  static void await(BooleanSupplier condition, Duration timeout, String failure) {
-    await(condition, timeout, Duration.ofMillis(50), failure);
-  }
-
-  static void await(BooleanSupplier condition, Duration timeout, Duration pause, String failure) {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, failure);
-      LockSupport.parkNanos(pause.toNanos());
     }
   }
 

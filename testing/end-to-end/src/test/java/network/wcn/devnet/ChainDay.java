@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -127,12 +128,11 @@ final class ChainDay {
       // Not at once: nodes wait until all of them know of the migration.
       awaitVersions(replica, 1, 0);
       double before = callsOfTheSixth();
-      TestDevnet.await(
-          () -> {
+      await("writes do not reach the operator that data shall move to")
+          .until(() -> {
             write();
             return callsOfTheSixth() >= before + KEYS;
-          },
-          "writes do not reach the operator that data shall move to");
+          });
       assertVersions(replica, 1, 0);
 
       CommandRun _ = network.owner("admin", "migration", "abort", "--yes");
@@ -182,13 +182,12 @@ final class ChainDay {
   /** Every answer on the way is checked, too: which versions count when is known to the second. */
   private void awaitVersions(ReplicaProbe replica, long served, long refused) {
     KeyspaceSchedule schedule = schedule();
-    TestDevnet.await(
-        () -> {
+    await("keyspace version " + served + " is not served alone")
+        .until(() -> {
           boolean isServed = replica.check(schedule, served);
           boolean isRefused = !replica.check(schedule, refused);
           return isServed && isRefused;
-        },
-        "keyspace version " + served + " is not served alone");
+        });
     assertVersions(replica, served, refused);
   }
 

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -79,26 +80,23 @@ class CheatingOperatorsIT {
         DevelopmentChain.moveTo(network.file().chain().port(), epoch.start());
         startOracle(network);
 
-        TestDevnet.await(
-            () -> CHEATS.stream().allMatch(cheat -> score(network, cheat) < 10_000),
-            TIMEOUT,
-            "the oracle notices every cheat");
+        await("the oracle notices every cheat")
+            .atMost(TIMEOUT)
+            .until(() -> CHEATS.stream().allMatch(cheat -> score(network, cheat) < 10_000));
         assertThat(network.operator(DROPS_A_TENTH, "operator", "rewards").out())
             .contains("FAILED", "missing: key");
-        TestDevnet.await(
-            () -> nodePage(network, EMPTY, "/status/rewards").contains("key_hex"),
-            TIMEOUT,
-            "the node shows a failed audit");
+        await("the node shows a failed audit")
+            .atMost(TIMEOUT)
+            .until(() -> nodePage(network, EMPTY, "/status/rewards").contains("key_hex"));
         assertThat(nodePage(network, EMPTY, "/metrics"))
             .containsPattern("wcn_rewards_failed_audit_age_seconds \\d");
-        TestDevnet.await(
-            () -> rewards(network, EMPTY).at("/operator/audits/counted").asInt() >= 100,
-            TIMEOUT,
-            "enough audits to withhold an epoch");
-        TestDevnet.await(
-            () -> isMostlyDown(network, BORROWS_NODES) && isMostlyDown(network, REFUSES_CLIENTS),
-            TIMEOUT,
-            "those without service are down in most units that the oracle has observed");
+        await("enough audits to withhold an epoch")
+            .atMost(TIMEOUT)
+            .until(() -> rewards(network, EMPTY).at("/operator/audits/counted").asInt() >= 100);
+        await("those without service are down in most units that the oracle has observed")
+            .atMost(TIMEOUT)
+            .until(() ->
+                isMostlyDown(network, BORROWS_NODES) && isMostlyDown(network, REFUSES_CLIENTS));
         // "wcn devnet next-epoch" would ask for the devnet's own oracle.
         Epoch _ = new DevnetIncentives(network.devnet().network()).nextEpoch(System.out::println);
 
@@ -107,10 +105,9 @@ class CheatingOperatorsIT {
             .allSatisfy(
                 cheat -> assertThat(earned(network, cheat, epoch)).isLessThan(Tokens.wei(1_000)));
         assertThat(earned(network, EMPTY, epoch)).isZero();
-        TestDevnet.await(
-            () -> rewards(network, EMPTY).at("/operator/suspended").asBoolean(),
-            TIMEOUT,
-            "the oracle suspends the empty one");
+        await("the oracle suspends the empty one")
+            .atMost(TIMEOUT)
+            .until(() -> rewards(network, EMPTY).at("/operator/suspended").asBoolean());
       } finally {
         servers.forEach(ChildProcess::close);
       }
@@ -128,12 +125,11 @@ class CheatingOperatorsIT {
     replace(network, ServerName.database(DROPS_A_TENTH), "forget", "10");
     replace(network, ServerName.node(REFUSES_CLIENTS, 1), "refuse-clients");
     for (int operator : List.of(EMPTY, DROPS_A_TENTH, REFUSES_CLIENTS)) {
-      TestDevnet.await(
-          () ->
+      await("the cheats serve")
+          .atMost(TIMEOUT)
+          .until(() ->
               isReady(network, ServerName.database(operator))
-                  && isReady(network, ServerName.node(operator, 1)),
-          TIMEOUT,
-          "the cheats serve");
+                  && isReady(network, ServerName.node(operator, 1)));
     }
   }
 

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -107,8 +108,9 @@ class DevnetIT {
       network.devnet("start", "3/db");
       assertEverythingIsThere(records, "while a database is refilled");
 
-      TestDevnet.await(
-          () -> !isMissingSomething(database), Duration.ofMinutes(10), "shards are still missing");
+      await("shards are still missing")
+          .atMost(Duration.ofMinutes(10))
+          .until(() -> !isMissingSomething(database));
 
       int ofTheNodes = 1; // Which one of them refills the database.
       assertEquals(acknowledged.size() + FIELDS + ofTheNodes, liveRecords(data));

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -104,10 +105,9 @@ class MonitoringIT {
             "--storage.tsdb.path=" + directory.resolve("prometheus"),
             "--web.listen-address=127.0.0.1:" + port)) {
       for (String query : queriesOfTheDashboard()) {
-        TestDevnet.await(
-            () -> !ask(port, "query?query=" + encoded(query)).at("/data/result").isEmpty(),
-            SCRAPED_TWICE,
-            "no data for " + query);
+        await("no data for " + query)
+            .atMost(SCRAPED_TWICE)
+            .until(() -> !ask(port, "query?query=" + encoded(query)).at("/data/result").isEmpty());
       }
       for (JsonNode rule : ask(port, "rules").findValues("rules").getFirst()) {
         assertEquals("ok", rule.get("health").asText(), rule::toPrettyString);

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -94,7 +95,7 @@ class OpenNetworkIT {
                 "ORACLE_PROBE_TIMEOUT_MS",
                 "12000"));
     servers.add(ChildProcess.start(oracle));
-    await(
+    awaitStep(
         "the cheat has failed 100 audits",
         () ->
             network
@@ -107,7 +108,7 @@ class OpenNetworkIT {
     Epoch _ = new DevnetIncentives(network.devnet().network()).nextEpoch(System.out::println);
 
     OperatorId cheat = id(network, CHEAT);
-    await(
+    awaitStep(
         "the cheat has to go",
         () -> open.roster().find(cheat).orElseThrow().exit() == Exit.SUSPENSION);
     assertThat(open.roster().members()).as("the minimum stays").hasSize(5);
@@ -116,7 +117,7 @@ class OpenNetworkIT {
   private static void aStrangerReplacesIt(TestDevnet network, OpenNetworkReader open) {
     OperatorId stranger = id(network, apply(network));
 
-    await("the stranger is a member", () -> members(open).contains(stranger));
+    awaitStep("the stranger is a member", () -> members(open).contains(stranger));
 
     assertThat(members(open)).hasSize(5).doesNotContain(id(network, CHEAT));
     CommandRun _ = network.devnet("kill", CHEAT + "/node-1");
@@ -127,13 +128,13 @@ class OpenNetworkIT {
     List<OperatorId> before = members(open);
     int number = apply(network);
     CommandRun _ = network.devnet("kill", number + "/db");
-    await(
+    awaitStep(
         "only the idler has not finished",
         () -> open.roster().cluster().migration().pulling().count() == 1);
 
     CommandRun _ = network.devnet("skip", "3d");
 
-    await("the idler is out", () -> open.roster().find(id(network, number)).isEmpty());
+    awaitStep("the idler is out", () -> open.roster().find(id(network, number)).isEmpty());
     assertThat(open.roster().cluster().migration().isAborted()).isTrue();
     assertThat(members(open)).isEqualTo(before);
   }
@@ -182,8 +183,8 @@ class OpenNetworkIT {
   }
 
   /** Looks once a second, since each look takes many calls of the chain. */
-  private static void await(String what, BooleanSupplier condition) {
-    TestDevnet.await(condition, TIMEOUT, Duration.ofSeconds(1), what);
+  private static void awaitStep(String what, BooleanSupplier condition) {
+    await(what).atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(condition::getAsBoolean);
     System.out.println(Instant.now() + ": " + what);
   }
 }

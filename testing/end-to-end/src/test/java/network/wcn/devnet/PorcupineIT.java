@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -102,8 +103,9 @@ class PorcupineIT {
   }
 
   private static void callUntilAnswered(HistoryRecorder history, String kind) {
-    TestDevnet.await(
-        () -> !history.call(0, kind, "key").failed(), TIMEOUT, "no " + kind + " works");
+    await("no " + kind + " works")
+        .atMost(TIMEOUT)
+        .until(() -> !history.call(0, kind, "key").failed());
   }
 
   private static void killDatabases(TestDevnet network, HistoryRecorder history, String... names) {
@@ -127,7 +129,7 @@ class PorcupineIT {
     awaitOperations(history);
     CommandRun _ = network.devnet("cut", "eu");
     long failed = history.count(true);
-    TestDevnet.await(() -> history.count(true) > failed + 20, TIMEOUT, "a minority serves");
+    await("a minority serves").atMost(TIMEOUT).until(() -> history.count(true) > failed + 20);
     CommandRun _ = network.devnet("cut", "none");
     awaitOperations(history);
   }
@@ -142,7 +144,7 @@ class PorcupineIT {
     builder.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
     try (ChildProcess faked = ChildProcess.start(builder)) {
       int port = network.file().find(node).server().metricsPort();
-      TestDevnet.await(() -> Devnet.page(port, "/ping").isPresent(), TIMEOUT, "no " + node);
+      await("no " + node).atMost(TIMEOUT).until(() -> Devnet.page(port, "/ping").isPresent());
       awaitOperations(history);
       awaitOperations(history);
       // The node is a child of faketime.
@@ -170,7 +172,7 @@ class PorcupineIT {
 
   private static void awaitOperations(HistoryRecorder history) {
     long goal = history.count(false) + OPERATIONS_PER_FAULT;
-    TestDevnet.await(() -> history.count(false) >= goal, TIMEOUT, "the network does not serve");
+    await("the network does not serve").atMost(TIMEOUT).until(() -> history.count(false) >= goal);
   }
 
   /** Returns the checker's exit status. History and page stay in {@link #RESULTS}. */

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -78,7 +79,7 @@ class RaftDevnetIT {
         "--yes");
     assertTrue(isMigrating());
     network.devnet("kill", leader);
-    TestDevnet.await(() -> !isMigrating(), MIGRATION_TIMEOUT, "the migration does not end");
+    await("the migration does not end").atMost(MIGRATION_TIMEOUT).until(() -> !isMigrating());
     expectedVersion += 1 + 5; // Its start, and a report of each operator that stays.
     network.devnet("start", leader);
     changeTheViewAndCompare();

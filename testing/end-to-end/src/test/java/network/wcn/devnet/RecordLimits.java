@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,7 +28,7 @@ final class RecordLimits {
     Bytes field = Bytes.utf8("f");
     records.set(key, Bytes.utf8("secret"), TimeToLive.MIN);
     records.hset(key, field, Bytes.utf8("secret"), TimeToLive.MIN);
-    TestDevnet.await(() -> records.hget(key, field).isEmpty(), "the field does not expire");
+    await("the field does not expire").until(() -> records.hget(key, field).isEmpty());
 
     records.setExp(key, LONG);
     records.hsetExp(key, field, LONG);
@@ -44,7 +45,7 @@ final class RecordLimits {
       records.hset(key, Bytes.utf8("m%04d".formatted(i)), message, TimeToLive.MIN);
     }
     records.hset(key, last, Bytes.utf8("live"), LONG);
-    TestDevnet.await(() -> records.hcard(key) == 1, "the messages do not expire");
+    await("the messages do not expire").until(() -> records.hcard(key) == 1);
 
     MapPage page = records.hscan(key, 10, Optional.empty());
 

@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,8 +36,8 @@ class ReferenceDevnetIT {
 
   /** Returns the servers that run the reference; all servers must be ready. */
   private static List<String> referenceServers(TestDevnet network) {
-    TestDevnet.await(
-        () -> network.triedDevnet("status").status() == ExitStatus.DONE, "not all are ready");
+    await("not all are ready")
+        .until(() -> network.triedDevnet("status").status() == ExitStatus.DONE);
     List<String> names = new ArrayList<>();
     for (JsonNode row : network.triedDevnet("status", "--json").json().path("servers")) {
       if (row.path("program").asText().equals("reference")) {

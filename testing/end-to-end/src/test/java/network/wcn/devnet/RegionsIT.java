@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,8 +61,8 @@ class RegionsIT {
   }
 
   private void awaitAnswering(String region, int operators) {
-    TestDevnet.await(
-        () ->
+    await("wcn status does not show " + operators + " operators in " + region)
+        .until(() ->
             network
                 .operator(3, "status", "--json")
                 .json()
@@ -69,8 +70,7 @@ class RegionsIT {
                 .valueStream()
                 .anyMatch(shown ->
                     shown.get("region").asText().equals(region)
-                        && shown.get("answering_operators").asInt() == operators),
-        "wcn status does not show " + operators + " operators in " + region);
+                        && shown.get("answering_operators").asInt() == operators));
   }
 
   @Test

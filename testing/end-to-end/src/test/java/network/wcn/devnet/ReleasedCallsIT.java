@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -38,10 +39,9 @@ class ReleasedCallsIT {
       CommandRun _ = network.devnet("stop", database.toString());
       try (ChildProcess _ = ChildProcess.start(calls.process(database, Main.class))) {
         int port = network.file().find(database).server().metricsPort();
-        TestDevnet.await(
-            () -> Devnet.page(port, "/health/ready").filter(HttpReply::isOk).isPresent(),
-            SETTLING_TIME,
-            "the database is not ready");
+        await("the database is not ready")
+            .atMost(SETTLING_TIME)
+            .until(() -> Devnet.page(port, "/health/ready").filter(HttpReply::isOk).isPresent());
 
         check(calls, "chain.txt");
       }

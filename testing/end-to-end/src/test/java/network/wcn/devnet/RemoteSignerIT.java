@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -107,10 +107,9 @@ class RemoteSignerIT {
 
   /** Waits until the node exports {@code line}. */
   private void awaitMetric(Process node, String line) {
-    while (metrics().noneMatch(line::equals)) {
-      assertTrue(node.isAlive(), () -> "the node ended: " + readLog());
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-    }
+    await(line)
+        .failFast(() -> assertTrue(node.isAlive(), () -> "the node ended: " + readLog()))
+        .until(() -> metrics().anyMatch(line::equals));
   }
 
   private Stream<String> metrics() {

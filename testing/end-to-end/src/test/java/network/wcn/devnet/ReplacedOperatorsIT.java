@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -83,10 +84,9 @@ class ReplacedOperatorsIT {
   /** Begins a change, and kills a node as soon as its operator takes part in the migration. */
   private void changeAndKill(ServerName node, String... words) {
     change = CompletableFuture.supplyAsync(() -> network.triedDevnet(words));
-    TestDevnet.await(
-        () -> change.isDone() || isCopying(node.operator()),
-        Duration.ofMinutes(2),
-        node + " does not pull");
+    await(node + " does not pull")
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> change.isDone() || isCopying(node.operator()));
     network.devnet().kill(node);
   }
 

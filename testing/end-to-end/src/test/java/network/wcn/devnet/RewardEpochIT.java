@@ -1,5 +1,6 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -74,10 +75,9 @@ class RewardEpochIT {
                     .told())
             .contains("already");
       }
-      TestDevnet.await(
-          () -> nodePage(network, "/status/rewards").contains("AlreadyClaimed"),
-          TIMEOUT,
-          "the node shows the claim");
+      await("the node shows the claim")
+          .atMost(TIMEOUT)
+          .until(() -> nodePage(network, "/status/rewards").contains("AlreadyClaimed"));
       assertThat(nodePage(network, "/metrics"))
           .containsPattern("wcn_rewards_claimable_tokens\\{kind=\"performance\"} 1000(\\.0)?\n");
     }
@@ -94,10 +94,9 @@ class RewardEpochIT {
 
     // The database is down for longer than the oracle knows, which costs nothing.
     CommandRun _ = network.devnet("start", VICTIM + "/db");
-    TestDevnet.await(
-        () -> network.triedDevnet("status").status() == 0,
-        TIMEOUT,
-        "all nodes have their database again");
+    await("all nodes have their database again")
+        .atMost(TIMEOUT)
+        .until(() -> network.triedDevnet("status").status() == 0);
     CommandRun _ = network.devnet("start", "oracle");
     awaitUnits(
         network,
@@ -117,10 +116,10 @@ class RewardEpochIT {
             .formatted(ChainSigner.of(incentives(network).oraclePrivateKey()).account());
     String _ = DevelopmentChain.call(port, "evm_setAutomine", "false");
     DevelopmentChain.moveTo(port, epoch.end());
-    TestDevnet.await(
-        () -> !DevelopmentChain.call(port, "eth_getTransactionCount", pending).equals("0x0"),
-        TIMEOUT,
-        "the report is sent");
+    await("the report is sent")
+        .atMost(TIMEOUT)
+        .until(
+            () -> !DevelopmentChain.call(port, "eth_getTransactionCount", pending).equals("0x0"));
     CommandRun _ = network.devnet("kill", "oracle");
     CommandRun _ = network.devnet("start", "oracle");
 
@@ -142,17 +141,16 @@ class RewardEpochIT {
       TestDevnet network, ToIntFunction<OperatorUptime> count, long units) {
     Epoch epoch = new Epoch(rewards(network, VICTIM).path("epoch").asLong());
     OracleClient oracle = new OracleClient(URI.create(incentives(network).oracleUrl()));
-    TestDevnet.await(
-        () -> {
+    await("the oracle has " + units + " such units")
+        .atMost(TIMEOUT)
+        .until(() -> {
           try {
             var uptime = new OperatorUptime(epoch, VICTIM, List.of(oracle.samples(epoch)));
             return count.applyAsInt(uptime) >= units;
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
-        },
-        TIMEOUT,
-        "the oracle has " + units + " such units");
+        });
   }
 
   private static CommandRun oracle(TestDevnet network, String... words) {

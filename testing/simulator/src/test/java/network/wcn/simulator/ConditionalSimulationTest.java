@@ -3,6 +3,7 @@ package network.wcn.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,7 +17,8 @@ class ConditionalSimulationTest {
   @Test
   void everySeedKeepsAllPromises() {
     long answered = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
+    long first = Seeds.first(0);
+    for (long seed = first; seed < first + SEEDS; seed++) {
       try {
         answered += ConditionalSimulation.run(seed, SimulationSettings.DEFAULT).answered();
       } catch (RuntimeException e) {

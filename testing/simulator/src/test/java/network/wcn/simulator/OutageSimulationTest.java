@@ -3,6 +3,7 @@ package network.wcn.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Runs simulated networks that are off as a whole, and checks that they keep their promises. */
@@ -13,7 +14,8 @@ class OutageSimulationTest {
   @Test
   void everySeedKeepsAllPromises() {
     long answered = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
+    long first = Seeds.first(0);
+    for (long seed = first; seed < first + SEEDS; seed++) {
       try {
         answered += OutageSimulation.run(seed, OutageSimulation.SETTINGS).answered();
       } catch (RuntimeException e) {

@@ -3,6 +3,7 @@ package network.wcn.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Runs simulated networks with random faults, and checks that they keep their promises. */
@@ -15,7 +16,8 @@ class SimulationTest {
     long answered = 0;
     long failed = 0;
     long direct = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
+    long first = Seeds.first(0);
+    for (long seed = first; seed < first + SEEDS; seed++) {
       try {
         SimulationReport report = Simulation.run(seed, SimulationSettings.DEFAULT);
         answered += report.answered();

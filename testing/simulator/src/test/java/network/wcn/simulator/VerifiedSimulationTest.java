@@ -3,6 +3,7 @@ package network.wcn.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,8 @@ class VerifiedSimulationTest {
   void aLyingOperatorBreaksNoPromiseOfAVerifiedNamespace() {
     long answered = 0;
     long failed = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
+    long first = Seeds.first(0);
+    for (long seed = first; seed < first + SEEDS; seed++) {
       try {
         SimulationReport report = VerifiedSimulation.run(seed, VerifiedSimulation.SETTINGS);
         answered += report.answered();

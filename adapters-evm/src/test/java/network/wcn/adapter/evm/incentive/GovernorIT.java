@@ -25,6 +25,7 @@ import network.wcn.domain.incentive.ProposalId;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.open.Proposal;
+import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,7 +106,7 @@ class GovernorIT {
 
   @Test
   void whateverIsAcceptedAnotherVoteRemainsPossible() {
-    long seed = Long.getLong("wcn.seed", 1);
+    long seed = Seeds.first(1);
     SplittableRandom random = new SplittableRandom(seed);
     Set<Optional<IncentiveError>> outcomes = new HashSet<>();
 

@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm.incentive;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -169,10 +170,8 @@ final class IncentiveChain implements AutoCloseable {
                 "0x" + Long.toHexString(MAX_GAS),
                 "gasPrice",
                 "0x0"));
-    JsonNode receipt;
-    do {
-      receipt = rpc("eth_getTransactionReceipt", hash);
-    } while (receipt.isNull());
+    JsonNode receipt =
+        await().until(() -> rpc("eth_getTransactionReceipt", hash), found -> !found.isNull());
     assertThat(receipt.path("status").asText()).as("within the gas limit").isEqualTo("0x1");
     lastGasUsed = Long.decode(receipt.path("gasUsed").asText());
     return Optional.empty();

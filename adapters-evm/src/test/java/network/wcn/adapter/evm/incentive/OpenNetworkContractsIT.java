@@ -39,6 +39,7 @@ import network.wcn.domain.open.Exit;
 import network.wcn.domain.open.Proposal;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Step;
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The contracts of an open network: by seeded histories, and by examples of what those miss. */
 class OpenNetworkContractsIT {
-  private static final long FIRST_SEED = Long.getLong("wcn.seed", 1);
+  private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES =
       Integer.getInteger("wcn.histories", Boolean.getBoolean("wcn.long") ? 30 : 2);
   private static final int STEPS = 200;

@@ -15,6 +15,7 @@ import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OracleQuorum;
 import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.Role;
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Penalties and the oracles' quorum in the performance manager. */
 class PenaltiesIT {
-  private static final long FIRST_SEED = Long.getLong("wcn.seed", 1);
+  private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES = Integer.getInteger("wcn.histories", 4);
   private static final int STEPS = 120;
 

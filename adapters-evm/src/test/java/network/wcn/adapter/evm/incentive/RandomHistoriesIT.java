@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import java.util.TreeSet;
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** The domain and the contracts give the same verdict, error and amount for every call. */
 class RandomHistoriesIT {
-  private static final long FIRST_SEED = Long.getLong("wcn.seed", 1);
+  private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES = Integer.getInteger("wcn.histories", 8);
   private static final int STEPS = 200;
 

@@ -34,6 +34,7 @@ import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.open.Exit;
 import network.wcn.domain.open.Holders;
+import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +52,7 @@ class StrangersIT {
 
   @Test
   void theDataKeepsAMajorityOfItsHolders() {
-    long first = Long.getLong("wcn.seed", 1);
+    long first = Seeds.first(1);
     long most = 0;
     for (long seed = first; seed < first + (TestTier.isLong() ? 20 : 1); seed++) {
       chain.reset();

@@ -1,5 +1,6 @@
 package network.wcn.adapter.raft;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -33,10 +34,10 @@ class FoundingAnswerIT {
       VoterService service = new VoterService(config.founder(), voter, Metrics.none());
       voter.tryToStart(List.of());
       Replica replica = voter.replica().orElseThrow();
-      LocalVoters.await(replica::catchUp);
+      await().until(replica::catchUp);
 
       assertEquals(new Reply.Unavailable("it is founding the network"), service.answer(read));
-      LocalVoters.await(() -> finishesFounding(voter, replica));
+      await().until(() -> finishesFounding(voter, replica));
       assertInstanceOf(Reply.State.class, service.answer(read));
     }
   }

@@ -1,5 +1,6 @@
 package network.wcn.adapter.raft;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -41,7 +42,7 @@ class GroupRecoveryIT {
   }
 
   private void awaitPhase(int number, Phase phase) {
-    voters.await(number, status -> status.standing().phase() == phase);
+    voters.awaitStatus(number, status -> status.standing().phase() == phase);
   }
 
   @Test
@@ -86,7 +87,7 @@ class GroupRecoveryIT {
       owner.setVoters(List.of(leader, voters.address(live).peer(), fresh));
     }
 
-    voters.await(live, status -> status.members().size() == 2);
+    voters.awaitStatus(live, status -> status.members().size() == 2);
     assertEquals(voters.change(1), voters.viewOf(live));
   }
 
@@ -125,7 +126,7 @@ class GroupRecoveryIT {
     voters.start(follower);
     ContractView newest = voters.change(3);
     PeerId peer = voters.address(follower).peer();
-    voters.await(
+    voters.awaitStatus(
         leader,
         status ->
             status.committed().values().stream().distinct().count() == 1 && status.hasMember(peer));
@@ -170,11 +171,12 @@ class GroupRecoveryIT {
   void aLeaderWhoseDiskHangsLetsAnotherLead() {
     int leader = voters.leader();
 
-    LocalVoters.await(() -> {
-      voters.voter(leader).setDiskStalled(true);
-      return voters.status((leader + 1) % 3).isLeader()
-          || voters.status((leader + 2) % 3).isLeader();
-    });
+    await()
+        .until(() -> {
+          voters.voter(leader).setDiskStalled(true);
+          return voters.status((leader + 1) % 3).isLeader()
+              || voters.status((leader + 2) % 3).isLeader();
+        });
 
     assertEquals(
         "disk_stalled", VoterProbe.ask(List.of(voters.address(leader))).getFirst().state());

@@ -1,5 +1,6 @@
 package network.wcn.adapter.raft;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -29,7 +30,7 @@ class LearnedVotersTest {
       voters.start(2);
       voters.awaitHealthy(2);
       try (ClusterContract.Subscription _ = node.subscribe(new RecordedEvents())) {
-        LocalVoters.await(() -> node.voters().contains(voters.address(2)));
+        await().until(() -> node.voters().contains(voters.address(2)));
       }
 
       voters.stop(0);

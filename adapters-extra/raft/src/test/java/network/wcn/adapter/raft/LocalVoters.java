@@ -1,6 +1,6 @@
 package network.wcn.adapter.raft;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static network.wcn.harness.Waiting.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,7 +32,6 @@ import network.wcn.wire.identity.SecretKey;
 
 /** The voters of one group in this process, numbered from 0, with real ports and directories. */
 final class LocalVoters implements AutoCloseable {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Path home;
   private final List<SecretKey> keys;
@@ -166,24 +162,16 @@ final class LocalVoters implements AutoCloseable {
 
   void awaitHealthy(int... numbers) {
     for (int number : numbers) {
-      await(number, status -> status.hasQuorum() && status.hasMember(address(number).peer()));
+      awaitStatus(number, status -> status.hasQuorum() && status.hasMember(address(number).peer()));
     }
   }
 
   void awaitExport(int number, BigInteger version) {
-    await(() -> Files.exists(directory(number).resolve("exports/view-" + version)));
+    await().until(() -> Files.exists(directory(number).resolve("exports/view-" + version)));
   }
 
-  void await(int number, Predicate<VoterStatus> wanted) {
-    await(() -> wanted.test(status(number)));
-  }
-
-  /** The test's timeout ends it. */
-  static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertFalse(Thread.currentThread().isInterrupted(), "the condition did not come true");
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-    }
+  void awaitStatus(int number, Predicate<VoterStatus> wanted) {
+    await().until(() -> status(number), wanted);
   }
 
   /** Replaces the directory {@code to} by a copy of {@code from}. */
@@ -198,16 +186,17 @@ final class LocalVoters implements AutoCloseable {
 
   /** Copies what a crash of a running voter would leave. */
   void copyWhileRunning(int number, Path to) {
-    await(() -> {
-      try {
-        copy(directory(number), to);
-        return true;
-      } catch (NoSuchFileException _) {
-        return false; // The voter has renamed or removed it meanwhile.
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    });
+    await()
+        .until(() -> {
+          try {
+            copy(directory(number), to);
+            return true;
+          } catch (NoSuchFileException _) {
+            return false; // The voter has renamed or removed it meanwhile.
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   @Override

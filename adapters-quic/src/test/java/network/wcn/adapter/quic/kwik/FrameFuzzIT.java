@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import network.wcn.adapter.quic.QuicStack;
 import network.wcn.adapter.quic.udp.Route;
+import network.wcn.harness.Seeds;
 import network.wcn.port.rpc.Priority;
 import network.wcn.tck.process.TestTier;
 import network.wcn.wire.handshake.IssuedCertificate;
@@ -22,7 +23,7 @@ import tech.kwik.core.common.EncryptionLevel;
  * <p>{@code -Dwcn.fuzz.rounds=N} and {@code -Dwcn.seed=N} try more and others.
  */
 class FrameFuzzIT {
-  private static final long SEED = Long.getLong("wcn.seed", 20_260_211);
+  private static final long SEED = Seeds.first(20_260_211);
   private static final int ROUNDS =
       Integer.getInteger("wcn.fuzz.rounds", TestTier.size(4_000, 20_000));
   private static final int MAX_PAYLOAD_BYTES = 60;

@@ -1,5 +1,6 @@
 package network.wcn.adapter.quic.udp;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,11 +13,8 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import network.wcn.adapter.quic.library.QuicLibrary;
-import network.wcn.port.time.Deadline;
-import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,12 +26,15 @@ class AddressChangeTest {
   }
 
   private static void repeatUntil(BooleanSupplier condition, Runnable step) {
-    Deadline deadline = Deadline.after(Ticker.system(), Duration.ofSeconds(20));
-    while (!condition.getAsBoolean()) {
-      assertFalse(deadline.hasPassed(Ticker.system()), "waited in vain");
-      step.run();
-      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-    }
+    await()
+        .pollInterval(Duration.ofMillis(5))
+        .until(() -> {
+          if (condition.getAsBoolean()) {
+            return true;
+          }
+          step.run();
+          return false;
+        });
   }
 
   @ParameterizedTest

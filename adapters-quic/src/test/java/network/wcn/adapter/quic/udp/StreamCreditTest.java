@@ -1,5 +1,6 @@
 package network.wcn.adapter.quic.udp;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.kwik.KwikStack;
@@ -262,9 +262,7 @@ class StreamCreditTest extends RpcFixture {
         case ANSWERS_FOR_EVER -> Stream.generate(() -> pattern(10_000)).forEach(frames::send);
         case WAITS_UNTIL_STOPPED -> {
           frames.send(pattern(100));
-          while (frames.canSend()) {
-            LockSupport.parkNanos(1_000_000);
-          }
+          await().until(() -> !frames.canSend());
           stoppedSubscriptions.release();
         }
         case GIVES_UP -> frames.close();

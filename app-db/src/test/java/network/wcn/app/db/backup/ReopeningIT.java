@@ -1,6 +1,7 @@
 package network.wcn.app.db.backup;
 
 import static network.wcn.adapter.rocksdb.RocksSettings.WalRecovery.REFUSE;
+import static network.wcn.harness.Waiting.await;
 import static network.wcn.tck.storage.StoreAssertions.recordsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -208,9 +209,7 @@ class ReopeningIT {
       CompletableFuture<StoreException.Kind> fault = new CompletableFuture<>();
       Thread purging =
           Thread.ofPlatform().start(() -> fault.complete(faultOf(() -> shop.store.purge())));
-      while (shop.store.metrics().stream().noneMatch(ReopeningIT::isCompacting)) {
-        Thread.onSpinWait();
-      }
+      await().until(() -> shop.store.metrics().stream().anyMatch(ReopeningIT::isCompacting));
 
       shop.store.reopen(Duration.ZERO);
 

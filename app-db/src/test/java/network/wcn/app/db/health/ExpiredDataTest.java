@@ -1,8 +1,8 @@
 package network.wcn.app.db.health;
 
 import static network.wcn.app.db.backup.TestDatabase.NOON;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import network.wcn.adapter.lmdb.LmdbSettings;
 import network.wcn.adapter.lmdb.LmdbStoreEngine;
 import network.wcn.adapter.rocksdb.RocksSettings;
@@ -119,10 +118,9 @@ class ExpiredDataTest {
       fill(store);
 
       seconds.addAndGet(2 * 3_600);
-      while (!reasonsAfterAMinute(store).isEmpty()) {
-        LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-        assertFalse(Thread.interrupted(), "the disk stays full");
-      }
+      await("the disk stays full")
+          .pollInterval(Duration.ofMillis(200))
+          .until(() -> reasonsAfterAMinute(store).isEmpty());
 
       store.apply(List.of(large(0)));
       assertEquals(Optional.of(lasting.incoming()), store.read(lasting.key()));

@@ -1,15 +1,14 @@
 package network.wcn.app.db.health;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import network.wcn.adapter.lmdb.LmdbSettings;
 import network.wcn.adapter.lmdb.LmdbStoreEngine;
 import network.wcn.app.base.disk.DiskWatchdog;
@@ -70,11 +69,8 @@ class StalledDiskIT {
     }
   }
 
-  private void await(List<Unready> reasons) {
-    while (!readiness.reasons().equals(reasons)) {
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-      assertFalse(Thread.interrupted(), "still " + readiness.reasons());
-    }
+  private void awaitReasons(List<Unready> reasons) {
+    await().until(readiness::reasons, reasons::equals);
   }
 
   @ParameterizedTest
@@ -92,11 +88,11 @@ class StalledDiskIT {
 
       nanos.addAndGet(DiskWatchdog.NOT_LIVE_AFTER.toNanos());
       assertFalse(watchdog.isLive());
-      await(List.of(Unready.DISK_STALLED));
+      awaitReasons(List.of(Unready.DISK_STALLED));
 
       diskIsBack.complete(true);
       caller.join();
-      await(List.of());
+      awaitReasons(List.of());
       assertTrue(watchdog.isLive());
     }
   }

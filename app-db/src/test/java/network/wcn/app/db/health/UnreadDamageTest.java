@@ -1,5 +1,6 @@
 package network.wcn.app.db.health;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import network.wcn.adapter.lmdb.LmdbSettings;
 import network.wcn.adapter.lmdb.LmdbStoreEngine;
 import network.wcn.app.base.http.Readiness;
@@ -77,9 +77,6 @@ class UnreadDamageTest {
   }
 
   private void awaitUnready() {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (readiness.reasons().isEmpty() && System.nanoTime() < deadline) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> !readiness.reasons().isEmpty());
   }
 }

@@ -1,6 +1,7 @@
 package network.wcn.app.db.service;
 
 import static java.lang.Thread.State.WAITING;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -268,9 +269,7 @@ class GroupCommitterTest {
             .mapToObj(
                 _ -> Thread.ofPlatform().start(() -> ended.add(committer.submitAll(many).join())))
             .toList();
-    while (transfers.stream().anyMatch(transfer -> transfer.getState() != WAITING)) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> transfers.stream().allMatch(transfer -> transfer.getState() == WAITING));
 
     List<CompletableFuture<Optional<Refusal>>> writes =
         IntStream.range(0, 50)

@@ -1,5 +1,6 @@
 package network.wcn.app.db.service;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -242,9 +243,7 @@ class InterruptedTransfersTest extends TransferFixture {
     Thread _ = removals.take();
     Thread second = removals.take();
 
-    while (second.getState() != Thread.State.BLOCKED) {
-      second.join(1); // Interrupted after a minute if nothing holds it back.
-    }
+    await().until(second::getState, Thread.State.BLOCKED::equals);
 
     store.openGate();
     for (Thread caller : callers) {

@@ -24,6 +24,7 @@ import java.util.Random;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
@@ -238,7 +239,7 @@ class LostFilesIT {
   /** Kills it after every step of a random history, and then also damages its logs and MANIFEST. */
   @Test
   void rocksDbTellsEveryCrashFromEveryLoss() throws IOException {
-    long seed = Long.getLong("wcn.seed", new Random().nextLong());
+    long seed = Seeds.first(1);
     Random random = new Random(seed);
     List<Path> earlier = new ArrayList<>();
     try (UsedDirectory database = new UsedDirectory(parent, "rocksdb")) {

@@ -5,6 +5,7 @@ import static network.wcn.app.db.switching.Mailboxes.key;
 import static network.wcn.app.db.switching.Mailboxes.live;
 import static network.wcn.app.db.switching.Mailboxes.value;
 import static network.wcn.app.db.switching.Mailboxes.version;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.adapter.rocksdb.RocksStoreEngine;
@@ -91,10 +91,7 @@ class LiveSwitchIT {
   }
 
   private SwitchStatus awaitEnd() {
-    while (ask(Action.STATUS).has(Phase.COPYING)) {
-      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-    }
-    return ask(Action.STATUS);
+    return await().until(() -> ask(Action.STATUS), status -> !status.has(Phase.COPYING));
   }
 
   private SwitchStatus copy() {

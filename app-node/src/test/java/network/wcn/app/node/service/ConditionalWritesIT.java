@@ -1,5 +1,6 @@
 package network.wcn.app.node.service;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ class ConditionalWritesIT {
         NodeProbe probe = NodeProbe.open()) {
       Records records = one.namespace(TestNetwork.NAMESPACE);
       List<Records> rivals = List.of(records, other.namespace(TestNetwork.NAMESPACE));
-      rivals.forEach(rival -> LocalNetwork.await(() -> rival.maxTtl().equals(Records.UNLIMITED)));
+      rivals.forEach(rival -> await().until(() -> rival.maxTtl().equals(Records.UNLIMITED)));
       records.set("deleted", "v", Records.UNLIMITED);
       records.hmset(
           "map",

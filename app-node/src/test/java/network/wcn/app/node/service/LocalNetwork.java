@@ -1,7 +1,7 @@
 package network.wcn.app.node.service;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -19,9 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
@@ -137,15 +135,7 @@ public final class LocalNetwork implements AutoCloseable {
     }
     for (int slot = 0; slot < running; slot++) {
       String node = "node" + slot;
-      await(() -> !reasons(node).contains(Unready.DB_UNCONFIRMED));
-    }
-  }
-
-  /** Waits until {@code condition} holds, or the test's time is over. */
-  public static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      assertFalse(Thread.currentThread().isInterrupted(), "the test's time is over");
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+      await().until(() -> !reasons(node).contains(Unready.DB_UNCONFIRMED));
     }
   }
 

@@ -1,8 +1,8 @@
 package network.wcn.app.node.service;
 
 import static network.wcn.app.node.service.LocalNetwork.CLIENT;
-import static network.wcn.app.node.service.LocalNetwork.await;
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -116,11 +116,12 @@ class RoutesIT {
 
   /** Repeats {@code operation} until the client has completed it without a coordinator. */
   private static void directly(WcnClient client, Runnable operation) {
-    await(() -> {
-      long before = client.routeCounts().direct();
-      operation.run();
-      return client.routeCounts().direct() > before;
-    });
+    await()
+        .until(() -> {
+          long before = client.routeCounts().direct();
+          operation.run();
+          return client.routeCounts().direct() > before;
+        });
   }
 
   private static StorageResponse ask(RpcLink link, RpcMethod method, Bytes request) {
@@ -182,7 +183,7 @@ class RoutesIT {
           () -> assertEquals(1, records.hscan("map", 10, Optional.empty()).entries().size()));
       directly(client, () -> records.del("plain"));
       directly(client, () -> assertEquals(Optional.empty(), records.getExp("plain")));
-      await(() -> client.awaitDirectCalls(Duration.ofMinutes(1)));
+      await().until(() -> client.awaitDirectCalls(Duration.ofMinutes(1)));
     }
   }
 
@@ -210,10 +211,11 @@ class RoutesIT {
       directly(client, () -> records.get("nothing"));
 
       for (String key : List.of("young", "old")) {
-        await(() -> {
-          assertEquals(Optional.of("value"), records.getString(key));
-          return holds(OPERATORS - 1, key);
-        });
+        await()
+            .until(() -> {
+              assertEquals(Optional.of("value"), records.getString(key));
+              return holds(OPERATORS - 1, key);
+            });
       }
     }
   }
@@ -257,14 +259,15 @@ class RoutesIT {
     Operation.Set expired = set("expired", Duration.ofMinutes(2), Duration.ofMinutes(-1));
     askDatabase(1, expired);
 
-    await(() -> {
-      RequestTrailer whole =
-          new RequestTrailer.Read(RequestTrailer.Detail.FULL, WallClock.system().unixSeconds());
-      StorageResponse response =
-          askDirectly(CLIENT, request(new Operation.Get(expired.recordKey()), whole));
-      Refusal refusal = assertInstanceOf(StorageResponse.Refused.class, response).refusal();
-      return refusal.equals(DirectRefusal.EXPIRED_VALUE.refusal());
-    });
+    await()
+        .until(() -> {
+          RequestTrailer whole =
+              new RequestTrailer.Read(RequestTrailer.Detail.FULL, WallClock.system().unixSeconds());
+          StorageResponse response =
+              askDirectly(CLIENT, request(new Operation.Get(expired.recordKey()), whole));
+          Refusal refusal = assertInstanceOf(StorageResponse.Refused.class, response).refusal();
+          return refusal.equals(DirectRefusal.EXPIRED_VALUE.refusal());
+        });
   }
 
   @Test
@@ -272,13 +275,14 @@ class RoutesIT {
     withoutDirectApi.add(LocalNetwork.nodeKey(3).peerId());
     try (WcnClient client = connectDirectly(CLIENT)) {
       Records records = client.namespace(NAMESPACE);
-      await(() -> client.awaitDirectCalls(Duration.ofMinutes(1)));
+      await().until(() -> client.awaitDirectCalls(Duration.ofMinutes(1)));
 
-      await(() -> {
-        long before = client.routeCounts().coordinator();
-        records.set("mixed", "value", HOUR);
-        return client.routeCounts().coordinator() > before && holds(3, "mixed");
-      });
+      await()
+          .until(() -> {
+            long before = client.routeCounts().coordinator();
+            records.set("mixed", "value", HOUR);
+            return client.routeCounts().coordinator() > before && holds(3, "mixed");
+          });
     }
   }
 
@@ -291,10 +295,11 @@ class RoutesIT {
       directly(client, () -> records.get("nothing"));
 
       // The first writes may come before the forwarder itself is connected to the replica.
-      await(() -> {
-        directly(client, () -> records.set("forwarded", "value", HOUR));
-        return holds(4, "forwarded");
-      });
+      await()
+          .until(() -> {
+            directly(client, () -> records.set("forwarded", "value", HOUR));
+            return holds(4, "forwarded");
+          });
       assertTrue(client.routeCounts().forwardedCalls() > 0);
     }
   }
@@ -303,14 +308,16 @@ class RoutesIT {
   @Test
   void aNodeThatIsCutOffFromThreeOperatorsServesThroughTheFifth() {
     List.of(1, 2, 3).forEach(other -> network.cut(0, other));
-    await(() -> network.metric(0, "wcn_node_detoured_operators") == 3);
+    await().until(() -> network.metric(0, "wcn_node_detoured_operators") == 3);
     try (WcnClient client = builder(CLIENT).connect()) {
       Records records = client.namespace(NAMESPACE);
 
       records.set("around", "value", HOUR);
 
       assertEquals(Optional.of("value"), records.getString("around"));
-      await(() -> network.metric(0, "wcn_degraded") == 1 && network.metric(0, "wcn_isolated") == 0);
+      await()
+          .until(() ->
+              network.metric(0, "wcn_degraded") == 1 && network.metric(0, "wcn_isolated") == 0);
       assertTrue(network.metric(4, "wcn_node_forwarded_calls{caller=\"node\"}") > 0);
     }
   }
@@ -353,7 +360,7 @@ class RoutesIT {
     Operation.Set empty =
         new Operation.Set(expired.recordKey(), Bytes.empty(), later, expired.version());
 
-    await(() -> askDirectly(CLIENT, request(empty)) instanceof StorageResponse.Succeeded);
+    await().until(() -> askDirectly(CLIENT, request(empty)) instanceof StorageResponse.Succeeded);
 
     assertFalse(holds(1, "one-time"));
   }

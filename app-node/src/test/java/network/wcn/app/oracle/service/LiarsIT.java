@@ -42,19 +42,13 @@ import network.wcn.tck.process.TestPorts;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Four honest operators, a client and an oracle, against a member and a candidate that lie. */
 @Timeout(180)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiarsIT {
   private static final int HONEST = 4;
   private static final int MEMBER = 4;
@@ -66,7 +60,7 @@ class LiarsIT {
   @AutoClose private ProtocolLiar member;
   @AutoClose private ProtocolLiar candidate;
 
-  @BeforeAll
+  @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     network =
         new LocalNetwork(
@@ -106,7 +100,6 @@ class LiarsIT {
   }
 
   @Test
-  @Order(1)
   void aClientConnectsPastATwoFacedNodeAndNoMessageTakesItsValue() throws InterruptedException {
     WcnClientBuilder builder =
         WcnClient.builder()
@@ -167,7 +160,6 @@ class LiarsIT {
   }
 
   @Test
-  @Order(2)
   void auditsGoOnThroughAnEndlessMigrationAndAListOfClientsThatKeepsChanging()
       throws InterruptedException {
     network.call(

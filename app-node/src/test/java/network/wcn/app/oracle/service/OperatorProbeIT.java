@@ -1,5 +1,6 @@
 package network.wcn.app.oracle.service;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -50,18 +51,20 @@ class OperatorProbeIT {
       network.list(3, network.view().nodes(1));
       ClusterView view = network.view();
       ListedNodes nodes = new ListedNodes(transport, Optional.empty(), ticker);
-      LocalNetwork.await(() -> {
-        nodes.settleDisputes(view);
-        return !nodes.of(view, TestNetwork.operator(1)).isEmpty();
-      });
+      await()
+          .until(() -> {
+            nodes.settleDisputes(view);
+            return !nodes.of(view, TestNetwork.operator(1)).isEmpty();
+          });
 
       try (OperatorProbe probe =
           new OperatorProbe(transport, nodes, Duration.ofSeconds(1), WallClock.system(), ticker)) {
-        Map<OperatorId, Long> up;
-        do {
-          up = probe.round(view);
-          assertFalse(up.containsKey(TestNetwork.operator(3)));
-        } while (!up.containsKey(TestNetwork.operator(1)));
+        await()
+            .until(() -> {
+              Map<OperatorId, Long> up = probe.round(view);
+              assertFalse(up.containsKey(TestNetwork.operator(3)));
+              return up.containsKey(TestNetwork.operator(1));
+            });
       }
     }
   }

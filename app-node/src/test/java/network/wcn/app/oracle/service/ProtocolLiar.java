@@ -1,5 +1,7 @@
 package network.wcn.app.oracle.service;
 
+import static network.wcn.harness.Waiting.await;
+
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -158,7 +160,7 @@ final class ProtocolLiar implements AutoCloseable {
   /** Calls every method of an API with garbage, and with every request that it has heard. */
   void callEveryMethod(LinkTarget node) throws InterruptedException {
     try (RpcLink link = transport.dial(node, LocalNetwork.PATIENT)) {
-      LocalNetwork.await(() -> link.isOpen() || link.lastFailure().isPresent());
+      await().until(() -> link.isOpen() || link.lastFailure().isPresent());
       for (RpcMethod method : node.api().methods()) {
         for (Bytes request :
             Stream.concat(heard.values().stream(), Stream.of(garbage())).toList()) {

@@ -1,12 +1,12 @@
 package network.wcn.app.oracle.service;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
@@ -51,10 +51,11 @@ class UsageIT {
       network.list(3, network.view().nodes(0));
       ClusterView view = network.view();
       ListedNodes nodes = new ListedNodes(transport, Optional.empty(), TICKER);
-      LocalNetwork.await(() -> {
-        nodes.settleDisputes(view);
-        return nodes.of(view, TestNetwork.operator(0)).contains(lent);
-      });
+      await()
+          .until(() -> {
+            nodes.settleDisputes(view);
+            return nodes.of(view, TestNetwork.operator(0)).contains(lent);
+          });
 
       for (int i = 0; i < WRITES; i++) {
         call(network.database(0), StorageMethod.SET, write());
@@ -81,12 +82,11 @@ class UsageIT {
   }
 
   private static Usage awaitUsage(ListedNodes nodes, ClusterView view, Predicate<Usage> isWanted) {
-    AtomicReference<Optional<Usage>> found = new AtomicReference<>(Optional.empty());
-    LocalNetwork.await(() -> {
-      found.set(nodes.askUsage(view, TestNetwork.operator(0)).filter(isWanted));
-      return found.get().isPresent();
-    });
-    return found.get().orElseThrow();
+    return await()
+        .until(
+            () -> nodes.askUsage(view, TestNetwork.operator(0)).filter(isWanted),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   private static void call(RpcLink link, RpcMethod method, Bytes request)

@@ -22,6 +22,7 @@ import network.wcn.client.WcnClient;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Store;
+import network.wcn.harness.Seeds;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
@@ -71,7 +72,7 @@ class ConnectionTest {
 
   @Test
   void inWhateverOrderCommandsEndTheRepliesAreThoseOfOneAfterAnother() {
-    long seed = Long.getLong("wcn.seed", System.nanoTime());
+    long seed = Seeds.first(1);
     SplittableRandom random = new SplittableRandom(seed);
     serve(open, 16);
     Map<String, String> model = new HashMap<>();

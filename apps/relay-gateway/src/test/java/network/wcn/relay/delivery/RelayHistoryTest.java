@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import network.wcn.harness.Seeds;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Topic;
 import org.junit.jupiter.api.Test;
@@ -19,8 +20,8 @@ class RelayHistoryTest {
   private static final int RELAYS = 3;
 
   private static IntStream seeds() {
-    Integer only = Integer.getInteger("wcn.seed");
-    return only == null ? IntStream.rangeClosed(1, SEEDS) : IntStream.of(only);
+    int first = Math.toIntExact(Seeds.first(1));
+    return IntStream.range(first, first + (System.getProperty("wcn.seed") == null ? SEEDS : 1));
   }
 
   @Test

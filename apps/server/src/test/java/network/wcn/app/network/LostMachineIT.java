@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
-import network.wcn.app.base.command.CommandShell;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
@@ -20,12 +20,9 @@ class LostMachineIT {
   @TempDir private Path directory;
 
   private static String awaitOutput(Supplier<Commands.Result> command, String wanted) {
-    String out = command.get().out();
-    while (!out.contains(wanted)) {
-      CommandShell.pause(Duration.ofMillis(200));
-      out = command.get().out();
-    }
-    return out;
+    return await()
+        .pollInterval(Duration.ofMillis(200))
+        .until(() -> command.get().out(), out -> out.contains(wanted));
   }
 
   @Test
@@ -33,9 +30,7 @@ class LostMachineIT {
     try (LocalMachines machines =
         new LocalMachines(directory, TestPorts.reserve(TestPorts.MAX_COUNT))) {
       machines.start(1, 2, 3);
-      while (machines.client("client.json", "set first kept").status() != 0) {
-        CommandShell.pause(Duration.ofMillis(20));
-      }
+      await().until(() -> machines.client("client.json", "set first kept").status() == 0);
       machines.stop(3);
       assertEquals(
           "kept", machines.client("client.json", "get first --timeout 60s").done().strip());

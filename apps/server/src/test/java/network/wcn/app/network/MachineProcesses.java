@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,9 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import network.wcn.app.base.command.CommandShell;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * A network of {@code wcn network init} whose machines are processes, with clocks that a test
@@ -109,22 +110,29 @@ final class MachineProcesses implements AutoCloseable {
 
   /** Waits until {@code wcn network status} says that. */
   void awaitStatus(String wanted) {
-    while (!Commands.wcn("network status --dir %s", directory).out().contains(wanted)) {
-      running.forEach((machine, process) ->
-          assertTrue(process.isAlive(), machine + " has ended; its log is in target"));
-      CommandShell.pause(Duration.ofMillis(500));
-    }
+    awaitWhileRunning()
+        .until(
+            () -> Commands.wcn("network status --dir %s", directory).out(),
+            out -> out.contains(wanted));
   }
 
   /** Runs a command of {@code wcn client} until it succeeds or finds nothing. */
   Optional<String> client(String words) {
-    while (true) {
-      Commands.Result result = tryClient(words);
-      if (result.status() == 0 || result.status() == NOT_FOUND) {
-        return Optional.of(result.out().strip()).filter(_ -> result.status() == 0);
-      }
-      CommandShell.pause(Duration.ofMillis(500));
-    }
+    Commands.Result result =
+        awaitWhileRunning()
+            .until(
+                () -> tryClient(words),
+                tried -> tried.status() == 0 || tried.status() == NOT_FOUND);
+    return Optional.of(result.out().strip()).filter(_ -> result.status() == 0);
+  }
+
+  private ConditionFactory awaitWhileRunning() {
+    return await()
+        .atMost(Duration.ofMinutes(5))
+        .pollInterval(Duration.ofMillis(500))
+        .failFast(() ->
+            running.forEach((machine, process) ->
+                assertTrue(process.isAlive(), machine + " has ended; its log is in target")));
   }
 
   Commands.Result tryClient(String words) {

@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -41,10 +41,12 @@ class NewNetworkIT {
   static void start() {
     machines = new LocalMachines(directory, TestPorts.reserve(TestPorts.MAX_COUNT));
     machines.start(3, 1);
-    do {
-      CommandShell.pause(Duration.ofMillis(200));
-      statusWithoutSecond = machines.network("status").out();
-    } while (!statusWithoutSecond.contains("it waits for 127.0.0.2\n"));
+    statusWithoutSecond =
+        await()
+            .pollInterval(Duration.ofMillis(200))
+            .until(
+                () -> machines.network("status").out(),
+                out -> out.contains("it waits for 127.0.0.2\n"));
     machines.start(2);
     String _ = machines.network("status --wait").done();
   }

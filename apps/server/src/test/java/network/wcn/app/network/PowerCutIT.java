@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,7 +95,7 @@ class PowerCutIT {
   @ParameterizedTest
   @CsvSource({"3, rocksdb", "3, lmdb", "5, rocksdb", "5, lmdb"})
   void whatOneDiskHoldsIsRead(int count, String engine) throws IOException {
-    long seed = Long.getLong("wcn.seed", 1);
+    long seed = Seeds.first(1);
     Random random = new Random(Objects.hash(seed, count, engine));
     try (MachineProcesses machines = start(count, engine)) {
       for (int round = 0; round < 2; round++) {

@@ -1,5 +1,6 @@
 package network.wcn.app.server;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,17 +78,18 @@ class KilledMachinesIT {
     }
   }
 
-  private void await(BooleanSupplier condition) {
-    MachineFolders.await(() -> {
-      running.forEach((name, process) ->
-          assertTrue(process.isAlive(), name + " has ended; its log is in target"));
-      return condition.getAsBoolean();
-    });
+  private void awaitWhileRunning(BooleanSupplier condition) {
+    await()
+        .until(() -> {
+          running.forEach((name, process) ->
+              assertTrue(process.isAlive(), name + " has ended; its log is in target"));
+          return condition.getAsBoolean();
+        });
   }
 
   private void awaitReady(int... numbers) {
     for (int number : numbers) {
-      await(() ->
+      awaitWhileRunning(() ->
           machines.isReady(number)
               && machines
                   .voterStatus(number)
@@ -98,7 +100,7 @@ class KilledMachinesIT {
 
   /** Waits until a voter has decided not to vote, for that reason. */
   private void awaitAbstaining(int number, String reason) {
-    await(() -> {
+    awaitWhileRunning(() -> {
       Optional<VoterStatus> status = machines.voterStatus(number);
       assertEquals(Optional.empty(), status.flatMap(VoterStatus::founding));
       return status.filter(said -> said.standing().reason().contains(reason)).isPresent();
@@ -161,7 +163,7 @@ class KilledMachinesIT {
       assertEquals(0, init.status(), init.told());
     }
     start(0, 1, 2);
-    await(() -> machines.voterStatus(0).filter(VoterStatus::hasQuorum).isPresent());
+    awaitWhileRunning(() -> machines.voterStatus(0).filter(VoterStatus::hasQuorum).isPresent());
     try (RaftDeployment group =
         new RaftDeployment(machines.voters(), ChainSigner.of(TestAccount.OWNER.privateKeyHex()))) {
       assertFalse(group.hasNetwork(), "voters that were initialised leave their genesis alone");
@@ -181,7 +183,7 @@ class KilledMachinesIT {
 
     startSeparate("voter", network.wcn.app.voter.Main.class, Map.of());
     startSeparate("db", network.wcn.app.db.Main.class, Map.of());
-    await(() -> machines.voterStatus(2).filter(VoterStatus::hasQuorum).isPresent());
+    awaitWhileRunning(() -> machines.voterStatus(2).filter(VoterStatus::hasQuorum).isPresent());
     startSeparate("node", network.wcn.app.node.Main.class, Map.of());
     startSeparate("node", network.wcn.app.node.Main.class, machines.secondNodeSettings());
     start(1);

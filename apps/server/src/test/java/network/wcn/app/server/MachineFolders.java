@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,7 +53,6 @@ final class MachineFolders {
   static final Duration TTL = Duration.ofHours(1);
 
   private static final OperatorId NETWORK = OperatorId.parse("0x" + "5a".repeat(20));
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   // The ports of a machine, from its first one. Most are followed by a second one and one for
   // metrics.
@@ -273,12 +271,5 @@ final class MachineFolders {
         "",
         Stream.concat(Stream.of("--dir", folder(number).toString()), Stream.of(arguments))
             .toArray(String[]::new));
-  }
-
-  /** The test's timeout ends it. */
-  static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      CommandShell.pause(POLL_INTERVAL);
-    }
   }
 }

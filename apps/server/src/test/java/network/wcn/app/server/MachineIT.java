@@ -1,6 +1,6 @@
 package network.wcn.app.server;
 
-import static network.wcn.app.server.MachineFolders.await;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -56,17 +56,21 @@ class MachineIT {
     machines = new MachineFolders(home);
     start(2);
     start(0);
-    await(() ->
-        machines
-            .voterStatus(0)
-            .filter(status ->
-                status.standing().reason().endsWith("waits for " + machines.voter(1).hostAndPort()))
-            .isPresent());
+    await()
+        .until(() ->
+            machines
+                .voterStatus(0)
+                .filter(status ->
+                    status
+                        .standing()
+                        .reason()
+                        .endsWith("waits for " + machines.voter(1).hostAndPort()))
+                .isPresent());
     assertEquals(
         "{\"ready\":false,\"reasons\":[\"starting\"]",
         machines.text(0, "/health/ready").replaceFirst("].*", "]"));
     start(1);
-    await(() -> IntStream.range(0, MachineFolders.COUNT).allMatch(machines::isReady));
+    await().until(() -> IntStream.range(0, MachineFolders.COUNT).allMatch(machines::isReady));
   }
 
   private static void start(int number) {

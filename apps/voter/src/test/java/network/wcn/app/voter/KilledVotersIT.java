@@ -110,7 +110,7 @@ class KilledVotersIT {
   void theLeaderDiesWithItsDirectoryAmidChangesAndThenAllDie() throws IOException {
     int leader = leader();
     CompletableFuture<Void> changes = CompletableFuture.runAsync(() -> change(MANY_CHANGES));
-    voters.await(leader, status -> status.version().intValue() > 3);
+    voters.awaitStatus(leader, status -> status.version().intValue() > 3);
     voters.kill(leader);
     changes.join();
 
@@ -134,7 +134,7 @@ class KilledVotersIT {
     int[] others = {(leader + 1) % 3, (leader + 2) % 3};
     voters.kill(others);
     // Until the leader steps down it takes commands, whose outcome is then unknown.
-    voters.await(leader, status -> !status.hasQuorum());
+    voters.awaitStatus(leader, status -> !status.hasQuorum());
 
     try (ClusterContract owner = owner(voters.addresses())) {
       assertThrows(
@@ -178,7 +178,8 @@ class KilledVotersIT {
 
     voters.start(3);
     voters.awaitReady();
-    voters.await(3, status -> Set.copyOf(status.members()).equals(Set.copyOf(voters.addresses())));
+    voters.awaitStatus(
+        3, status -> Set.copyOf(status.members()).equals(Set.copyOf(voters.addresses())));
 
     voters.kill(1);
     voters.configure(2, 3);

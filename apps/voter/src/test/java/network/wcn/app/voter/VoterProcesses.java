@@ -1,12 +1,11 @@
 package network.wcn.app.voter;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static network.wcn.harness.Waiting.await;
 
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +30,6 @@ import network.wcn.wire.identity.SecretKey;
 final class VoterProcesses implements AutoCloseable {
   private static final int MAX_VOTERS = 4;
   private static final int PORTS_PER_VOTER = 3;
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Path directory;
   private final int firstPort = TestPorts.reserve(MAX_VOTERS * PORTS_PER_VOTER);
@@ -119,32 +117,30 @@ final class VoterProcesses implements AutoCloseable {
 
   /** Waits until every voter that runs is ready. */
   void awaitReady() {
-    running.forEach((number, process) -> {
-      while (HttpPage.ofLocalPort(metricsPort(number), "/health/ready", HttpPage.TIMEOUT)
-          .filter(HttpReply::isOk)
-          .isEmpty()) {
-        assertTrue(process.isAlive(), () -> "voter " + number + " has ended, see " + log(number));
-        CommandShell.pause(POLL_INTERVAL);
-      }
-    });
+    running.forEach((number, process) ->
+        await()
+            .failFast(
+                "voter " + number + " has ended, see " + log(number), () -> !process.isAlive())
+            .until(() ->
+                HttpPage.ofLocalPort(metricsPort(number), "/health/ready", HttpPage.TIMEOUT)
+                    .filter(HttpReply::isOk)
+                    .isPresent()));
   }
 
   /** Waits until a voter that was just started runs Raft. */
   void awaitRunning(int number) {
-    while (VoterProbe.ask(List.of(address(number)))
-        .getFirst()
-        .status()
-        .filter(status -> status.standing().phase() == VoterStatus.Phase.RUNNING)
-        .isEmpty()) {
-      CommandShell.pause(POLL_INTERVAL);
-    }
+    await()
+        .until(() ->
+            VoterProbe.ask(List.of(address(number)))
+                .getFirst()
+                .status()
+                .filter(status -> status.standing().phase() == VoterStatus.Phase.RUNNING)
+                .isPresent());
   }
 
   /** Waits until a voter says what {@code wanted} accepts. */
-  void await(int number, Predicate<VoterStatus> wanted) {
-    while (!wanted.test(VoterLink.statusOf(address(number)))) {
-      CommandShell.pause(POLL_INTERVAL);
-    }
+  void awaitStatus(int number, Predicate<VoterStatus> wanted) {
+    await().until(() -> VoterLink.statusOf(address(number)), wanted);
   }
 
   @Override

@@ -26,6 +26,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Maps on replicas without metadata that have missed writes, as after restarts in turn. */
@@ -186,7 +187,7 @@ class FieldVoteTest {
 
   @Test
   void whicheverMinorityMissesEachWriteTheAnswersAreRight() {
-    long firstSeed = Long.getLong("wcn.seed", 0);
+    long firstSeed = Seeds.first(0);
     for (long seed = firstSeed; seed < firstSeed + 300; seed++) {
       List<MapEntry> live = writeAtRandom(seed);
       assertEquals(live.size(), count(), "seed " + seed);

@@ -1,5 +1,7 @@
 package network.wcn.bench.compare;
 
+import static network.wcn.harness.Waiting.await;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -7,32 +9,24 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import network.wcn.port.time.Deadline;
-import network.wcn.port.time.Ticker;
 
 /** A connection to a gateway, for inline commands whose replies are lines of text. */
 record GatewayLine(Socket socket, BufferedReader replies) implements AutoCloseable {
   /** Connects as soon as the gateway listens. */
   static GatewayLine to(int port) {
-    Deadline end = Deadline.after(Ticker.system(), Duration.ofMinutes(2));
-    while (true) {
-      try {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        return new GatewayLine(
-            socket,
-            new BufferedReader(
-                new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)));
-      } catch (IOException e) {
-        if (end.hasPassed(Ticker.system())) {
-          throw new UncheckedIOException(e);
-        }
-        LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-      }
-    }
+    return await()
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(
+            () -> {
+              Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+              return new GatewayLine(
+                  socket,
+                  new BufferedReader(
+                      new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)));
+            },
+            _ -> true);
   }
 
   /** Sends a pipeline, and returns the last line of each reply. */

@@ -1,5 +1,7 @@
 package network.wcn.bench.storage;
 
+import static network.wcn.harness.Waiting.await;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -37,7 +38,6 @@ final class LargeDataSet {
   private static final int PROGRESS_RECORDS = 2_000_000;
   private static final Set<String> BACKLOG_METRICS =
       Set.of("wcn_rocksdb_running_compactions", "wcn_rocksdb_pending_compaction_bytes");
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Namespace NAMESPACE = new Namespace(OperatorId.ZERO, 0);
 
   private LargeDataSet() {}
@@ -116,10 +116,12 @@ final class LargeDataSet {
 
   /** Lets RocksDB catch up, so that measurements do not pay for the filling. */
   private static void awaitCompactions(CopyableStore store) {
-    while (store.metrics().stream()
-        .anyMatch(metric -> BACKLOG_METRICS.contains(metric.name()) && metric.value() > 0)) {
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-    }
+    await()
+        .atMost(Duration.ofHours(1))
+        .until(() ->
+            store.metrics().stream()
+                .noneMatch(
+                    metric -> BACKLOG_METRICS.contains(metric.name()) && metric.value() > 0));
   }
 
   private static IntStream byShard(int count) {

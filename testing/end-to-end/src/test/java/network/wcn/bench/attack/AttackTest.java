@@ -1,5 +1,6 @@
 package network.wcn.bench.attack;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -73,16 +74,16 @@ class AttackTest {
   }
 
   /** Asks until there is an answer, as clients do: on a busy machine a link may be lost. */
-  private static Bytes ask(RpcLink node) throws InterruptedException {
-    while (true) {
-      Deadline deadline = Deadline.after(Ticker.system(), LONG);
-      assertTrue(node.awaitOpen(deadline), "the client cannot connect");
-      try {
-        return node.callAndWait(ClusterMethod.GET_CLUSTER_VIEW, Bytes.utf8("null"), deadline);
-      } catch (LinkException _) {
-        // The next one.
-      }
-    }
+  private static Bytes ask(RpcLink node) {
+    return await()
+        .ignoreException(LinkException.class)
+        .until(
+            () -> {
+              Deadline deadline = Deadline.after(Ticker.system(), LONG);
+              assertTrue(node.awaitOpen(deadline), "the client cannot connect");
+              return node.callAndWait(ClusterMethod.GET_CLUSTER_VIEW, Bytes.utf8("null"), deadline);
+            },
+            _ -> true);
   }
 
   @Test

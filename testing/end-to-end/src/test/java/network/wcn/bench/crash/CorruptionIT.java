@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class CorruptionIT {
   private static final int FLIPS = Integer.getInteger("wcn.flips", 6);
-  private static final long SEED = Long.getLong("wcn.seed", 7);
+  private static final long SEED = Seeds.first(7);
   private static final String REFUSAL = ": the database is damaged";
 
   /** What RocksDB and LMDB read when they open: their other files are for people, and for locks. */

@@ -1,5 +1,6 @@
 package network.wcn.bench.crash;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -11,9 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import network.wcn.bench.load.Callers;
 import network.wcn.bench.load.LoadSettings;
@@ -30,7 +29,6 @@ import network.wcn.wire.identity.SecretKey;
  */
 final class CrashedDatabase implements AutoCloseable {
   private static final int CALLERS = Integer.getInteger("wcn.callers", 32);
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** Small buffers, so that flushes and compactions are interrupted too. */
   private static final Map<String, String> SETTINGS =
@@ -142,14 +140,11 @@ final class CrashedDatabase implements AutoCloseable {
   }
 
   /** Waits until the database says this of its readiness. */
-  void awaitReadiness(int status, String part) throws IOException, InterruptedException {
-    while (true) {
-      HttpResponse<String> said = get("/health/ready");
-      if (said.statusCode() == status && said.body().contains(part)) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+  void awaitReadiness(int status, String part) {
+    await()
+        .until(
+            () -> get("/health/ready"),
+            reply -> reply.statusCode() == status && reply.body().contains(part));
   }
 
   HttpResponse<String> get(String path) throws IOException, InterruptedException {

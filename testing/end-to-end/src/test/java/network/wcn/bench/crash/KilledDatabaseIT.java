@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class KilledDatabaseIT {
   private static final int KILLS = Integer.getInteger("wcn.kills", 4);
-  private static final long SEED = Long.getLong("wcn.seed", 7);
+  private static final long SEED = Seeds.first(7);
   private static final int MAX_WRITES = 4_000;
 
   @TempDir private Path directory = Path.of("");

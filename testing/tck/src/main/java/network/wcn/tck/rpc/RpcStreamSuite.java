@@ -19,6 +19,8 @@ import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -70,9 +72,10 @@ public abstract class RpcStreamSuite extends RpcFixture {
         TestService.database()
             .streaming(stream -> {
               couldSendAtFirst.complete(stream.frames().canSend());
-              while (stream.frames().canSend()) {
-                LockSupport.parkNanos(1_000_000);
-              }
+              boolean _ =
+                  in(LONG)
+                      .await(
+                          Ticker.system(), Duration.ofMillis(1), () -> !stream.frames().canSend());
               canSendAtLast.complete(stream.frames().canSend());
             });
     RpcLink link = openLink(serve(patient).port());
@@ -309,10 +312,12 @@ public abstract class RpcStreamSuite extends RpcFixture {
   }
 
   /** Waits until {@code writer} waits and has sent no more for a thousand looks. */
-  private static void awaitWaiting(Thread writer, AtomicInteger sent) {
+  private void awaitWaiting(Thread writer, AtomicInteger sent) {
     int last = -1;
     int quiet = 0;
+    Deadline deadline = in(LONG);
     while (quiet < 1_000) {
+      assertFalse(deadline.hasPassed(Ticker.system()), "the writer is never blocked");
       boolean still = writer.getState() == Thread.State.WAITING && sent.get() == last;
       quiet = still ? quiet + 1 : 0;
       last = sent.get();

@@ -67,7 +67,7 @@ public abstract class CrashSuite {
 
   @Test
   void whatWasAcknowledgedIsThereAndNoBatchIsTorn() throws IOException, InterruptedException {
-    long seed = Long.getLong("wcn.seed", 1);
+    long seed = Long.getLong("wcn.seed", 1 + Long.getLong("wcn.seed.offset", 0));
     SplittableRandom random = new SplittableRandom(seed);
     Path place = directory.resolve("store");
     int last = 0;

@@ -42,8 +42,8 @@ public abstract class ModelSuite extends StoreSuite {
   @Test
   void randomRunsAgreeWithTheModel() {
     Long only = Long.getLong("wcn.seed");
-    long first = only == null ? 1 : only;
-    long last = only == null ? SEEDS : only;
+    long first = only == null ? 1 + Long.getLong("wcn.seed.offset", 0) : only;
+    long last = only == null ? first + SEEDS - 1 : only;
     for (long seed = first; seed <= last; seed++) {
       run(seed);
     }

@@ -4,14 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.function.Executable;
 
 /** Helps tests of storage engines to read all records, and to check that errors occur. */
@@ -39,14 +41,16 @@ public final class StoreAssertions {
 
   /** Waits until {@code store} reports the damage that its work in the background has met. */
   public static void assertDamageIsReported(RecordStore store) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    Deadline deadline = Deadline.after(Ticker.system(), Duration.ofMinutes(1));
     assertFault(
         StoreException.Kind.CORRUPT,
-        () -> {
-          while (System.nanoTime() < deadline) {
-            store.checkBackground();
-            Thread.onSpinWait();
-          }
-        });
+        () ->
+            deadline.await(
+                Ticker.system(),
+                Duration.ofMillis(1),
+                () -> {
+                  store.checkBackground();
+                  return false;
+                }));
   }
 }

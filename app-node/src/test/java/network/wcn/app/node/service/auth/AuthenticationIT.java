@@ -10,6 +10,7 @@ import static network.wcn.app.node.service.auth.TokenCalls.mayUse;
 import static network.wcn.app.node.service.auth.TokenCalls.nonce;
 import static network.wcn.app.node.service.auth.TokenCalls.present;
 import static network.wcn.app.node.service.auth.TokenCalls.token;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,9 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.client.ClientNode;
@@ -157,9 +156,7 @@ class AuthenticationIT {
 
       Files.writeString(clientsOf(0), "# nobody\n");
 
-      while (mayUse(first, NAMESPACE)) {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-      }
+      await().until(() -> !mayUse(first, NAMESPACE));
       assertRefused(AuthRefusal.UNAUTHORIZED, token(auth, 300));
       assertTrue(mayUse(second, NAMESPACE));
     }

@@ -3,6 +3,7 @@ package network.wcn.app.node.service.coordination;
 import static network.wcn.app.node.service.TestNetwork.IN_AN_HOUR;
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
 import static network.wcn.app.node.service.TestNetwork.VERSION;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -15,9 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -207,11 +206,9 @@ class ComparedDatabasesTest {
   }
 
   /** Repairs go on behind the answer to a read. */
-  private void awaitEverywhere(Answer answer, Operation read) throws InterruptedException {
+  private void awaitEverywhere(Answer answer, Operation read) {
     List<Answer> wanted = IntStream.range(0, 5).mapToObj(_ -> answer).toList();
-    while (!askAll(read).equals(wanted)) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-    }
+    await().until(() -> askAll(read).equals(wanted));
   }
 
   private AntiEntropy comparing(Metrics metrics) {

@@ -1,6 +1,6 @@
 package network.wcn.app.node.service.instance;
 
-import static network.wcn.app.node.service.LocalNetwork.await;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -59,7 +59,7 @@ class OneVoteIT {
   @BeforeEach
   void start() throws IOException {
     network = new LocalNetwork(directory, 5, WallClock.system());
-    await(() -> new IdentityFile(network.directoryOf(SLOT)).owner().isPresent());
+    await().until(() -> new IdentityFile(network.directoryOf(SLOT)).owner().isPresent());
   }
 
   @AfterEach
@@ -130,10 +130,10 @@ class OneVoteIT {
     network.stop("db2");
     Path copy = snapshot();
     network.startDatabase(SLOT, network.directoryOf(SLOT));
-    await(() -> writes(key) && voteOn(key).equals(Optional.of(true)));
+    await().until(() -> writes(key) && voteOn(key).equals(Optional.of(true)));
     // One more heartbeat: the node has passed the one before it on.
     long count = identityOf(network.directoryOf(SLOT)).runs().getFirst().count();
-    await(() -> identityOf(network.directoryOf(SLOT)).runs().getFirst().count() > count);
+    await().until(() -> identityOf(network.directoryOf(SLOT)).runs().getFirst().count() > count);
     return copy;
   }
 
@@ -149,14 +149,15 @@ class OneVoteIT {
 
     network.startDatabase(SLOT, foreign);
 
-    await(() -> {
-      assertEquals(Optional.empty(), voteOn("key"));
-      return network.reasons("node2").contains(Unready.WRONG_DIRECTORY);
-    });
+    await()
+        .until(() -> {
+          assertEquals(Optional.empty(), voteOn("key"));
+          return network.reasons("node2").contains(Unready.WRONG_DIRECTORY);
+        });
     assertEquals(List.of(Unready.WRONG_DIRECTORY), network.reasons("db2"));
     network.stop("db2");
     network.startDatabase(SLOT, network.directoryOf(SLOT));
-    await(() -> voteOn("key").isPresent());
+    await().until(() -> voteOn("key").isPresent());
   }
 
   @Test
@@ -165,13 +166,14 @@ class OneVoteIT {
 
     network.startTwin(SLOT, copy);
 
-    await(() -> {
-      List<Unready> reasons = network.reasons("twin-node");
-      assertFalse(reasons.isEmpty());
-      return reasons.contains(Unready.TWIN_DATABASE);
-    });
+    await()
+        .until(() -> {
+          List<Unready> reasons = network.reasons("twin-node");
+          assertFalse(reasons.isEmpty());
+          return reasons.contains(Unready.TWIN_DATABASE);
+        });
     assertTrue(network.reasons("twin-db").contains(Unready.TWIN_DATABASE));
-    await(() -> voteOn("key").equals(Optional.of(true)));
+    await().until(() -> voteOn("key").equals(Optional.of(true)));
     assertEquals(List.of(), network.reasons("db2"));
   }
 
@@ -184,11 +186,12 @@ class OneVoteIT {
     network.startDatabase(SLOT, copy);
     network.startNode(SLOT);
 
-    await(() -> {
-      Optional<Boolean> vote = voteOn("key");
-      assertNotEquals(Optional.of(false), vote);
-      return vote.isPresent();
-    });
+    await()
+        .until(() -> {
+          Optional<Boolean> vote = voteOn("key");
+          assertNotEquals(Optional.of(false), vote);
+          return vote.isPresent();
+        });
   }
 
   /** Returns whether the directory of {@code witness} keeps a heartbeat that {@code copy} lacks. */
@@ -215,13 +218,13 @@ class OneVoteIT {
   }
 
   private void awaitConfirmed(int slot) {
-    await(() -> !network.reasons("node" + slot).contains(Unready.DB_UNCONFIRMED));
+    await().until(() -> !network.reasons("node" + slot).contains(Unready.DB_UNCONFIRMED));
   }
 
   @Test
   void aSnapshotThatStartsFirstAfterAllWereOffHasNoVoteOnceOthersHaveOne() throws IOException {
     Path copy = snapshotWithout("key");
-    await(() -> remembersMore(0, copy) && remembersMore(1, copy));
+    await().until(() -> remembersMore(0, copy) && remembersMore(1, copy));
     stopAll();
     network.startDatabase(SLOT, copy);
     network.startNode(SLOT);
@@ -233,7 +236,7 @@ class OneVoteIT {
 
     assertNotEquals(Optional.of(false), voteOn("key"));
     startOperators(3, 4);
-    await(() -> voteOn("key").equals(Optional.of(true)));
+    await().until(() -> voteOn("key").equals(Optional.of(true)));
     for (int slot : List.of(0, 1, 3, 4)) {
       assertEquals(List.of(), network.reasons("db" + slot), "an intact directory is not refilled");
     }
@@ -248,7 +251,7 @@ class OneVoteIT {
     network.startNode(SLOT);
     network.startNode(0);
 
-    await(() -> writes("on three disks"));
+    await().until(() -> writes("on three disks"));
     network.stop("db1");
 
     assertFalse(writes("on two disks"));

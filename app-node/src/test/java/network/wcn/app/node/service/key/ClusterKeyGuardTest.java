@@ -1,5 +1,6 @@
 package network.wcn.app.node.service.key;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -213,9 +214,8 @@ class ClusterKeyGuardTest {
     assertEquals("unconfirmed", readiness.notes().get("cluster_key"));
     call(TestNetwork.peer(3, 1), scattered(3, 1));
 
-    LocalNetwork.await(() -> transport.dialled.contains(scattered(4, 0)));
-    LocalNetwork.await(
-        () -> transport.claims.stream().anyMatch(each -> each.operator().isPresent()));
+    await().until(() -> transport.dialled.contains(scattered(4, 0)));
+    await().until(() -> transport.claims.stream().anyMatch(each -> each.operator().isPresent()));
     assertFalse(readiness.notes().containsKey("cluster_key"));
   }
 
@@ -226,7 +226,7 @@ class ClusterKeyGuardTest {
 
     startNode(RIGHT);
 
-    LocalNetwork.await(() -> readiness.reasons().stream().allMatch(Unready.STARTING::equals));
+    await().until(() -> readiness.reasons().stream().allMatch(Unready.STARTING::equals));
     assertEquals(Set.of(), transport.dialled);
   }
 
@@ -238,7 +238,7 @@ class ClusterKeyGuardTest {
 
     startNode(plausibleWrongKey());
 
-    LocalNetwork.await(() -> !transport.claims.isEmpty());
+    await().until(() -> !transport.claims.isEmpty());
     assertEquals(Set.of(), transport.dialled);
     assertTrue(transport.claims.stream().allMatch(each -> each.operator().isEmpty()));
   }

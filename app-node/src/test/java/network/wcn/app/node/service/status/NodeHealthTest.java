@@ -1,5 +1,6 @@
 package network.wcn.app.node.service.status;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.InetSocketAddress;
@@ -98,9 +99,7 @@ class NodeHealthTest {
     assertEquals(List.of(Unready.VIEW_STALE), reasons());
 
     tracker.start();
-    while (!tracker.age().isZero()) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> tracker.age().isZero());
     assertEquals(List.of(), reasons());
   }
 
@@ -151,9 +150,7 @@ class NodeHealthTest {
   void aNodeThatTheContractDoesNotListIsReadyAndSaysSo() {
     network.replaceNode(0, TestNetwork.peer(77, 0));
     tracker.start();
-    while (tracker.view().isNode(TestNetwork.peer(0, 0))) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> !tracker.view().isNode(TestNetwork.peer(0, 0)));
 
     assertEquals(List.of(), reasonsAfterAMinuteAlone());
     assertEquals(Map.of("contract", "not_listed"), readiness.notes());

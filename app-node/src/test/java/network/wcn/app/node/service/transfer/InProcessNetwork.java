@@ -1,7 +1,7 @@
 package network.wcn.app.node.service.transfer;
 
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static network.wcn.harness.Waiting.await;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -12,10 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -218,19 +215,7 @@ abstract class InProcessNetwork {
   }
 
   void awaitReady() {
-    await(() -> readiness.values().stream().allMatch(node -> node.reasons().isEmpty()));
-  }
-
-  static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      pause();
-    }
-  }
-
-  /** Waits before the next look at a condition, and fails once the test has timed out. */
-  static void pause() {
-    assertFalse(Thread.currentThread().isInterrupted(), "the test's time is over");
-    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+    await().until(() -> readiness.values().stream().allMatch(node -> node.reasons().isEmpty()));
   }
 
   static LinkTarget target(SecretKey server, int port, Api api) {

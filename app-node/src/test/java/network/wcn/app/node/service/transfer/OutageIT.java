@@ -1,6 +1,7 @@
 package network.wcn.app.node.service.transfer;
 
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -87,13 +88,11 @@ class OutageIT extends InProcessNetwork {
   }
 
   /** Asks until an answer comes, as a client does. */
-  private Answer answer(int slot, Operation operation) throws InterruptedException {
-    while (true) {
-      if (coordinate(slot, operation) instanceof StorageResponse.Succeeded(Answer answer, _)) {
-        return answer;
-      }
-      pause();
-    }
+  private Answer answer(int slot, Operation operation) {
+    StorageResponse response =
+        await()
+            .until(() -> coordinate(slot, operation), StorageResponse.Succeeded.class::isInstance);
+    return ((StorageResponse.Succeeded) response).answer();
   }
 
   private Optional<Bytes> read(int slot, RecordKey key) throws InterruptedException {
@@ -111,7 +110,7 @@ class OutageIT extends InProcessNetwork {
         "wcn_node_refill_awaits{operator=\"%s\",name=\"operator %d\"} 1"
             .formatted(TestNetwork.operator(awaited), awaited);
     PrometheusMetrics metrics = Objects.requireNonNull(nodeMetrics.get(slot));
-    await(() -> metrics.text().contains(series));
+    await().until(() -> metrics.text().contains(series));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package network.wcn.app.node.service.transfer;
 
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.TestAdapters;
@@ -58,7 +58,7 @@ class RefilledNetworkIT extends InProcessNetwork {
 
     startNetwork();
 
-    await(() -> !cluster.ledger().view().migration().isRunning());
+    await().until(() -> !cluster.ledger().view().migration().isRunning());
     StorageResponse found = StorageResponse.of(new Answer.Found(Optional.of(store())));
     assertEquals(found, ask(key(2), nodePort(1), Api.COORDINATOR, GET));
   }
@@ -113,11 +113,8 @@ class RefilledNetworkIT extends InProcessNetwork {
     loseDatabase(3);
 
     assertEquals(found, ask(key(1), nodePort(0), Api.COORDINATOR, GET));
-    StorageResponse own = get(3);
-    while (own instanceof StorageResponse.Refused) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-      own = get(3);
-    }
+    StorageResponse own =
+        await().until(() -> get(3), response -> !(response instanceof StorageResponse.Refused));
     assertEquals(found, own);
   }
 

@@ -1,5 +1,6 @@
 package network.wcn.app.base.disk;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -106,17 +107,13 @@ class DiskWatchdogTest {
     CompletableFuture<Long> disk = new CompletableFuture<>();
     AtomicLong readings = new AtomicLong();
     new DiskGauges(metrics).gauge("free", () -> readings.incrementAndGet() == 1 ? 7 : disk.join());
-    while (!metrics.text().contains("free 7\n")) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> metrics.text().contains("free 7\n"));
 
     assertTrue(metrics.text().contains("free 7\n"));
     assertTrue(metrics.text().contains("free 7\n"));
     assertTrue(readings.get() <= 2, "no second thread waits for the disk");
 
     disk.complete(8L);
-    while (!metrics.text().contains("free 8\n")) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> metrics.text().contains("free 8\n"));
   }
 }

@@ -1,5 +1,6 @@
 package network.wcn.app.base.input;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,9 +33,7 @@ class HostTest {
     assertTrue(host.has(FIRST));
 
     answer = Optional.of(SECOND);
-    while (!host.has(SECOND)) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> host.has(SECOND));
 
     assertFalse(host.has(FIRST));
   }

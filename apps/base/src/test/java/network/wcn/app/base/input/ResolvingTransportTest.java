@@ -1,5 +1,6 @@
 package network.wcn.app.base.input;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -123,10 +124,11 @@ class ResolvingTransportTest extends RpcFixture {
               List.of(TestService.database()));
       addresses = List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("127.0.0.2"));
       RpcLink link = dial(port);
-      while (!link.isOpen()) {
-        assertEquals(Optional.empty(), link.lastFailure().filter(e -> e.kind().isRefusal()));
-        Thread.onSpinWait();
-      }
+      await()
+          .pollInterval(Duration.ofMillis(1))
+          .failFast(() ->
+              assertEquals(Optional.empty(), link.lastFailure().filter(e -> e.kind().isRefusal())))
+          .until(link::isOpen);
       assertEquals("127.0.0.2", whoAnswers(link));
     }
   }
