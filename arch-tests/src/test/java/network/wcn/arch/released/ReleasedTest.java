@@ -15,9 +15,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import network.wcn.app.backup.ScheduleSettings;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.node.settings.NodeSettings;
@@ -27,10 +26,11 @@ import network.wcn.cli.Main;
 import network.wcn.gateway.GatewaySettings;
 import network.wcn.relay.RelaySettings;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Fails when something disappears that a release has had. What releases had is recorded in {@code
+ * Fails when something public disappears, or is not recorded. Public names are recorded in {@code
  * src/test/resources/released}, so this needs neither their jars nor the history. {@code
  * ReleasedCallsIT} checks what needs a running network.
  *
@@ -39,18 +39,29 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class ReleasedTest {
   private static final Path ROOT = Path.of("..");
   private static final Path RECORDS = Path.of("src/test/resources/released");
-  private static final Pattern VARIABLE = Pattern.compile("\\b[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\\b");
-  private static final Pattern METRIC = Pattern.compile("(?<=\")(wcn|futures?)_[a-z_]*[a-z](?=\")");
-  private static final Pattern MODULE_WITH_METRICS =
-      Pattern.compile("<module>((?:app-|apps/(?!cli)|adapters-)[^<]+|ports|client)</module>");
+  private static final String HOW_TO_RECORD =
+      """
+      Public, but missing from %s. If it is meant to be public, record it and commit the list:
+        ./wcn test --modules arch-tests -Dtest=ReleasedTest -Dwcn.release=true
+      For a new command or route, also add a call in testing/end-to-end/src/test/resources/released.
+      A string that only looks like a public name goes into false-matches.txt.
+      """;
   private static final Map<String, Consumer<Environment>> SERVERS =
       Map.of(
-          "node", NodeSettings::read,
-          "db", DatabaseSettings::read,
-          "voter", VoterSettings::read,
-          "oracle", OracleSettings::read,
-          "gateway", GatewaySettings::read,
-          "relay", RelaySettings::read);
+          "node",
+          NodeSettings::read,
+          "db",
+          DatabaseSettings::read,
+          "voter",
+          VoterSettings::read,
+          "oracle",
+          OracleSettings::read,
+          "gateway",
+          GatewaySettings::read,
+          "relay",
+          RelaySettings::read,
+          "backup",
+          in -> ScheduleSettings.read(in, ROOT));
 
   private static SortedSet<String> released(String list) throws IOException {
     SortedSet<String> lines = new TreeSet<>(Files.readAllLines(RECORDS.resolve(list + ".txt")));
@@ -117,65 +128,66 @@ class ReleasedTest {
 
   @Test
   void commandsAndScriptsStillNameEveryVariable() throws IOException {
-    Set<String> named =
-        found(VARIABLE, "wcn", "packaging/launcher", "apps/cli/src/main", "apps/base/src/main");
-    named.addAll(
-        found(
-            VARIABLE,
-            "testing/anvil/src/main",
-            "testing/devnet/src/main",
-            "testing/bench/src/main"));
-    named.addAll(found(VARIABLE, "packaging/tools", "apps/server/src/main"));
-
-    assertKept(released("command-variables"), named);
+    assertKept(released("command-variables"), SourceNames.variables());
   }
 
-  @Test
-  void serversStillNameEveryMetric() throws IOException {
-    assertKept(released("metrics"), metrics());
+  @ParameterizedTest
+  @ValueSource(strings = {"metrics", "routes", "json-members"})
+  void theSourcesStillHaveEveryName(String list) throws IOException {
+    assertKept(released(list), present(list));
   }
 
-  private static Set<String> metrics() throws IOException {
-    return found(
-        METRIC,
-        MODULE_WITH_METRICS
-            .matcher(Files.readString(ROOT.resolve("pom.xml")))
-            .results()
-            .map(module -> module.group(1) + "/src/main/java")
-            .toArray(String[]::new));
-  }
-
-  /** Returns the matches of a pattern in files, and in all files below directories. */
-  private static Set<String> found(Pattern pattern, String... places) throws IOException {
-    Set<String> matches = new TreeSet<>();
-    for (String place : places) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(place))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          pattern
-              .matcher(Files.readString(file))
-              .results()
-              .forEach(hit -> matches.add(hit.group()));
-        }
-      }
+  /** With {@code -Dwcn.release=true} it first adds what is missing. It never removes a line. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "java",
+        "commands",
+        "server-variables",
+        "command-variables",
+        "metrics",
+        "routes",
+        "json-members"
+      })
+  void everythingPublicIsRecorded(String list) throws IOException {
+    Path file = RECORDS.resolve(list + ".txt");
+    Set<String> present = new TreeSet<>(present(list));
+    present.removeAll(released("false-matches"));
+    SortedSet<String> recorded = released(list);
+    if (Boolean.getBoolean("wcn.release")) {
+      // Recording a new abstract method of a released type would hide that it breaks programs.
+      implementationsOfOurInterfacesNeedNoNewMethod();
+      recorded.addAll(present);
+      Files.write(file, recorded);
     }
-    return matches;
+
+    assertEquals("", missing(present, recorded), HOW_TO_RECORD.formatted(file));
   }
 
-  /** Adds what there is today to the records; run it for a release. It removes nothing. */
-  @Test
-  @EnabledIfSystemProperty(named = "wcn.release", matches = "true")
-  void recordsARelease() throws IOException {
-    record("java", JavaSignatures.of(JavaSignatures.publicTypes(ROOT)));
-    record("commands", CommandSignatures.of(Main.commandLine()));
-    record("metrics", metrics());
-    for (var server : SERVERS.entrySet()) {
-      record("server-variables", AcceptedValues.of(server.getKey(), server.getValue()));
-    }
+  private static Set<String> present(String list) throws IOException {
+    return switch (list) {
+      case "java" -> JavaSignatures.of(JavaSignatures.publicTypes(ROOT));
+      case "commands" -> CommandSignatures.of(Main.commandLine());
+      case "server-variables" -> serverVariables();
+      case "command-variables" -> commandVariables();
+      case "metrics" -> SourceNames.metrics();
+      case "routes" -> SourceNames.routes();
+      case "json-members" -> SourceNames.jsonMembers();
+      default -> throw new IllegalArgumentException("unknown list: " + list);
+    };
   }
 
-  private static void record(String list, Set<String> present) throws IOException {
-    SortedSet<String> lines = released(list);
-    lines.addAll(present);
-    Files.write(RECORDS.resolve(list + ".txt"), lines);
+  private static Set<String> serverVariables() {
+    Set<String> lines = new TreeSet<>();
+    SERVERS.forEach((server, reader) -> lines.addAll(AcceptedValues.of(server, reader)));
+    return lines;
+  }
+
+  private static Set<String> commandVariables() throws IOException {
+    Set<String> names = SourceNames.variables();
+    Environment ofServers = new Environment(Map.of());
+    SERVERS.values().forEach(reader -> reader.accept(ofServers));
+    ofServers.variables().forEach(variable -> names.remove(variable.name()));
+    return names;
   }
 }
