@@ -41,7 +41,8 @@ import network.wcn.port.time.WallClock;
 /**
  * Makes the files for {@link ReleasedFormatsIT}: a database and a dump in each released format.
  * They are in {@code src/test/resources/formats}: {@code ENGINE-FORMAT.zip}, the directory of a
- * database, and {@code ENGINE-FORMAT.dump}, its dump, that of RocksDB encrypted.
+ * database, and {@code ENGINE-FORMAT.dump}, its dump, that of RocksDB encrypted. Those with {@code
+ * .long} in their names hold {@link #longRecords}, and were written by 0.5.0.
  *
  * <p>What is there is never made again: it stands for what operators have on their disks. When a
  * format gets a new number, build the tests and run this class with the new files' directory as its
@@ -58,7 +59,9 @@ public final class FormatFixtures {
   /** Makes what is missing in the directory that is named. */
   public static void main(String[] arguments) throws IOException {
     for (StoreEngine engine : engines()) {
-      make(engine, Path.of(arguments[0]));
+      String name = engine.name() + "-" + engine.formatVersion();
+      make(engine, Path.of(arguments[0]), name, records());
+      make(engine, Path.of(arguments[0]), name + ".long", longRecords());
     }
     System.exit(0);
   }
@@ -88,8 +91,21 @@ public final class FormatFixtures {
     return all;
   }
 
-  private static void make(StoreEngine engine, Path target) throws IOException {
-    String name = engine.name() + "-" + engine.formatVersion();
+  /** What 0.5.0 added: keys that LMDB cannot hold directly, and records without a TTL. */
+  static List<Merge> longRecords() {
+    List<Merge> all = new ArrayList<>();
+    for (int size : List.of(1, 475, 476, 512, 2000)) {
+      Bytes name = Bytes.utf8("k".repeat(size));
+      StoredRecord record =
+          StoredRecord.value(Bytes.utf8("value" + size), Expiration.NEVER, VERSION);
+      all.add(new Merge(new RecordKey.Single(NAMESPACE, name), record));
+      all.add(new Merge(new RecordKey.Field(NAMESPACE, Bytes.utf8("map"), name), record));
+    }
+    return all;
+  }
+
+  private static void make(StoreEngine engine, Path target, String name, List<Merge> records)
+      throws IOException {
     Path zip = target.resolve(name + ".zip");
     if (Files.exists(zip)) {
       return;
@@ -97,7 +113,6 @@ public final class FormatFixtures {
     Path work = Files.createTempDirectory(target, ".making-");
     Path database = work.resolve("database");
     // Opened twice, so that there is more than one file to be merged.
-    List<Merge> records = records();
     try (CopyableStore store = engine.open(database)) {
       store.apply(records.subList(0, records.size() / 2));
     }

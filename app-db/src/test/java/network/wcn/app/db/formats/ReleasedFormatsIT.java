@@ -146,6 +146,24 @@ class ReleasedFormatsIT {
     assertEquals("0x" + "11".repeat(20), manifest.owner().orElseThrow().operator().toString());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-1", "lmdb-2"})
+  void longKeysAndRecordsWithoutATtlAreReadAndRestored(String name) throws Exception {
+    Path database = directory.resolve("database");
+    FormatFixtures.unpack(name + ".long.zip", database);
+    Path restored = Files.createDirectory(directory.resolve("restored"));
+    DumpManifest _ =
+        new DumpReader(List.of(new DumpSecret(Bytes.utf8(FormatFixtures.SECRET))))
+            .extract(Path.of("src/test/resources/formats", name + ".long.dump"), restored);
+
+    for (Path place : List.of(database, restored)) {
+      try (CopyableStore store = engineOf(name).open(place)) {
+        store.purge();
+        assertEquals(Set.copyOf(FormatFixtures.longRecords()), all(store));
+      }
+    }
+  }
+
   @CanIgnoreReturnValue
   private DumpManifest checkDump(String name, String resource) throws Exception {
     Path dump = directory.resolve("dump");

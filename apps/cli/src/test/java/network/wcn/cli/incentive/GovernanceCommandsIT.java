@@ -42,6 +42,7 @@ class GovernanceCommandsIT {
   private static final String STATUS = "admin incentives status";
   private static final String RELEASE_0_3_0 = "bb616871";
   private static final String RELEASE_0_4_0 = "218232fd";
+  private static final String RELEASE_0_5_0 = "b1a2c68c";
 
   @AutoClose private final CommandChain chain = new CommandChain();
 
@@ -142,12 +143,26 @@ class GovernanceCommandsIT {
 
   @Test
   void anOpenNetworkOfVersion3WorksOnAndIsUpgradedByOneProposal() throws IOException {
-    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_4_0), keys);
-        EvmConnection admin = chain.connect(ADMIN)) {
+    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_4_0), keys)) {
+      openAndUse(network, RELEASE_0_4_0);
+
+      upgradeByVote(network);
+    }
+  }
+
+  @Test
+  void anOpenNetworkOfVersion4WorksOn() throws IOException {
+    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_5_0), keys)) {
+      openAndUse(network, RELEASE_0_5_0);
+    }
+  }
+
+  private void openAndUse(RewardNetwork network, String release) throws IOException {
+    try (EvmConnection admin = chain.connect(ADMIN)) {
       OperatorId cluster = network.deployCluster();
       network.registerFounders();
       OperatorId admission =
-          deployment(admin, RELEASE_0_4_0)
+          deployment(admin, release)
               .deployOpen(
                   network.contracts,
                   cluster,
@@ -161,8 +176,6 @@ class GovernanceCommandsIT {
       chain.done(ALICE, "governance propose oracle --description spare " + address(BOB));
 
       assertThat(chain.done(0, "governance list").out()).contains(shown(BOB));
-
-      upgradeByVote(network);
     }
   }
 
