@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * The system's lock on a directory itself ({@code flock}), which the JDK does not offer. Unlike
  * that of a file, it holds when somebody deletes what looks like a stale lock file. It holds
- * nothing on a system or file system that lacks such locks.
+ * nothing on a system or file system that lacks such locks, or in a JVM that denies native access.
  */
 final class DirectoryLock implements AutoCloseable {
   private static final int EXCLUSIVE_WITHOUT_WAITING = 2 | 4;
@@ -49,6 +49,9 @@ final class DirectoryLock implements AutoCloseable {
       }
       lock.close();
       return Optional.empty();
+    } catch (IllegalCallerException _) {
+      // Native access is denied. The lock file still excludes other processes.
+      return Optional.of(new DirectoryLock(MemorySegment.NULL));
     }
   }
 
@@ -76,6 +79,8 @@ final class DirectoryLock implements AutoCloseable {
               type,
               Linker.Option.captureCallState("errno"))
           .invokeWithArguments(arguments);
+    } catch (IllegalCallerException e) {
+      throw e;
     } catch (Throwable e) {
       throw new IllegalStateException("calling " + function + " failed", e);
     }

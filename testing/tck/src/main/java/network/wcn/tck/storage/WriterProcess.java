@@ -79,6 +79,7 @@ final class WriterProcess implements CrashSuite.Writer {
    * #BATCHES} behind number {@code arguments[2]}, until its output is closed.
    */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
+    ChildExit.onFailure();
     StoreFactory factory = make(Class.forName(arguments[0]));
     int last = Integer.parseInt(arguments[2]);
     // Made before, so that nearly every moment is one in which a batch is applied.
