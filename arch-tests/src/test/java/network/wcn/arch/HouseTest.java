@@ -1,9 +1,13 @@
 package network.wcn.arch;
 
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -205,5 +209,20 @@ class HouseTest {
   @Test
   void nullIsNoValueAnywhere() {
     HouseRules.isNullMarked("network.wcn..").check(HOUSE);
+  }
+
+  /** ShellExports starts no threads, and the test kit cannot depend on EntryPoint. */
+  @Test
+  void everyProgramStartsThroughEntryPoint() {
+    classes()
+        .that()
+        .containAnyMethodsThat(name("main"))
+        .and()
+        .resideOutsideOfPackage("network.wcn.tck..")
+        .and()
+        .doNotHaveSimpleName("ShellExports")
+        .should()
+        .callMethod(EntryPoint.class, "run", Runnable.class)
+        .check(HOUSE);
   }
 }

@@ -1,6 +1,7 @@
 package network.wcn.app.db;
 
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.shell.DatabaseCommand;
@@ -11,6 +12,10 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    EntryPoint.run(() -> start(arguments));
+  }
+
+  private static void start(String[] arguments) {
     if (arguments.length > 0) {
       System.exit(DatabaseCommand.execute(arguments));
     }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.TopLevelCommands;
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.settings.NodeSettings;
@@ -15,6 +16,10 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    EntryPoint.run(() -> start(arguments));
+  }
+
+  private static void start(String[] arguments) {
     // The oracle is installed with the node: its unit runs "wcn-node oracle run".
     if (arguments.length > 0 && arguments[0].equals("oracle")) {
       System.exit(

@@ -11,6 +11,7 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.command.TopLevelCommands;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.cli.admin.AdminCommand;
 import network.wcn.cli.client.ClientCommand;
 import network.wcn.cli.contract.OptionTypes;
@@ -40,7 +41,7 @@ public final class Main extends CommandGroup {
   private Main() {}
 
   public static void main(String[] arguments) {
-    System.exit(commandLine(arguments).execute(arguments));
+    EntryPoint.run(() -> System.exit(commandLine(arguments).execute(arguments)));
   }
 
   /** Returns what is needed for a call, or the whole command line. */

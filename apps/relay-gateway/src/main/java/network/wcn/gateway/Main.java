@@ -2,6 +2,7 @@ package network.wcn.gateway;
 
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServerProcess;
 
 /** Starts a gateway, or runs one of its commands. */
@@ -9,6 +10,10 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    EntryPoint.run(() -> start(arguments));
+  }
+
+  private static void start(String[] arguments) {
     if (arguments.length > 0) {
       System.exit(
           CommandShell.of(new GatewayCommand()).setCommandName("wcn gateway").execute(arguments));

@@ -2,6 +2,7 @@ package network.wcn.relay;
 
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.ServerProcess;
 
@@ -10,6 +11,10 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    EntryPoint.run(() -> start(arguments));
+  }
+
+  private static void start(String[] arguments) {
     if (arguments.length > 0) {
       System.exit(
           CommandShell.of(new RelayCommand()).setCommandName("wcn relay").execute(arguments));

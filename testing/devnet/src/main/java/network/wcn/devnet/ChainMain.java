@@ -11,6 +11,7 @@ import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.domain.identity.OperatorId;
 
 /**
@@ -25,6 +26,10 @@ public final class ChainMain {
   private ChainMain() {}
 
   public static void main(String[] arguments) {
+    EntryPoint.run(() -> start(arguments));
+  }
+
+  private static void start(String[] arguments) {
     DevnetFile file = DevnetFile.read(Path.of(arguments[0]));
     Anvil chain =
         Anvil.start(

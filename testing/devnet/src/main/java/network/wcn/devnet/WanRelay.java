@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.http.HealthRoutes;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.lifecycle.StartException;
@@ -47,6 +48,10 @@ public final class WanRelay {
   }
 
   public static void main(String[] arguments) {
+    EntryPoint.run(() -> start(arguments));
+  }
+
+  private static void start(String[] arguments) {
     NetworkDirectory network = new NetworkDirectory(Path.of(arguments[0]).resolveSibling(""));
     ServerProcess.run((lifecycle, readiness) -> {
       try {

@@ -1,5 +1,6 @@
 package network.wcn.app.oracle;
 
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.oracle.shell.OracleCommand;
 
 /** Runs one of the oracle's commands; {@code run} starts the server. */
@@ -7,6 +8,6 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
-    System.exit(OracleCommand.execute(arguments));
+    EntryPoint.run(() -> System.exit(OracleCommand.execute(arguments)));
   }
 }

@@ -83,7 +83,7 @@ public final class CommandShell {
     requireHelpIsMeant(parsed);
     try {
       return new RunLast().execute(parsed);
-    } catch (LinkageError | AssertionError e) {
+    } catch (Error e) {
       // Picocli reports exceptions only. A native library that cannot be loaded is an error.
       throw new ExecutionException(innermost(parsed), "the command failed", e);
     }

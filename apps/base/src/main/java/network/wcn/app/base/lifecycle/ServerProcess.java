@@ -1,10 +1,8 @@
 package network.wcn.app.base.lifecycle;
 
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.log.StandardError;
@@ -39,6 +37,11 @@ public final class ServerProcess {
 
   /** Does the same, and takes {@code LOCKDOWN_FILE} from {@code variables}. */
   public static void run(Map<String, String> variables, Starter starter) {
+    // Also needed when a command starts the server: the shutdown hook must learn of the failure.
+    EntryPoint.run(() -> serve(variables, starter));
+  }
+
+  private static void serve(Map<String, String> variables, Starter starter) {
     StandardError.queue();
     Thread.setDefaultUncaughtExceptionHandler(ServerProcess::threadEnded);
     Readiness readiness = new Readiness();
@@ -57,17 +60,7 @@ public final class ServerProcess {
       if (hook.isAlive()) {
         return; // A signal came while the server started: the hook closes its parts.
       }
-      int status = report(e, System.err);
-      lifecycle.shutDown();
-      halt(status);
-    }
-  }
-
-  private static void halt(int status) {
-    try {
-      StandardError.flush();
-    } finally {
-      Runtime.getRuntime().halt(status);
+      throw e;
     }
   }
 
@@ -81,7 +74,7 @@ public final class ServerProcess {
   private static void obey(Lockdown lockdown) {
     if (lockdown.isOn()) {
       System.err.println("Error: " + lockdown.message());
-      halt(ExitStatus.LOCKED_DOWN);
+      EntryPoint.halt(ExitStatus.LOCKED_DOWN);
     }
   }
 
@@ -94,7 +87,7 @@ public final class ServerProcess {
           .log("A thread ended with an error");
     } finally {
       if (thrown instanceof Error) {
-        halt(ExitStatus.FAILED);
+        EntryPoint.halt(ExitStatus.FAILED);
       }
     }
   }
@@ -102,37 +95,6 @@ public final class ServerProcess {
   /** Runs in the shutdown hook: after a signal the virtual machine would exit with 128 + signal. */
   private static void endInOrder(Lifecycle lifecycle) {
     lifecycle.shutDown();
-    halt(0);
-  }
-
-  /** Writes why a server cannot start as plain text and returns the exit status. */
-  static int report(RuntimeException failure, PrintStream out) {
-    return switch (failure) {
-      case ConfigurationException problems -> {
-        out.println("Error: " + problems.getMessage());
-        yield ExitStatus.WRONG_SETTINGS;
-      }
-      case StartException _ -> {
-        out.println("Error: " + failure.getMessage());
-        printCauses(failure, out);
-        yield ExitStatus.FAILED;
-      }
-      default -> {
-        out.println("Error: " + failure);
-        failure.printStackTrace(out);
-        yield ExitStatus.FAILED;
-      }
-    };
-  }
-
-  private static void printCauses(Throwable failure, PrintStream out) {
-    if (failure.getCause() == null) {
-      return;
-    }
-    out.println();
-    out.println("Caused by:");
-    for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
-      out.println("    " + (cause.getMessage() == null ? cause.toString() : cause.getMessage()));
-    }
+    EntryPoint.halt(EntryPoint.status());
   }
 }

@@ -17,7 +17,7 @@ class ServerProcessTest {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
   private int report(RuntimeException failure) {
-    return ServerProcess.report(failure, new PrintStream(written, true, StandardCharsets.UTF_8));
+    return EntryPoint.report(failure, new PrintStream(written, true, StandardCharsets.UTF_8));
   }
 
   private List<String> lines() {
