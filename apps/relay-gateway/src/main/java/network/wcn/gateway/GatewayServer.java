@@ -15,9 +15,13 @@ import network.wcn.domain.Bytes;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Store;
 import network.wcn.gateway.connection.GatewayProtocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Puts a gateway together. Each command that calls the network gets a virtual thread. */
 public final class GatewayServer {
+  private static final Logger log = LoggerFactory.getLogger(GatewayServer.class);
+
   private final GatewaySettings settings;
   private final ClientApp app;
   private final InstantSource clock;
@@ -46,6 +50,11 @@ public final class GatewayServer {
   }
 
   TcpListener listen() {
+    if (settings.store().separatesTypes()) {
+      log.info("GATEWAY_SEPARATE_TYPES=true: a string and a hash may share a name, as in 0.4.0");
+    } else {
+      log.info("GATEWAY_SEPARATE_TYPES=false: a key of the other type gets WRONGTYPE, as in Redis");
+    }
     ThreadFactory threads = Thread.ofVirtual().name("gateway-command").factory();
     return app.listen(
         "gateway",

@@ -60,7 +60,12 @@ public record GatewaySettings(
                 "GATEWAY_ALLOW_NON_ATOMIC",
                 SettingType.FLAG,
                 "false",
-                "runs `RENAME`, and transactions on hashes or several keys, step by step"));
+                "runs `RENAME`, and transactions on hashes or several keys, step by step"),
+            in.optional(
+                "GATEWAY_SEPARATE_TYPES",
+                SettingType.FLAG,
+                "false",
+                "lets a string and a hash share a name, as in 0.4.0, instead of answering `WRONGTYPE`"));
     int maxParallel =
         in.optional(
             "GATEWAY_MAX_PARALLEL_COMMANDS",

@@ -62,6 +62,9 @@ public sealed interface Action {
 
     Reply runOn(Store given) {
       try {
+        if (writes) {
+          keys.forEach(given::prepareWrite);
+        }
         return steps.apply(given);
       } catch (ErrorReplyException e) {
         return e.reply();

@@ -58,6 +58,7 @@ final class CounterCommands {
     if (arguments.count() != 5 || arguments.integer(2) != 1 || !script.matches()) {
       throw Unsupported.SCRIPT.refusal("eval");
     }
+    store.prepareWrite(arguments.at(3));
     KeyType.STRING.require(store, arguments.at(3));
     return store
         .string(arguments.at(3))

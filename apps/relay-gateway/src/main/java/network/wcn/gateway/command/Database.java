@@ -4,9 +4,16 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 
 /**
- * One of a namespace's numbered databases. Database 0 has the keys as they are, so that other
- * clients of the network see them. All else that the gateway stores begins with a prefix that no
- * text has.
+ * One of a namespace's numbered databases. Database 0 stores keys unchanged, so that other clients
+ * of the network see them. Everything else begins with the reserved prefix {@code FF 77 63 6E}:
+ *
+ * <pre>
+ * prefix, 01 to 0F, key     a key of databases 1 to 15
+ * prefix, 00, key           an escaped key of database 0, which itself begins with the prefix
+ * prefix, 'e', stored key   the TTL note of a hash
+ * </pre>
+ *
+ * @see ReservedKey
  */
 record Database(int index) {
   static final int COUNT = 16;
@@ -15,24 +22,48 @@ record Database(int index) {
   private static final Bytes RESERVED = Bytes.of((byte) 0xff).concat(Bytes.utf8("wcn"));
   private static final Bytes END_OF_HASH = RESERVED.concat(Bytes.utf8("e"));
 
-  /** Returns the key under which the network has {@code key}. */
-  Bytes stored(Bytes key) {
-    return index == 0 && !key.startsWith(RESERVED) ? key : prefix().concat(key);
+  /** Returns whether {@code key} is a {@link ReservedKey}, which has two possible locations. */
+  boolean isReserved(Bytes key) {
+    return index == 0 && key.startsWith(RESERVED);
   }
 
-  /** Returns the key that is stored so, if it is one of this database. */
+  /** Returns the key under which the network has {@code key}; a reserved key is escaped. */
+  Bytes stored(Bytes key) {
+    return index == 0 && !isReserved(key) ? key : prefix().concat(key);
+  }
+
+  /** Returns a prefix of all stored keys whose names begin with {@code keyPrefix}. */
+  Bytes listingPrefix(Bytes keyPrefix) {
+    return isReserved(keyPrefix) ? RESERVED : stored(keyPrefix);
+  }
+
+  /** Returns the name of a stored key, if it belongs to this database. */
   Optional<Bytes> keyOf(Bytes stored) {
+    if (!isEncoded(stored)) {
+      return Optional.of(stored).filter(_ -> index == 0);
+    }
     return stored.startsWith(prefix())
         ? Optional.of(stored.slice(prefix().size(), stored.size()))
-        : Optional.of(stored).filter(_ -> index == 0 && !stored.startsWith(RESERVED));
+        : Optional.empty();
+  }
+
+  /** Returns whether a stored key has one of the three forms that the gateway gives a meaning. */
+  static boolean isEncoded(Bytes stored) {
+    if (!stored.startsWith(RESERVED) || stored.size() == RESERVED.size()) {
+      return false;
+    }
+    int tag = Byte.toUnsignedInt(stored.unsafeArray()[RESERVED.size()]);
+    return tag == 0
+        ? stored.startsWith(FIRST.stored(RESERVED))
+        : tag < COUNT || stored.startsWith(END_OF_HASH);
   }
 
   private Bytes prefix() {
     return RESERVED.concat(Bytes.of((byte) index));
   }
 
-  /** Returns the key of the records of a {@link HashLifetime}. */
-  Bytes endOfHash(Bytes key) {
-    return END_OF_HASH.concat(stored(key));
+  /** Returns the key of the {@link HashLifetime} records of the hash at {@code stored}. */
+  static Bytes endOfHash(Bytes stored) {
+    return END_OF_HASH.concat(stored);
   }
 }

@@ -22,16 +22,14 @@ final class Hash {
 
   private final Store store;
   private final Bytes stored;
-  private final Bytes key;
 
-  Hash(Store store, Bytes key) {
+  Hash(Store store, Bytes stored) {
     this.store = store;
-    this.stored = store.database().stored(key);
-    this.key = key;
+    this.stored = stored;
   }
 
   HashLifetime lifetime() {
-    return new HashLifetime(store, this, store.database().endOfHash(key));
+    return new HashLifetime(store, this, Database.endOfHash(stored));
   }
 
   Cell field(Bytes name) {

@@ -25,9 +25,16 @@ enum KeyType {
     };
   }
 
-  /** Returns whether a key has the other type, and not this one. */
+  /** Returns whether to refuse a command of this type because its key has only the other type. */
   boolean isWrongFor(Store store, Bytes key) {
-    return (this == STRING ? HASH : STRING).isStored(store, key) && !isStored(store, key);
+    boolean isWrong =
+        !store.separatesTypes()
+            && (this == STRING ? HASH : STRING).isStored(store, key)
+            && !isStored(store, key);
+    if (isWrong) {
+      store.logWrongType();
+    }
+    return isWrong;
   }
 
   void require(Store store, Bytes key) {

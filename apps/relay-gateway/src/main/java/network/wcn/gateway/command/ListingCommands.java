@@ -74,12 +74,13 @@ final class ListingCommands {
         .forEach(page ->
             databases.forEach(database ->
                 Store.forEach(
-                    entriesOf(database, page).toList(),
+                    entriesOf(store.in(database), page).toList(),
                     entry -> delete(store.in(database), entry))));
     return Reply.OK;
   }
 
   private static void delete(Store store, KeyPage.Entry entry) {
+    store.prepareWrite(entry.key());
     if (entry.isMap()) {
       store.hash(entry.key()).delete();
     } else if (store.string(entry.key()).findsToChange()) {
@@ -103,15 +104,22 @@ final class ListingCommands {
 
   private static KeyPage page(Store store, Glob match, int count, int cursor) {
     Database database = store.database();
-    KeyPage stored = store.records().listKeys(database.stored(match.prefix()), count, cursor);
+    KeyPage stored =
+        store.records().listKeys(database.listingPrefix(match.prefix()), count, cursor);
     return new KeyPage(
-        entriesOf(database, stored.keys()).filter(entry -> match.matches(entry.key())).toList(),
+        entriesOf(store, stored.keys()).filter(entry -> match.matches(entry.key())).toList(),
         stored.cursor());
   }
 
-  private static Stream<KeyPage.Entry> entriesOf(Database database, List<KeyPage.Entry> stored) {
+  /** A {@link ReservedKey} that is stored in both of its locations is listed once. */
+  private static Stream<KeyPage.Entry> entriesOf(Store store, List<KeyPage.Entry> stored) {
     return stored.stream()
         .flatMap(entry ->
-            database.keyOf(entry.key()).map(key -> new KeyPage.Entry(key, entry.isMap())).stream());
+            store
+                .database()
+                .keyOf(entry.key())
+                .filter(key -> store.location(key).equals(entry.key()))
+                .map(key -> new KeyPage.Entry(key, entry.isMap()))
+                .stream());
   }
 }

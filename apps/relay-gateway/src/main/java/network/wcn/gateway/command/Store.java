@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -16,9 +17,12 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.resp.Reply;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One user's namespace, as a command uses it. Its methods block. Safe for use by many threads. */
 public final class Store {
+  private static final Logger log = LoggerFactory.getLogger(Store.class);
   private static final int MAX_PARALLEL = 32;
 
   /** The memory of a value in a reply beside its bytes. */
@@ -31,12 +35,22 @@ public final class Store {
    *     shorter
    * @param shortensLifetimes whether one beyond the network's limit is shortened, and not refused
    * @param allowsNonAtomic whether commands run that are atomic in Redis and cannot be here
+   * @param separatesTypes whether a string and a hash may share a name, without {@code WRONGTYPE}
    */
-  public record Options(Duration defaultTtl, boolean shortensLifetimes, boolean allowsNonAtomic) {}
+  public record Options(
+      Duration defaultTtl,
+      boolean shortensLifetimes,
+      boolean allowsNonAtomic,
+      boolean separatesTypes) {}
 
   /** What all commands of a user share. */
   private record Shared(
-      Records records, Options options, ExactEnds ends, ScanCursors cursors, KeyCounts counts) {}
+      Records records,
+      Options options,
+      ExactEnds ends,
+      ScanCursors cursors,
+      KeyCounts counts,
+      AtomicBoolean hasLoggedWrongType) {}
 
   private final Shared shared;
   private final Database database;
@@ -53,7 +67,8 @@ public final class Store {
             options,
             new ExactEnds(clock),
             new ScanCursors(),
-            new KeyCounts(records, clock)),
+            new KeyCounts(records, clock),
+            new AtomicBoolean()),
         Database.FIRST,
         _ -> {},
         Optional.empty());
@@ -124,11 +139,45 @@ public final class Store {
   }
 
   StoredCell storedString(Bytes key) {
-    return new StoredCell(records().at(database.stored(key)), ends());
+    return stringAt(location(key));
+  }
+
+  /** Returns the string under a key of the network, whichever database is selected. */
+  StoredCell stringAt(Bytes stored) {
+    return new StoredCell(records().at(stored), ends());
   }
 
   Hash hash(Bytes key) {
-    return new Hash(this, key);
+    return new Hash(this, location(key));
+  }
+
+  /** Returns the network's key for {@code key}. Only a {@link ReservedKey} costs reads. */
+  Bytes location(Bytes key) {
+    return database.isReserved(key) ? new ReservedKey(this, key).location() : database.stored(key);
+  }
+
+  /** Must be called before {@code key} is changed. An atomic transaction has done so already. */
+  void prepareWrite(Bytes key) {
+    if (only.isEmpty() && database.isReserved(key)) {
+      new ReservedKey(this, key).prepareWrite();
+    }
+  }
+
+  /** Returns the monitor that keeps a user's commands from copying a {@link ReservedKey} twice. */
+  Object copyLock() {
+    return shared;
+  }
+
+  boolean separatesTypes() {
+    return shared.options.separatesTypes;
+  }
+
+  /** Tells the operator about the setting, once per user. */
+  void logWrongType() {
+    if (!shared.hasLoggedWrongType.getAndSet(true)) {
+      log.warn(
+          "A command was refused because its key has the other type (WRONGTYPE). If a program uses one name for both a string and a hash, as 0.4.0 allowed, set GATEWAY_SEPARATE_TYPES=true");
+    }
   }
 
   /** Returns the hash that a command for any type has to look at, too. */
@@ -138,7 +187,12 @@ public final class Store {
 
   /** Returns the end of what is written without a lifetime now. */
   long defaultEnd() {
-    return Math.min(endAfter(shared.options.defaultTtl), endAfter(records().maxTtl()));
+    return Math.min(endAfter(shared.options.defaultTtl), latestEnd());
+  }
+
+  /** Returns the latest expiration that the network allows now, in Unix milliseconds. */
+  long latestEnd() {
+    return endAfter(records().maxTtl());
   }
 
   /** Returns the end of a field without a lifetime, in a hash with this end. */

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HashLifetimeTest {
-  private static final Store.Options OPTIONS = new Store.Options(Records.UNLIMITED, false, true);
+  private static final Store.Options OPTIONS =
+      new Store.Options(Records.UNLIMITED, false, true, false);
 
   private final InMemoryNetwork network = new InMemoryNetwork(Records.UNLIMITED);
   private final WcnClient client = network.connect();

@@ -32,7 +32,7 @@ class KeyTypeTest {
         network.builder().observer((_, operation, _, _) -> asked.add(operation)).connect()) {
       Records records = client.namespace(SecretKey.random());
       records.set("s", "5", TTL);
-      Store store = new Store(records, network::now, new Store.Options(TTL, false, false));
+      Store store = new Store(records, network::now, new Store.Options(TTL, false, false, false));
 
       var _ = Requests.run(store, request);
 

@@ -34,7 +34,7 @@ class SessionTest {
       new Store(
           client.namespace(Namespace.SHARED),
           network::now,
-          new Store.Options(Duration.ofSeconds(500), false, false));
+          new Store.Options(Duration.ofSeconds(500), false, false, false));
   private Session session = new Session(7, new Accounts.Open(store), new Statistics());
   private long reservedBytes;
 
@@ -299,7 +299,9 @@ class SessionTest {
             7,
             new Accounts.Open(
                 new Store(
-                    store.records(), clock, new Store.Options(Duration.ofDays(1), false, false))),
+                    store.records(),
+                    clock,
+                    new Store.Options(Duration.ofDays(1), false, false, false))),
             new Statistics());
 
     assertEquals("*2 1800000000 250000", call("TIME"));

@@ -35,7 +35,8 @@ class ConnectionTest {
   private final Records records = client.namespace(SecretKey.random());
   private final Accounts open =
       new Accounts.Open(
-          new Store(records, network::now, new Store.Options(Duration.ofDays(1), false, false)));
+          new Store(
+              records, network::now, new Store.Options(Duration.ofDays(1), false, false, false)));
   private final List<Runnable> started = new ArrayList<>();
   private final EmbeddedChannel channel = new EmbeddedChannel();
 
