@@ -96,8 +96,8 @@ class ThreatsPageTest {
         page,
         "node and database, metrics",
         ConnectionLimit.MAX_PER_ADDRESS
-            + " connections of an address, "
+            + " connections per address, "
             + ConnectionLimit.MAX_TOTAL
-            + " of all");
+            + " in total");
   }
 }
