@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds links to documents that lead nowhere: relative links in Markdown files, and {@code @see
@@ -31,6 +32,7 @@ final class Documents {
   private static final Pattern FILE_NAME = Pattern.compile("[\\w-]\\.(md|json|txt|html|yaml)\\b");
   private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
   private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?`");
+  private static final Pattern PAGE_PATH = Pattern.compile("docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
   private static final Pattern HEADING = Pattern.compile("#{1,6} +(.*)");
 
   /** An annotation, and the class or method behind it. */
@@ -93,6 +95,27 @@ final class Documents {
       }
     });
     return broken;
+  }
+
+  /** Returns what is wrong with each {@code docs/page.md#heading} in a text, such as a message. */
+  List<String> brokenPagePaths(String text) {
+    return PAGE_PATH
+        .matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .flatMap(link -> problem(root, root.resolve(pathOf(link)), link).stream())
+        .toList();
+  }
+
+  /** Returns all production code without Javadoc, with concatenated string literals joined. */
+  String mainSources() {
+    return files.entrySet().stream()
+        .filter(file -> root.relativize(file.getKey()).toString().contains("/src/main/java/"))
+        .flatMap(file -> file.getValue().stream())
+        .map(String::strip)
+        .filter(line -> !line.startsWith("*") && !line.startsWith("/*"))
+        .collect(Collectors.joining("\n"))
+        .replace("\"\n+ \"", "");
   }
 
   private Optional<String> problem(Path file, String link) {

@@ -1,12 +1,15 @@
 package network.wcn.arch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.wcn.app.base.http.Unready;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +44,8 @@ class DocumentsTest {
   @ValueSource(
       strings = {
         "internals/auditing",
+        "internals/compare-and-set",
+        "internals/design",
         "internals/read-write-path",
         "internals/consistency",
         "develop/adapters",
@@ -64,6 +69,47 @@ class DocumentsTest {
               .filter(page -> !index.contains("(" + page + ")"))
               .toList());
     }
+  }
+
+  @Test
+  void everyPageThatAMessageOrAlertNamesExists() throws IOException {
+    Documents documents = Documents.below(Path.of(".."));
+    String alerts = Files.readString(Path.of("../ops/alerts.yml"));
+    assertEquals(List.of(), documents.brokenPagePaths(documents.mainSources() + alerts));
+  }
+
+  @Test
+  void aBrokenPathInAMessageIsNamed() throws IOException {
+    assertEquals(
+        List.of("docs/page.md has no heading \"gone\""),
+        Documents.below(project).brokenPagePaths("See docs/page.md#page, or docs/page.md#gone."));
+  }
+
+  /** The messages are the code spans in the first column of the page's tables. */
+  @Test
+  void messagesOnTheTroubleshootingPageOccurInTheSources() throws IOException {
+    Documents documents = Documents.below(Path.of(".."));
+    String sources = documents.mainSources();
+    String page = documents.text("docs/operate/troubleshooting.md");
+    List<String> messages =
+        Pattern.compile("(?m)^\\| `([^`]+)`")
+            .matcher(page.substring(page.indexOf("## Error messages")))
+            .results()
+            .map(row -> row.group(1))
+            .toList();
+
+    assertFalse(messages.isEmpty());
+    assertEquals(List.of(), messages.stream().filter(text -> !sources.contains(text)).toList());
+  }
+
+  @Test
+  void theTroubleshootingPageExplainsEveryReasonForNotBeingReady() throws IOException {
+    String page = Files.readString(Path.of("../docs/operate/troubleshooting.md"));
+    assertEquals(
+        List.of(),
+        Stream.of(Unready.values())
+            .filter(reason -> !page.contains("`" + reason.text() + "`"))
+            .toList());
   }
 
   @Test

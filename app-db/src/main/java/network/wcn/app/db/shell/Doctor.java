@@ -21,7 +21,7 @@ import network.wcn.app.db.settings.DatabaseSettings;
 /**
  * Checks whether a machine is good enough for a database: 8 cores, 16 GB, 200 GB of fast disk.
  *
- * @see "docs/operate/separate-servers.md#what-runs-where"
+ * @see "docs/operate/troubleshooting.md"
  */
 public final class Doctor {
   private static final int CORES = 8;

@@ -24,7 +24,7 @@ import network.wcn.app.base.http.HttpPage;
 /**
  * Checks what a node and a database both need: machine, settings, files with secrets, ports.
  *
- * @see "docs/operate/separate-servers.md#what-runs-where"
+ * @see "docs/operate/troubleshooting.md"
  */
 public final class MachineChecks {
   private static final int OPEN_FILES = 65_536;
