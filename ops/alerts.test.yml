@@ -33,7 +33,7 @@ tests:
         eval_time: 45m
         exp_alerts:
           - exp_annotations:
-              summary: Neither clients nor other operators can use this operator. /health/ready of its servers says why.
+              summary: Neither clients nor other operators can use this operator. Check /health/ready on its servers.
       - alertname: WcnUptimeLow
         eval_time: 99m
         exp_alerts:
@@ -52,7 +52,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: db}
             exp_annotations:
-              summary: The disk of db has not answered for 15 s or more. See docs/operate/recovery.md#full-or-failing-disks.
+              summary: The disk of db has not responded for 15 s or more. See docs/operate/recovery.md#full-or-failing-disks.
       - {alertname: WcnDiskStalled, eval_time: 30m}
 
   - name: a backup that is dated a year ahead does not silence the alert
@@ -65,7 +65,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: db}
             exp_annotations:
-              summary: db has made no backup for two days, or its clock is wrong. Its log says why.
+              summary: db has made no backup for two days, or its clock is wrong. Check its log.
 
   - name: a refill that waits names the operator, and the command that accepts the loss
     interval: 1m
@@ -79,7 +79,7 @@ tests:
             exp_annotations:
               summary: >-
                 The database of a has lost data, and waits for 10.0.0.3, which may hold the only copy of some records.
-                Start that, or accept the loss with wcn db release. See docs/operate/recovery.md#recovering-from-a-full-outage.
+                Start that server, or accept the loss with wcn db release. See docs/operate/recovery.md#recovering-from-a-full-outage.
       - {alertname: WcnRefillWaits, eval_time: 8m}
 
   - name: a missing backup is told after an hour, since a new database has none at first
@@ -93,7 +93,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: db}
             exp_annotations:
-              summary: db has made no backup for two days, or its clock is wrong. Its log says why.
+              summary: db has made no backup for two days, or its clock is wrong. Check its log.
 
   - name: nobody hears of shards that cannot be compared, but of a node that no longer compares any
     interval: 1m
@@ -111,7 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: stuck}
             exp_annotations:
-              summary: stuck does not get round to comparing replicas. Other operators may be out of reach.
+              summary: stuck has stopped making progress with anti-entropy. Check whether it can reach the other operators.
 
   - name: an operator hears four weeks before its stake is too small
     interval: 1m
@@ -125,7 +125,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: decaying}
             exp_annotations:
-              summary: Within four weeks the stake weight is too small for rewards. See wcn operator rewards, then wcn operator stake extend.
+              summary: The stake weight will fall below the minimum for rewards within four weeks. See wcn operator rewards, then wcn operator stake extend.
 
   - name: a failed audit alerts at once and for a day, a penalty and a suspension while they last
     interval: 1m
@@ -148,7 +148,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: lossy}
             exp_annotations:
-              summary: Failed audits cost pay, and that is final within a day. See wcn operator rewards, then wcn operator contest.
+              summary: A penalty for failed audits becomes final within a day. See wcn operator rewards, then wcn operator contest.
       - {alertname: WcnPenaltyAnnounced, eval_time: 2m}
       - {alertname: WcnOperatorSuspended, eval_time: 1m}
       - alertname: WcnOperatorSuspended
@@ -191,7 +191,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: voter}
             exp_annotations:
-              summary: voter has no majority behind it. While all voters say so, the view cannot change. See wcn voter doctor.
+              summary: voter cannot reach a majority of the voters. While this is true of all voters, the cluster view cannot change. See wcn voter doctor.
 
   - name: a machine with only a voter is no operator, even if the first scrape comes late
     interval: 1m
@@ -214,7 +214,7 @@ tests:
         eval_time: 2h
         exp_alerts:
           - exp_annotations:
-              summary: Neither clients nor other operators can use this operator. /health/ready of its servers says why.
+              summary: Neither clients nor other operators can use this operator. Check /health/ready on its servers.
 
   - name: a voter that restarts or joins anew is no alert, one that stays away is
     interval: 1m
@@ -231,7 +231,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: a}
             exp_annotations:
-              summary: The leader a does not hear 1 of the voters. Further failures can cost the majority. See wcn admin voters list.
+              summary: The leader a has lost contact with 1 of the voters. Further failures can cost the majority. See wcn admin voters list.
       - {alertname: WcnVotersTooFew, eval_time: 1h}
       - alertname: WcnVotersTooFew
         eval_time: 2h
@@ -245,7 +245,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: c, phase: other_founding}
             exp_annotations:
-              summary: "c does not vote with its directory: other_founding. wcn voter doctor says what to do."
+              summary: "c cannot use its Raft directory: other_founding. wcn voter doctor says what to do."
 
   - name: an export that stays behind the view is an alert
     interval: 1m
@@ -259,7 +259,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: voter}
             exp_annotations:
-              summary: voter has not exported the newest view. Its log says why.
+              summary: voter has not exported the newest view. Check its log.
 
   - name: a lost region is an alert, one that everybody has left is none
     interval: 1m
@@ -294,7 +294,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: m, server: voter}
             exp_annotations:
-              summary: "m has no majority behind it. While all voters say so, the view cannot change. See wcn voter doctor."
+              summary: "m cannot reach a majority of the voters. While this is true of all voters, the cluster view cannot change. See wcn voter doctor."
 
   - name: one machine of a private network may fail, and two may not
     interval: 1m
@@ -322,7 +322,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: wcn, instance: b}
             exp_annotations:
-              summary: b is not ready. Its /health/ready and log say why.
+              summary: b is not ready. Check its /health/ready and its log.
       - alertname: WcnTooManyMachinesDown
         eval_time: 62m
         exp_alerts:

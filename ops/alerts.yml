@@ -26,12 +26,12 @@ groups:
         expr: wcn:up == 0
         for: 15m
         annotations:
-          summary: Neither clients nor other operators can use this operator. /health/ready of its servers says why.
+          summary: Neither clients nor other operators can use this operator. Check /health/ready on its servers.
       - alert: WcnServerNotReady
         expr: wcn_ready == 0 or up{job="wcn"} == 0
         for: 15m
         annotations:
-          summary: "{{ $labels.instance }} is not ready. Its /health/ready and log say why."
+          summary: "{{ $labels.instance }} is not ready. Check its /health/ready and its log."
       - alert: WcnTooManyMachinesDown
         expr: >
           count((wcn_ready == 0 or up{job="wcn"} == 0) and on (instance) last_over_time(wcn_db_version{server="db"}[7d]))
@@ -53,7 +53,7 @@ groups:
       - alert: WcnDiskStalled
         expr: wcn_disk_oldest_call_seconds >= 15 or increase(wcn_disk_stalls[10m]) > 0
         annotations:
-          summary: "The disk of {{ $labels.instance }} has not answered for 15 s or more. See docs/operate/recovery.md#full-or-failing-disks."
+          summary: "The disk of {{ $labels.instance }} has not responded for 15 s or more. See docs/operate/recovery.md#full-or-failing-disks."
       - alert: WcnDiskNearlyFull
         expr: wcn_disk_available_space / wcn_disk_total_space < 0.15
         for: 10m
@@ -63,7 +63,7 @@ groups:
         expr: abs(time() - wcn_db_backup_last_success_timestamp_seconds) > 2 * 86400
         for: 1h
         annotations:
-          summary: "{{ $labels.instance }} has made no backup for two days, or its clock is wrong. Its log says why."
+          summary: "{{ $labels.instance }} has made no backup for two days, or its clock is wrong. Check its log."
 
       - alert: WcnNetworkBackupOld
         expr: time() - wcn_network_backup_verified_timestamp_seconds > 2 * wcn_network_backup_interval_seconds
@@ -77,16 +77,16 @@ groups:
         annotations:
           summary: >-
             The database of {{ $labels.instance }} has lost data, and waits for {{ $labels.name }}, which may hold the only copy of some records.
-            Start that, or accept the loss with wcn db release. See docs/operate/recovery.md#recovering-from-a-full-outage.
+            Start that server, or accept the loss with wcn db release. See docs/operate/recovery.md#recovering-from-a-full-outage.
       - alert: WcnIsolated
         expr: wcn_isolated == 1
         for: 2m
         annotations:
-          summary: "{{ $labels.instance }} reaches fewer than half of the operators, or not its database. Check its network."
+          summary: "{{ $labels.instance }} cannot reach its database, or reaches fewer than half of the operators. Check its connectivity."
       - alert: WcnChainOutOfReach
         expr: wcn_chain_view_age_seconds > 1800
         annotations:
-          summary: "{{ $labels.instance }} has not read the contract for {{ $value | humanizeDuration }}. Check its providers."
+          summary: "{{ $labels.instance }} has not read the contract for {{ $value | humanizeDuration }}. Check its RPC providers or voters."
       - alert: WcnSignerOutOfMoney
         expr: wcn_chain_signer_balance_ether < 0.001
         for: 15m # The node looks every 10 minutes.
@@ -100,12 +100,12 @@ groups:
           and increase(wcn_node_compared_shards[20h]) == 0
         for: 1h
         annotations:
-          summary: "{{ $labels.instance }} does not get round to comparing replicas. Other operators may be out of reach."
+          summary: "{{ $labels.instance }} has stopped making progress with anti-entropy. Check whether it can reach the other operators."
       - alert: WcnStakeRunningOut
         expr: wcn_stake_sufficient_seconds < 4 * 7 * 86400
         for: 1h
         annotations:
-          summary: Within four weeks the stake weight is too small for rewards. See wcn operator rewards, then wcn operator stake extend.
+          summary: The stake weight will fall below the minimum for rewards within four weeks. See wcn operator rewards, then wcn operator stake extend.
       - alert: WcnAuditFailed
         expr: wcn_rewards_failed_audit_age_seconds < 86400
         annotations:
@@ -113,7 +113,7 @@ groups:
       - alert: WcnPenaltyAnnounced
         expr: wcn_rewards_penalties_in_review > 0
         annotations:
-          summary: Failed audits cost pay, and that is final within a day. See wcn operator rewards, then wcn operator contest.
+          summary: A penalty for failed audits becomes final within a day. See wcn operator rewards, then wcn operator contest.
       - alert: WcnOperatorSuspended
         expr: wcn_rewards_suspended == 1
         annotations:
@@ -121,7 +121,7 @@ groups:
       - alert: WcnRewardsUnknown
         expr: wcn_rewards_age_seconds > 86400 or wcn_open_age_seconds > 86400
         annotations:
-          summary: "{{ $labels.instance }} has not read its stake for a day, so it cannot warn. Its log says why."
+          summary: "{{ $labels.instance }} has not read its stake for a day, so alerts about stake and rewards may not fire. Check its log."
       - alert: WcnOperatorHasToGo
         expr: wcn_open_has_to_go == 1
         annotations:
@@ -137,7 +137,7 @@ groups:
       - alert: WcnOracleBlind
         expr: increase(wcn_oracle_dropped_rounds_total[15m]) > 30
         annotations:
-          summary: "{{ $labels.instance }} drops most rounds of probes, which count as uptime for all. Its log says why."
+          summary: "{{ $labels.instance }} is discarding most probe rounds, so all operators count as up. Check its log."
       - alert: WcnRegionUnreachable
         expr: wcn_node_region_reachable_operators == 0 and wcn_node_region_operators > 0
         for: 5m
@@ -149,12 +149,12 @@ groups:
         expr: wcn_raft_quorum == 0
         for: 2m
         annotations:
-          summary: "{{ $labels.instance }} has no majority behind it. While all voters say so, the view cannot change. See wcn voter doctor."
+          summary: "{{ $labels.instance }} cannot reach a majority of the voters. While this is true of all voters, the cluster view cannot change. See wcn voter doctor."
       - alert: WcnVoterMissing
         expr: wcn_raft_silent_members > 0
         for: 10m
         annotations:
-          summary: "The leader {{ $labels.instance }} does not hear {{ $value }} of the voters. Further failures can cost the majority. See wcn admin voters list."
+          summary: "The leader {{ $labels.instance }} has lost contact with {{ $value }} of the voters. Further failures can cost the majority. See wcn admin voters list."
       - alert: WcnVotersTooFew
         expr: wcn_raft_members == 2 and wcn_raft_leader == 1
         for: 1h
@@ -164,9 +164,9 @@ groups:
         expr: wcn_raft_phase{phase=~"damaged|other_founding"} == 1
         for: 2m
         annotations:
-          summary: "{{ $labels.instance }} does not vote with its directory: {{ $labels.phase }}. wcn voter doctor says what to do."
+          summary: "{{ $labels.instance }} cannot use its Raft directory: {{ $labels.phase }}. wcn voter doctor says what to do."
       - alert: WcnVoterExportOutdated
         expr: wcn_raft_export_version < wcn_raft_view_version
         for: 15m
         annotations:
-          summary: "{{ $labels.instance }} has not exported the newest view. Its log says why."
+          summary: "{{ $labels.instance }} has not exported the newest view. Check its log."
