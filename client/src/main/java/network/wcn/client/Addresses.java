@@ -35,7 +35,7 @@ final class Addresses {
     }
     if (!HOST_NAME.matcher(host).matches()) {
       throw new IllegalArgumentException(
-          "a host is a name or an IPv4 address (IPv6 needs a name), got \""
+          "a host must be a name or an IPv4 address (IPv6 needs a name), got \""
               + StrayKeys.hide(host)
               + "\"");
     }
@@ -84,7 +84,7 @@ final class Addresses {
 
   private static int checked(int port) {
     if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("a port is 1 to 65535, got " + port);
+      throw new IllegalArgumentException("a port must be 1 to 65535, got " + port);
     }
     return port;
   }

@@ -65,7 +65,7 @@ final class AgreedView implements AutoCloseable {
             .orElseThrow(() ->
                 OperationException.of(
                     OperationException.Kind.NO_NODE,
-                    "the view of the bootstrap nodes is invalid, or does not fit the cluster key"));
+                    "the view of the bootstrap nodes is invalid, or does not match the cluster key"));
     requireSeveralOperators(view);
     thread.start();
     return view;

@@ -62,7 +62,7 @@ final class CallbackFuture<T> extends CompletableFuture<T> {
   private void refuseEndlessWait() {
     if (!isDone() && isInsideBatch.getAsBoolean()) {
       throw new IllegalStateException(
-          "a batch is sent when its function has returned, so wait for results after that");
+          "a batch is sent only after its function returns; do not wait for results inside that function");
     }
   }
 

@@ -42,7 +42,8 @@ public record ClientConfig(
       throw new IllegalArgumentException("\"nodes\" needs at least one node");
     }
     if (namespace.isPresent() && namespaceKey.isPresent()) {
-      throw new IllegalArgumentException("\"namespace\" and \"namespace_key\" exclude each other");
+      throw new IllegalArgumentException(
+          "\"namespace\" and \"namespace_key\" are mutually exclusive");
     }
   }
 

@@ -73,7 +73,7 @@ final class ClientConfigJson {
       // Jackson's message may show a key, so it is no cause.
       JsonLocation at = e instanceof JsonProcessingException json ? json.getLocation() : null;
       throw file.refusal(
-          at == null ? 1 : at.getLineNr(), "is no valid JSON; check quotes, commas and brackets");
+          at == null ? 1 : at.getLineNr(), "is not valid JSON; check quotes, commas and brackets");
     }
     return file.config();
   }
@@ -87,7 +87,7 @@ final class ClientConfigJson {
       parser.nextToken();
       Value value = value(parser);
       if (fields.put(name, value) != null) {
-        throw refusal(value.line(), "\"" + name + "\" stands twice");
+        throw refusal(value.line(), "\"" + name + "\" appears twice");
       }
     }
     if (parser.nextToken() != null) {
@@ -117,7 +117,9 @@ final class ClientConfigJson {
     if (!parse("format", format, FORMAT, Integer::valueOf).toString().equals(FORMAT)) {
       throw refusal(
           format.line(),
-          "\"format\" is not " + FORMAT + ", the only one that this release reads; upgrade it");
+          "\"format\" is not "
+              + FORMAT
+              + ", the only one that this release reads; upgrade the client");
     }
     fields.forEach((name, value) -> {
       if (!FIELDS.contains(name)) {
@@ -141,7 +143,7 @@ final class ClientConfigJson {
 
   private List<ClientNode> nodes(Value list) {
     if (list.token() != JsonToken.START_ARRAY) {
-      throw refusal(list.line(), "\"nodes\" is no list");
+      throw refusal(list.line(), "\"nodes\" is not a list");
     }
     return list.elements().stream()
         .map(node -> parse("nodes", node, "<peer ID>@<host>:<port>", ClientNode::parseUnresolved))
@@ -161,7 +163,7 @@ final class ClientConfigJson {
     try {
       return parser.apply(value.text());
     } catch (IllegalArgumentException _) {
-      throw refusal(value.line(), "\"" + name + "\" has a wrong value; expected " + expected);
+      throw refusal(value.line(), "\"" + name + "\" has an invalid value; expected " + expected);
     }
   }
 

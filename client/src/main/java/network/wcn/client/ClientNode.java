@@ -30,7 +30,7 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
 
   /** As {@link #parse}, but looks no host name up. */
   static ClientNode parseUnresolved(String text) {
-    String refusal = "a node is <peer ID>@<host>:<port>, got \"" + StrayKeys.hide(text) + "\"";
+    String refusal = "a node must be <peer ID>@<host>:<port>, got \"" + StrayKeys.hide(text) + "\"";
     int at = text.indexOf('@');
     int colon = text.lastIndexOf(':');
     if (at < 0 || colon < at || !text.substring(colon + 1).matches("\\+?\\d{1,9}")) {

@@ -222,7 +222,8 @@ final class ClockSync implements NetworkTime {
     if (!correction.isZero() && !hasWarned.getAndSet(true)) {
       LOG.log(
           Level.WARNING,
-          "This machine's clock is %d ms %s the nodes' clocks, so writes use their time. Set it right."
+          ("This machine's clock is %d ms %s the nodes' clocks, so writes use their time."
+                  + " Synchronize this machine's clock.")
               .formatted(
                   correction.abs().toMillis(), correction.isNegative() ? "ahead of" : "behind"));
     } else if (correction.isZero() && isDisputed() && !hasWarnedOfDispute.getAndSet(true)) {

@@ -74,7 +74,7 @@ record ClusterReader(RpcLink link) {
   private static LinkException refused(ApiError error) {
     return new LinkException(
         LinkException.Kind.IO,
-        "the node refused to tell of the cluster: error "
+        "the node refused the request for the cluster view: error "
             + error.code()
             + error.message().map(m -> " (" + m + ")").orElse(""));
   }

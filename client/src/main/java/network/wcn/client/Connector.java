@@ -77,7 +77,7 @@ final class Connector implements AutoCloseable {
     List<ClientNode> known = bootstrap.stream().filter(node -> !isUnknown(node)).toList();
     if (known.isEmpty()) {
       throw notConnected(
-          "no bootstrap node has an address",
+          "could not resolve the address of any bootstrap node",
           bootstrap.stream().map(NodeFailure::unknownHost).toList());
     }
     verified.bootstrap(known, addressesOf(known));
@@ -143,7 +143,8 @@ final class Connector implements AutoCloseable {
       follower = Optional.of(views);
       views.start();
       if (!await(deadline, first::isDone, views::failures)) {
-        throw notConnected("no bootstrap node told the cluster view", views.failures());
+        throw notConnected(
+            "could not fetch the cluster view from any bootstrap node", views.failures());
       }
     } else {
       first.complete(selection.withoutView());

@@ -97,7 +97,8 @@ final class DirectTokens {
     try {
       fresh = Optional.of(namespaces.request(issuer));
     } catch (LinkException | MalformedMessageException | TokenIssuer.ThrottledException e) {
-      LOG.log(Level.DEBUG, "{0} gave no token for direct calls: {1}", issuer, e.getMessage());
+      LOG.log(
+          Level.DEBUG, "{0} did not issue a token for direct calls: {1}", issuer, e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {

@@ -169,7 +169,8 @@ final class Dispatcher implements AutoCloseable {
       inFlightCount.decrementAndGet();
       return refused(
           Kind.OVERLOADED,
-          settings.maxConcurrentOperations() + " operations are in flight, no more are taken");
+          settings.maxConcurrentOperations()
+              + " operations are in flight, which is the limit; retry later");
     }
     long now = ticker.nanos();
     PendingOperation pending =

@@ -30,7 +30,7 @@ final class Futures {
         cause.addSuppressed(new CallerTraceException());
         throw cause;
       }
-      throw new IllegalStateException("an operation failed in an unforeseen way", e.getCause());
+      throw new IllegalStateException("an operation failed unexpectedly", e.getCause());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new CancellationException("interrupted while waiting");

@@ -178,7 +178,7 @@ public final class InMemoryNetwork {
       case TIMEOUT -> call -> call.failed(new LinkException(LinkException.Kind.TIMEOUT, STAGED));
       case NO_NODE, OVERLOADED, CLOSED, THROTTLED, UNKNOWN_OUTCOME ->
           throw new IllegalArgumentException(
-              kind + " cannot be staged: it is no node's answer to an operation");
+              kind + " cannot be staged: nodes never return it for an operation");
     };
   }
 

@@ -47,11 +47,11 @@ public final class MicrometerMetrics implements MeterBinder {
   @Override
   public void bindTo(MeterRegistry registry) {
     Gauge.builder("wcn.client.connections", client, WcnClient::openLinkCount)
-        .description("Nodes that would take a request now")
+        .description("Nodes that are currently available for requests")
         .tags(tags)
         .register(registry);
     Gauge.builder("wcn.client.in.flight", client.dispatcher(), Dispatcher::inFlightCount)
-        .description("Operations that have begun and not ended")
+        .description("Operations in flight")
         .tags(tags)
         .register(registry);
     TimeGauge.builder(
@@ -59,7 +59,7 @@ public final class MicrometerMetrics implements MeterBinder {
             client,
             TimeUnit.MILLISECONDS,
             of -> (double) of.clockCorrection().toMillis())
-        .description("What is added to the machine's clock to get the time of the nodes")
+        .description("Offset of the nodes' time from this machine's clock")
         .tags(tags)
         .register(registry);
     countRoute(registry, "direct", RouteCounts::direct);
@@ -77,7 +77,7 @@ public final class MicrometerMetrics implements MeterBinder {
       MeterRegistry registry, String route, ToDoubleFunction<RouteCounts> count) {
     FunctionCounter.builder(
             "wcn.client.routes", client, of -> count.applyAsDouble(of.routeCounts()))
-        .description("Operations by who has coordinated them")
+        .description("Operations by type of coordinator")
         .tags(tags)
         .tag("route", route)
         .register(registry);
@@ -119,7 +119,7 @@ public final class MicrometerMetrics implements MeterBinder {
     @Override
     public void completed(Operation operation, Duration took, Optional<Kind> failure) {
       Timer.builder("wcn.client.operations")
-          .description("Operations as the program sees them")
+          .description("Operations as seen by the application")
           .tags(tags)
           .tag("operation", nameOf(operation))
           .tag("outcome", failure.map(Kind::label).orElse(SUCCESS))

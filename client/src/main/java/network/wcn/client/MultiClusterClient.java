@@ -94,7 +94,7 @@ public final class MultiClusterClient implements AutoCloseable {
           routes.putIfAbsent(namespace, Objects.requireNonNull(cluster, "the cluster's client"));
       if (earlier != null && !earlier.equals(cluster)) {
         throw new IllegalArgumentException(
-            "a namespace belongs to one cluster, but " + namespace + " has routes to two");
+            "a namespace can belong to only one cluster, but " + namespace + " has routes to two");
       }
       return this;
     }

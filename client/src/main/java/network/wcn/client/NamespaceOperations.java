@@ -136,7 +136,7 @@ final class NamespaceOperations {
       return CompletableFuture.failedFuture(
           OperationException.of(
               OperationException.Kind.INVALID,
-              "a page has 1 key or more and a cursor of 0 to 65535, got %d and %d"
+              "the page size must be at least 1 and the cursor 0 to 65535, got %d and %d"
                   .formatted(count, cursor)));
     }
     return run(() -> new Operation.ListKeys(namespace, prefix, new ShardId(cursor), count))
@@ -312,7 +312,7 @@ final class NamespaceOperations {
     }
     if (operation instanceof Operation.HScan scan && scan.count() < 0) {
       throw OperationException.of(
-          OperationException.Kind.INVALID, "a page has 1 entry or more, got " + scan.count());
+          OperationException.Kind.INVALID, "the page size must be at least 1, got " + scan.count());
     }
     return operation;
   }

@@ -50,7 +50,7 @@ public record NodeFailure(ClientNode node, Reason reason, String message) {
           new NodeFailure(
               node,
               Reason.CLIENT_NOT_LISTED,
-              "the node refused this client (%s); an operator has to list %s"
+              "the node refused this client (%s); an operator must authorize %s"
                   .formatted(detail, client.map(id -> "its peer ID " + id).orElse("its peer ID")));
       case WRONG_PEER_ID, EXTRACT_PEER_ID ->
           new NodeFailure(node, Reason.WRONG_PEER_ID, "wrong peer ID: the server " + detail);
@@ -68,7 +68,7 @@ public record NodeFailure(ClientNode node, Reason reason, String message) {
   }
 
   static NodeFailure unknownHost(ClientNode node) {
-    return new NodeFailure(node, Reason.UNKNOWN_HOST, "the host name has no address");
+    return new NodeFailure(node, Reason.UNKNOWN_HOST, "the host name cannot be resolved");
   }
 
   /** Returns the transport's words without the link's target, which the node names already. */

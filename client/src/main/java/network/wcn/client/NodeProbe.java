@@ -102,7 +102,7 @@ public final class NodeProbe implements AutoCloseable {
     } catch (LinkException e) {
       throw fault(e.kind(), String.valueOf(e.getMessage()), e);
     } catch (MalformedMessageException e) {
-      throw fault(LinkException.Kind.CODEC, "the answer makes no sense: " + e.getMessage(), e);
+      throw fault(LinkException.Kind.CODEC, "malformed response: " + e.getMessage(), e);
     }
   }
 

@@ -96,7 +96,7 @@ final class NodeSelection {
         verdict == Verdict.WRONG
             ? Optional.of(
                 "the cluster key is wrong: the addresses that it decrypts are not those of this"
-                    + " network's nodes, and none was dialled")
+                    + " network's nodes, so none of them was contacted")
             : problemOfTrust(listed));
   }
 
@@ -115,8 +115,8 @@ final class NodeSelection {
       hasWarned = true;
       LOG.log(
           Level.WARNING,
-          "Nothing confirms the cluster key, so only bootstrap nodes are used. Name one by the"
-              + " address that the contract lists.");
+          "The cluster key is not confirmed, so only bootstrap nodes are used. To confirm"
+              + " it, specify a bootstrap node by the address that the contract lists.");
     }
     return verdict;
   }

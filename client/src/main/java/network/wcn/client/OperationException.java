@@ -80,7 +80,7 @@ public abstract sealed class OperationException extends RuntimeException permits
   static OperationException unknownOutcome(String cause, int attempts) {
     return new OperationFailed(
         Kind.UNKNOWN_OUTCOME,
-        "it is unknown whether the write is applied: " + cause,
+        "it is unknown whether the write was applied: " + cause,
         attempts,
         List.of());
   }

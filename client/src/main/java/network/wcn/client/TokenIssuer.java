@@ -63,7 +63,8 @@ final class TokenIssuer implements AutoCloseable {
                 auth.callAndWait(AuthMethod.CREATE_NONCE, Bytes.utf8("{}"), deadline)));
     if (!nonce.server().equals(node.peer())) {
       throw new LinkException(
-          LinkException.Kind.REJECTED, "the node gave a nonce of " + nonce.server());
+          LinkException.Kind.REJECTED,
+          "the node returned a nonce for a different server, " + nonce.server());
     }
     List<TokenRequest.Proof> proofs =
         keys.values().stream().map(key -> nonce.prove(key, self)).toList();

@@ -64,7 +64,7 @@ final class UpdateQueues {
   CompletableFuture<Updated> submit(NamespaceOperations operations, RecordKey key, Step step) {
     if (!room.tryAcquire()) {
       return CompletableFuture.failedFuture(
-          OperationException.of(Kind.OVERLOADED, "too many updates wait, no more are taken"));
+          OperationException.of(Kind.OVERLOADED, "too many updates are queued; retry later"));
     }
     Waiting update = new Waiting(step, Deadline.after(ticker, timeout), new CompletableFuture<>());
     AtomicBoolean isFirst = new AtomicBoolean();
@@ -105,7 +105,7 @@ final class UpdateQueues {
       update.outcome.completeExceptionally(
           OperationException.of(
               Kind.TIMEOUT,
-              "an earlier update of the record, or its function, has not ended; this update was not applied"));
+              "an earlier update of the record, or its function, is still running; this update was not applied"));
     }
   }
 
@@ -134,7 +134,7 @@ final class UpdateQueues {
                 update.outcome.completeExceptionally(
                     OperationException.of(
                         Kind.TIMEOUT,
-                        "others kept changing the record; this update was not applied")));
+                        "concurrent writers kept changing the record; this update was not applied")));
         waiting.removeIf(update -> update.outcome.isDone());
       }
     }

@@ -91,7 +91,8 @@ final class VerifiedCalls implements AutoCloseable {
       return CompletableFuture.failedFuture(
           OperationException.of(
               OperationException.Kind.OVERLOADED,
-              settings.maxConcurrentOperations() + " operations are in flight, no more are taken"));
+              settings.maxConcurrentOperations()
+                  + " operations are in flight, which is the limit; retry later"));
     }
     Running running = new Running(operation, owner);
     inFlight.add(running);
@@ -167,7 +168,9 @@ final class VerifiedCalls implements AutoCloseable {
       Optional<DirectReplicas> replicas = network.replicas();
       OptionalLong unixMicros = network.agreedMicros();
       if (replicas.isEmpty() || unixMicros.isEmpty()) {
-        refused(number, Refusal.network("the operators agree on no valid view, or on no time"));
+        refused(
+            number,
+            Refusal.network("the operators do not agree on a valid cluster view or on the time"));
       } else {
         long unixNanos = KeyspaceSchedule.unixNanos(unixMicros.getAsLong());
         new Attempt(number, replicas.get(), unixNanos).feed(start);

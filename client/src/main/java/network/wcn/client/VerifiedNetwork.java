@@ -186,8 +186,8 @@ final class VerifiedNetwork implements NetworkTime, AutoCloseable {
         .orElseThrow(() ->
             OperationException.of(
                 OperationException.Kind.NO_NODE,
-                "a verified namespace needs the time from three operators, and fewer take direct calls"
-                    + " of this client"));
+                "a verified namespace needs the time from three operators, but fewer accept"
+                    + " direct calls from this client"));
   }
 
   @Override

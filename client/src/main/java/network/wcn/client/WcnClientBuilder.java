@@ -152,7 +152,7 @@ public final class WcnClientBuilder {
    */
   public WcnClientBuilder maxRetries(int retries) {
     if (retries < 0) {
-      throw new IllegalArgumentException("the number of retries is 0 or more, got " + retries);
+      throw new IllegalArgumentException("the number of retries must be 0 or more, got " + retries);
     }
     retryPolicy = retryPolicy.withMaxAttempts(Math.clamp(retries + 1L, 1, Integer.MAX_VALUE));
     return this;
@@ -188,7 +188,7 @@ public final class WcnClientBuilder {
   public WcnClientBuilder maxConcurrentOperations(int count) {
     if (count < 1) {
       throw new IllegalArgumentException(
-          "a client needs room for 1 operation or more, got " + count);
+          "the limit on concurrent operations must be at least 1, got " + count);
     }
     maxConcurrentOperations = count;
     return this;

@@ -66,12 +66,12 @@ class BuilderRangeTest {
   void aValueOutOfRangeIsRefusedWithItsCause() {
     WcnClientBuilder builder = WcnClient.builder();
 
-    assertRefused("retries is 0 or more, got -1", () -> builder.maxRetries(-1));
+    assertRefused("retries must be 0 or more, got -1", () -> builder.maxRetries(-1));
     assertRefused(
         "operation timeout must be positive", () -> builder.operationTimeout(Duration.ZERO));
     assertRefused(
         "connect timeout must be positive", () -> builder.connectTimeout(Duration.ofDays(-1)));
-    assertRefused("1 operation or more, got 0", () -> builder.maxConcurrentOperations(0));
+    assertRefused("operations must be at least 1, got 0", () -> builder.maxConcurrentOperations(0));
     assertRefused("secret is empty", () -> builder.encryptValues(Bytes.empty()));
     assertRefused("needs a secret", () -> builder.encryptValues(List.of()));
   }

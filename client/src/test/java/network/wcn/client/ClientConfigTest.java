@@ -71,7 +71,7 @@ class ClientConfigTest {
   @Test
   void aLaterFormatIsRefusedBeforeItsNewFields() throws IOException {
     assertEquals(
-        "c.json, line 2: \"format\" is not 1, the only one that this release reads; upgrade it",
+        "c.json, line 2: \"format\" is not 1, the only one that this release reads; upgrade the client",
         refusalOf(formatOne().replace("\"format\": 1", "\"new\": {}, \"format\": 2")));
   }
 
@@ -86,10 +86,10 @@ class ClientConfigTest {
   @Test
   void aRefusalNamesTheLineAndShowsNoKey() throws IOException {
     assertEquals(
-        "c.json, line 7: \"secret_key\" has a wrong value; expected standard base64 of 32 bytes",
+        "c.json, line 7: \"secret_key\" has an invalid value; expected standard base64 of 32 bytes",
         refusalOf(formatOne().replace(KEY, KEY.substring(4))));
     assertEquals(
-        "c.json, line 7: is no valid JSON; check quotes, commas and brackets",
+        "c.json, line 7: is not valid JSON; check quotes, commas and brackets",
         refusalOf(formatOne().replace('"' + KEY + '"', KEY)));
   }
 

@@ -58,7 +58,7 @@ class ConnectingTest {
     assertFails(
         node.builder().secretKey(unlisted).bootstrap(node.address()),
         Reason.CLIENT_NOT_LISTED,
-        "an operator has to list its peer ID " + unlisted.peerId());
+        "an operator must authorize its peer ID " + unlisted.peerId());
   }
 
   @Test

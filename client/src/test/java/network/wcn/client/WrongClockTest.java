@@ -169,6 +169,6 @@ class WrongClockTest {
         assertThrows(OperationException.class, () -> records.set("key", "value", MINUTE));
 
     assertEquals(OperationException.Kind.INVALID, refused.kind());
-    assertTrue(refused.toString().contains("set the client's clock right"), refused::toString);
+    assertTrue(refused.toString().contains("synchronize the client's clock"), refused::toString);
   }
 }

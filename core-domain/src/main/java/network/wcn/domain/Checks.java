@@ -11,7 +11,7 @@ public final class Checks {
    */
   public static void range(String what, long value, long max) {
     if (value < 0 || value > max) {
-      throw new IllegalArgumentException(what + " is 0 to " + max + ", got " + value);
+      throw new IllegalArgumentException(what + " must be 0 to " + max + ", got " + value);
     }
   }
 
@@ -23,7 +23,7 @@ public final class Checks {
   public static void size(String what, Bytes bytes, int sizeBytes) {
     if (bytes.size() != sizeBytes) {
       throw new IllegalArgumentException(
-          what + " has " + sizeBytes + " bytes, got " + bytes.size());
+          what + " must have " + sizeBytes + " bytes, got " + bytes.size());
     }
   }
 }

@@ -13,7 +13,7 @@ class ChecksTest {
 
     assertThrows(IllegalArgumentException.class, () -> Checks.range("a slot", -1, 255));
     assertEquals(
-        "a slot is 0 to 255, got 256",
+        "a slot must be 0 to 255, got 256",
         assertThrows(IllegalArgumentException.class, () -> Checks.range("a slot", 256, 255))
             .getMessage());
   }
@@ -23,7 +23,7 @@ class ChecksTest {
     Checks.size("a key", Bytes.utf8("ab"), 2);
 
     assertEquals(
-        "a key has 2 bytes, got 3",
+        "a key must have 2 bytes, got 3",
         assertThrows(
                 IllegalArgumentException.class, () -> Checks.size("a key", Bytes.utf8("abc"), 2))
             .getMessage());

@@ -85,7 +85,7 @@ final class ChainReader {
         .filter(head -> head.isStalled(nowSeconds))
         .filter(_ -> !DEVELOPMENT_CHAIN_IDS.contains(providers.chainId()))
         .map(head ->
-            "no provider follows the chain: the newest block, %d, is %d s old by this clock"
+            "no provider is in sync with the chain: the newest block, %d, is %d s old by this clock"
                 .formatted(head.number(), nowSeconds - head.timeSeconds()));
   }
 

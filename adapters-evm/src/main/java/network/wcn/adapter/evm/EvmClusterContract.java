@@ -64,7 +64,8 @@ public final class EvmClusterContract implements ClusterContract {
     try {
       return ContractAbi.decodeView(chain.call(address, ContractAbi.getView()));
     } catch (RevertException reverted) {
-      throw new ChainException("the contract at " + address + " is no cluster", reverted);
+      throw new ChainException(
+          "the contract at " + address + " is not a cluster contract", reverted);
     }
   }
 
@@ -109,7 +110,7 @@ public final class EvmClusterContract implements ClusterContract {
    */
   public TransactionCost cost(List<ContractCall> calls) {
     OperatorId account =
-        signer().orElseThrow(() -> new IllegalStateException("this connection has no key"));
+        signer().orElseThrow(() -> new IllegalStateException("this connection has no signing key"));
     List<PlannedTransaction> plan =
         calls.stream()
             .map(call -> PlannedTransaction.call(contract, ContractAbi.encode(call)))

@@ -158,7 +158,8 @@ public final class EvmConnection implements AutoCloseable {
   }
 
   private TransactionSender sender() {
-    return sender.orElseThrow(() -> new IllegalStateException("this connection has no key"));
+    return sender.orElseThrow(
+        () -> new IllegalStateException("this connection has no signing key"));
   }
 
   @Override

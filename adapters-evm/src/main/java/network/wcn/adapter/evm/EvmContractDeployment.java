@@ -155,7 +155,10 @@ public final class EvmContractDeployment implements ContractDeployment {
   private void checkOwner(Genesis genesis) {
     if (!genesis.owner().equals(account())) {
       throw new IllegalArgumentException(
-          "who deploys owns: expected the owner " + account() + ", got " + genesis.owner());
+          "the deployer must be the owner: expected the owner "
+              + account()
+              + ", got "
+              + genesis.owner());
     }
   }
 

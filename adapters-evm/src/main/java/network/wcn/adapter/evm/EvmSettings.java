@@ -91,7 +91,7 @@ public record EvmSettings(
   private static void checkProvider(URI provider, ProxyVariables proxies) {
     if (provider.getHost() == null || !SCHEMES.contains(String.valueOf(provider.getScheme()))) {
       throw new IllegalArgumentException(
-          "a provider's URL begins with one of " + SCHEMES + " and has a host");
+          "a provider's URL must begin with one of " + SCHEMES + " and have a host");
     }
     var _ = proxies.proxyFor(provider);
   }

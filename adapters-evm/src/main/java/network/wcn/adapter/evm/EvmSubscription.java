@@ -198,7 +198,7 @@ final class EvmSubscription implements Subscription {
     try {
       events = chain.events(attempts, known, from, head.number());
     } catch (ChainException refused) {
-      log.warn("No provider searches its logs: {}", refused.toString());
+      log.warn("No provider could search the event logs: {}", refused.toString());
       attempts = MAX_ATTEMPTS;
     }
     boolean isComplete =
@@ -217,7 +217,7 @@ final class EvmSubscription implements Subscription {
           .addKeyValue("known", known)
           .addKeyValue("version", version)
           .addKeyValue("found", events.size())
-          .log("The logs do not account for the version");
+          .log("The event logs do not explain the contract's current version");
       notifyListener(listener::onMissedEvents);
     }
     known = events.isEmpty() ? version : events.lastKey().max(version);

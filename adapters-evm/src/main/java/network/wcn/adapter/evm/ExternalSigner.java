@@ -25,7 +25,7 @@ final class ExternalSigner extends DigestSigner {
     Bytes encoded = key.publicKey();
     int headerSize = SECP256K1_HEADER.size();
     if (!encoded.startsWith(SECP256K1_HEADER) || encoded.size() != headerSize + POINT_SIZE_BYTES) {
-      throw new ChainException(key + " is no secp256k1 key");
+      throw new ChainException(key + " is not a secp256k1 key");
     }
     this.key = key;
     this.publicKey = new BigInteger(1, encoded.slice(headerSize, encoded.size()).toArray());
@@ -45,7 +45,8 @@ final class ExternalSigner extends DigestSigner {
       return Sign.createSignatureData(signature, publicKey, digest);
     } catch (RuntimeException e) {
       // web3j has no exception of its own for a malformed signature, or one of another key.
-      throw new ChainException(key + " answers with a signature that is not of " + account, e);
+      throw new ChainException(
+          key + " answers with a signature that does not belong to " + account, e);
     }
   }
 }

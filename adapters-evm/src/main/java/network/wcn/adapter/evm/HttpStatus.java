@@ -28,7 +28,7 @@ final class HttpStatus {
     int status = response.statusCode();
     if (isRateLimit(response)) {
       return JsonRpcException.rateLimit(
-          url + " limits our rate: status " + status + " to " + method,
+          url + " is rate limiting requests: status " + status + " to " + method,
           retryAfter(response).orElse(Duration.ZERO));
     }
     return new ChainException(

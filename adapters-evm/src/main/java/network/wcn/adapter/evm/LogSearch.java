@@ -57,7 +57,7 @@ final class LogSearch {
   Page newest(int provider, OperatorId contract, long from, long to) {
     while (true) {
       if (!rate.acquirePermission()) {
-        throw new ChainException("gave up waiting for a turn to search logs");
+        throw new ChainException("timed out waiting to search the event logs");
       }
       long blocks = Math.min(blocksPerRequest, to - from + 1);
       long start = to - blocks + 1;
@@ -67,7 +67,8 @@ final class LogSearch {
         if (blocks <= 1) {
           blocksPerRequest = MAX_BLOCKS;
           throw new ChainException(
-              "the provider does not search one block: " + tooLarge.getMessage(), tooLarge);
+              "the provider refuses to search even a single block: " + tooLarge.getMessage(),
+              tooLarge);
         }
         blocksPerRequest = blocks / 2;
       }

@@ -126,7 +126,7 @@ final class PendingTransaction {
       if (!refused.isNonceInUse() && refused.getSuppressed().length == 0) {
         throw CallNotSentException.before(
             new ChainException(
-                "the chain does not take a transaction of %s: %s"
+                "the chain rejected a transaction from %s: %s"
                     .formatted(signer.account(), refused.getMessage()),
                 refused));
       }
@@ -214,7 +214,7 @@ final class PendingTransaction {
   /** Reads the outcome from the receipts of the whole block, or says what is known. */
   private Outcome lastResort() {
     String after = "after " + settings.transactionTimeout().toSeconds() + " s";
-    String state = "is not part of the chain " + after + "; it may still become part of it";
+    String state = "has not been mined " + after + "; it may still be mined later";
     if (own().isPresent()) {
       Inclusion own = own().get();
       state = "is in block " + own.block() + ", but has no receipt " + after + "; do not repeat it";

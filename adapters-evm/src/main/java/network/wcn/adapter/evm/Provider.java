@@ -92,7 +92,7 @@ final class Provider implements AutoCloseable {
     if (pause.isPositive()) {
       breaker.releasePermission();
       throw JsonRpcException.rateLimit(
-          name + " limits our rate for " + (pause.toSeconds() + 1) + " s", pause);
+          name + " is rate limiting requests for " + (pause.toSeconds() + 1) + " s", pause);
     }
     try {
       if (!isVerified) {

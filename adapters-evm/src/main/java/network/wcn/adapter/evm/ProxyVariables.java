@@ -64,7 +64,8 @@ public final class ProxyVariables {
   }
 
   private static URI parse(String name, String value) {
-    String problem = name + " is http://[USER:PASSWORD@]HOST[:PORT]; percent-encode the password";
+    String problem =
+        name + " must be http://[USER:PASSWORD@]HOST[:PORT]; percent-encode the password";
     URI proxy;
     try {
       proxy = URI.create(value.contains("://") ? value : "http://" + value);

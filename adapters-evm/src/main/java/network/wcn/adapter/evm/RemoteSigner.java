@@ -38,7 +38,7 @@ final class RemoteSigner extends ChainSigner {
       return new RemoteSigner(service, OperatorId.parse(accounts.get(0).asText()));
     } catch (JsonRpcException e) {
       throw new ChainException(
-          "the remote signer at " + service.getHost() + " tells no account", e);
+          "the remote signer at " + service.getHost() + " did not return an account", e);
     }
   }
 
@@ -77,7 +77,8 @@ final class RemoteSigner extends ChainSigner {
           name + " does not answer eth_signTransaction as web3signer does: " + e.getMessage(), e);
     } catch (ChainException e) {
       throw new ChainException(
-          name + " does not sign: " + e.getMessage() + ". Check whether it runs and is reached", e);
+          name + " does not sign: " + e.getMessage() + ". Check that it is running and reachable",
+          e);
     }
   }
 }

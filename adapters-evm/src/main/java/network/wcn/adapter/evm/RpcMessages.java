@@ -33,7 +33,7 @@ final class RpcMessages {
       return JSON.writeValueAsString(request);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "parameters of " + request.getMethod() + " are no JSON", e);
+          "parameters of " + request.getMethod() + " are not valid JSON", e);
     }
   }
 
@@ -87,7 +87,7 @@ final class RpcMessages {
       return JSON.treeToValue(answer, type);
     } catch (JsonProcessingException _) {
       // The cause would quote the answer, which may repeat a secret.
-      throw new MalformedMessageException("the result is no " + type.getSimpleName());
+      throw new MalformedMessageException("the result is not of type " + type.getSimpleName());
     }
   }
 

@@ -163,7 +163,7 @@ final class TransactionSender {
     }
     throw CallNotSentException.before(
         new ChainException(
-            "other processes took " + MAX_NONCES + " nonces of " + account() + " in a row"));
+            "other processes used " + MAX_NONCES + " nonces of " + account() + " in a row"));
   }
 
   private ReentrantLock queue() {
@@ -225,7 +225,7 @@ final class TransactionSender {
     } catch (JsonRpcException reverted) {
       throw new RevertException(reverted);
     } catch (ChainException fault) {
-      throw new ChainException(failure + ", and no provider tells why", fault);
+      throw new ChainException(failure + ", and no provider reports the reason", fault);
     }
     throw new ChainException(failure + " without a reason, perhaps for lack of gas");
   }

@@ -171,7 +171,7 @@ class HostedProvidersIT extends EvmFaultFixture {
     ChainException fault = assertThrows(ChainException.class, reader::version);
 
     assertTrue(
-        String.valueOf(fault.getMessage()).startsWith("no provider follows the chain"),
+        String.valueOf(fault.getMessage()).startsWith("no provider is in sync with the chain"),
         fault::toString);
   }
 
@@ -273,7 +273,8 @@ class HostedProvidersIT extends EvmFaultFixture {
     ChainException fault =
         assertThrows(ChainException.class, reader(contract, provider.url())::version);
 
-    assertTrue(String.valueOf(fault.getMessage()).contains("limits our rate"), fault::toString);
+    assertTrue(
+        String.valueOf(fault.getMessage()).contains("is rate limiting requests"), fault::toString);
     assertEquals(1, provider.requestCount());
   }
 }

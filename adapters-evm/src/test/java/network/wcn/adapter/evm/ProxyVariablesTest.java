@@ -79,7 +79,7 @@ class ProxyVariablesTest {
               () -> proxyFor("https://rpc.example", Map.of("HTTPS_PROXY", proxy)));
 
       assertEquals(
-          "HTTPS_PROXY is http://[USER:PASSWORD@]HOST[:PORT]; percent-encode the password",
+          "HTTPS_PROXY must be http://[USER:PASSWORD@]HOST[:PORT]; percent-encode the password",
           refused.getMessage());
     }
   }

@@ -85,7 +85,7 @@ class UnsentCallsIT extends EvmFaultFixture {
       CallNotSentException fault =
           assertThrows(
               CallNotSentException.class, () -> deployment.deploy(genesis(poor.account())));
-      assertSays(fault, "does not take a transaction of " + poor.account());
+      assertSays(fault, "rejected a transaction from " + poor.account());
     }
     assertEquals(BigInteger.ONE, reader(contract, chain.httpUrl()).version());
   }

@@ -90,7 +90,7 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
     if (frame.size() > FrameHeader.MAX_PAYLOAD_BYTES) {
       throw new LinkException(
           LinkException.Kind.CODEC,
-          "a frame has at most %d bytes, got %d"
+          "a frame can have at most %d bytes, got %d"
               .formatted(FrameHeader.MAX_PAYLOAD_BYTES, frame.size()));
     }
     while (outputFault == null && unsentBytes >= maxWaitingBytes) {
@@ -250,7 +250,7 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
   @Override
   public synchronized void stopped() {
     if (outputFault == null) {
-      outputFault = new LinkException(LinkException.Kind.IO, "the other end takes no more");
+      outputFault = new LinkException(LinkException.Kind.IO, "the peer no longer accepts data");
       notifyAll();
     }
   }

@@ -121,7 +121,9 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
     checks++;
     silentChecks++;
     if (silentChecks >= SILENT_CHECKS || checks >= MAX_CHECKS) {
-      lose(new LinkException(LinkException.Kind.TIMEOUT, target() + " did not accept us in time"));
+      lose(
+          new LinkException(
+              LinkException.Kind.TIMEOUT, target() + " did not accept the connection in time"));
     } else {
       checkLater();
     }
@@ -140,7 +142,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
         refused(LinkException.Kind.WRONG_PEER_ID, "is another peer, " + peer);
       }
     } catch (MalformedMessageException e) {
-      refused(LinkException.Kind.EXTRACT_PEER_ID, "proved no peer ID: " + e.getMessage());
+      refused(LinkException.Kind.EXTRACT_PEER_ID, "could not prove its peer ID: " + e.getMessage());
     }
   }
 
@@ -286,7 +288,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
 
   /** Ends a connection that was silent for too long. */
   void givenUp() {
-    lose(new LinkException(LinkException.Kind.CONNECTION, target() + " has fallen silent"));
+    lose(new LinkException(LinkException.Kind.CONNECTION, target() + " stopped responding"));
   }
 
   /** Asks the peer, and ends the connection if no packet comes. */

@@ -69,7 +69,7 @@ final class FrameAssembler {
     }
     if (length < 0 || length > maxBytes) {
       throw new MalformedMessageException(
-          "a frame has at most %d bytes, its header says %d"
+          "a frame can have at most %d bytes, its header says %d"
               .formatted(maxBytes, length & 0xffff_ffffL));
     }
     payload = new byte[Math.min(length, in.remaining())];

@@ -203,7 +203,7 @@ final class QuicLink implements RpcLink {
       call.refused(
           new LinkException(
               LinkException.Kind.CODEC,
-              "a request has at most %d bytes, got %d"
+              "a request can have at most %d bytes, got %d"
                   .formatted(FrameHeader.MAX_PAYLOAD_BYTES, request.size())));
     } else {
       transport.run(loop, call);
@@ -219,7 +219,7 @@ final class QuicLink implements RpcLink {
       call.refused(
           new LinkException(
               LinkException.Kind.TOO_MANY_CALLS,
-              "too many bytes wait for %s, which reads slowly".formatted(target.address())));
+              "too many bytes are queued for %s, which reads slowly".formatted(target.address())));
     } else if (!calls.tryTake(callsInFlight, 1)) {
       call.refused(
           new LinkException(
@@ -267,7 +267,7 @@ final class QuicLink implements RpcLink {
           : new LinkException(LinkException.Kind.QUIC, "cannot open a stream", e);
     } catch (TimeoutException e) {
       opened.cancel(false);
-      throw new LinkException(LinkException.Kind.TIMEOUT, "no stream in time", e);
+      throw new LinkException(LinkException.Kind.TIMEOUT, "timed out opening a stream", e);
     } catch (InterruptedException e) {
       opened.cancel(false);
       Thread.currentThread().interrupt();

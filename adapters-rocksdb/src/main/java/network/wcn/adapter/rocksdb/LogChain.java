@@ -56,7 +56,7 @@ final class LogChain {
       found(LogPosition.fileOf(data, oldest) + " is missing" + orOlderManifest());
     }
     if (manifest.endsWithinOpening()) {
-      found(manifest.file() + " is cut short");
+      found(manifest.file() + " is truncated");
     }
     for (long log : logs) {
       read(log);
@@ -92,14 +92,14 @@ final class LogChain {
     emptyLog.ifPresent(log -> found(log + " holds no write, but a later log does"));
     if (sequence > nextSequence) {
       Path log = LogPosition.fileOf(data, behind.log());
-      found("the log before " + log + " is missing or cut short" + orOlderManifest());
+      found("the log before " + log + " is missing or truncated" + orOlderManifest());
     }
     nextSequence = sequence + Integer.toUnsignedLong(batch.getInt());
     end = behind;
   }
 
   private String orOlderManifest() {
-    return ", or " + manifest.file() + " is cut short or an older copy";
+    return ", or " + manifest.file() + " is truncated or an older copy";
   }
 
   private void found(String sign) {

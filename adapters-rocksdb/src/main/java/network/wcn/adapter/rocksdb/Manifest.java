@@ -83,7 +83,7 @@ final class Manifest {
         }
       }
     } catch (BufferUnderflowException _) {
-      throw RocksFaults.damaged(file + " has a record that is no edit");
+      throw RocksFaults.damaged(file + " has a record that is not a version edit");
     }
   }
 

@@ -35,7 +35,7 @@ final class RocksFaults {
   }
 
   static StoreException damagedLog(Path file, long at) {
-    return damaged("the record at byte " + at + " of " + file + " is not what was written");
+    return damaged("the record at byte " + at + " of " + file + " is corrupt");
   }
 
   static StoreException damaged(String what) {

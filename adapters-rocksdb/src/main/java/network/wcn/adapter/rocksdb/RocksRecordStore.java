@@ -261,7 +261,7 @@ public final class RocksRecordStore implements CopyableStore {
   @Override
   public void forget(List<PositionRange> ranges) {
     writing(
-        "forgetting ranges",
+        "deleting ranges",
         batch -> {
           for (RowTable table : RowTable.values()) {
             rows.forget(batch, table, ranges);
@@ -323,7 +323,7 @@ public final class RocksRecordStore implements CopyableStore {
   @Override
   public void probe() {
     writing(
-        "writing for a trial",
+        "making a test write",
         batch -> {
           batch.putLogData(PROBE);
           return batch;
@@ -340,7 +340,7 @@ public final class RocksRecordStore implements CopyableStore {
       StoreDirectory.checkWritable(open.whyReadOnly());
     }
     open.clock().saveRegularly();
-    long errors = inside("looking behind compactions", metrics::backgroundErrors);
+    long errors = inside("checking background compactions", metrics::backgroundErrors);
     if (backgroundErrors.getAndSet(errors) != errors) {
       probe();
     }

@@ -53,7 +53,7 @@ public record RocksSettings(
 
   private static void atLeast(long min, long value, String name) {
     if (value < min) {
-      throw new IllegalArgumentException(name + " is at least " + min + ", got " + value);
+      throw new IllegalArgumentException(name + " must be at least " + min + ", got " + value);
     }
   }
 

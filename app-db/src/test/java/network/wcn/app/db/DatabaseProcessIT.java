@@ -185,7 +185,7 @@ class DatabaseProcessIT {
         assertEquals(0, process.process().terminate());
         assertTrue(
             process.process().lines().stream()
-                .anyMatch(line -> line.contains("\"The server has ended\"")));
+                .anyMatch(line -> line.contains("\"The server has stopped\"")));
       }
     }
   }
@@ -199,8 +199,8 @@ class DatabaseProcessIT {
 
       assertEquals(
           List.of(
-              "Error: the configuration is wrong:",
-              "  SECRET_KEY: holds a wrong secret (not shown); expected standard base64 of 32 bytes",
+              "Error: the configuration is invalid:",
+              "  SECRET_KEY: holds an invalid secret (not shown); expected standard base64 of 32 bytes",
               "  PRIMARY_RPC_SERVER_PORT: is not set; expected an integer from 0 to 65535",
               "  SECONDARY_RPC_SERVER_PORT: is not set; expected an integer from 0 to 65535",
               "  METRICS_SERVER_PORT: is set but empty; expected an integer from 0 to 65535"),

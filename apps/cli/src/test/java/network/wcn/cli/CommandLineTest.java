@@ -98,7 +98,8 @@ class CommandLineTest {
       assertTrue(err.toString().startsWith("Error: "), err.toString());
       assertTrue(err.toString().contains("Usage: wcn operator node add "), err.toString());
       assertTrue(
-          err.toString().endsWith("More by: wcn operator node add --help\n"), err.toString());
+          err.toString().endsWith("For details, run: wcn operator node add --help\n"),
+          err.toString());
     }
     assertEquals("", out.toString());
   }
@@ -166,13 +167,13 @@ class CommandLineTest {
     Path full = Files.write(directory.resolve("full"), new byte[RequestLimits.MAX_RECORD_BYTES]);
     Map.of(
             "set key value --ttl 0",
-            "a time to live is 1 second to",
+            "a TTL must be 1 second to",
             "set-exp key --ttl 900ms",
-            "a time to live is 1 second to",
+            "a TTL must be 1 second to",
             "get key --timeout 0",
-            "a timeout is",
+            "a timeout must be",
             "hscan key --count -1",
-            "--count is 0 to",
+            "--count must be 0 to",
             "set key @" + full,
             "the size of a record")
         .forEach((words, cause) -> {

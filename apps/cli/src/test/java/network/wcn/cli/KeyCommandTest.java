@@ -79,7 +79,7 @@ class KeyCommandTest {
 
     assertRefused(
         ExitStatus.FAILED,
-        file + " exists already; --force replaces it",
+        file + " already exists; --force replaces it",
         "operator",
         "key",
         "generate",
@@ -132,10 +132,10 @@ class KeyCommandTest {
   @Test
   void oneKeyIsAskedAboutAtATime() {
     assertRefused(
-        ExitStatus.WRONG_USAGE, "one key only", "key", "peer-id", "-s", SECRET, "-i", PEER);
+        ExitStatus.WRONG_USAGE, "pass only one of", "key", "peer-id", "-s", SECRET, "-i", PEER);
     assertRefused(
         ExitStatus.WRONG_USAGE,
-        "one key only",
+        "pass only one of",
         "key",
         "peer-id",
         "-s",
@@ -146,7 +146,7 @@ class KeyCommandTest {
         ExitStatus.WRONG_USAGE, "32 bytes in base64", "key", "peer-id", "--public-key", "AAAA");
     assertRefused(
         ExitStatus.FAILED,
-        "another key than an Ed25519 public key",
+        "is not the peer ID of an Ed25519 public key",
         "key",
         "peer-id",
         "-i",
@@ -225,7 +225,7 @@ class KeyCommandTest {
         OTHER_PEER);
     assertRefused(
         ExitStatus.FAILED,
-        backup + " is not opened by this passphrase",
+        backup + " cannot be decrypted with this passphrase",
         "key",
         "import",
         "--in",
@@ -244,7 +244,7 @@ class KeyCommandTest {
         passphrase);
     assertRefused(
         ExitStatus.WRONG_USAGE,
-        "where to? --out FILE",
+        "pass --out FILE",
         "key",
         "import",
         "--in",
@@ -258,7 +258,7 @@ class KeyCommandTest {
     String good = file("good", "correct horse");
     assertRefused(
         ExitStatus.WRONG_USAGE,
-        "--out FILE is missing",
+        "missing --out FILE",
         "key",
         "export",
         "-s",

@@ -99,13 +99,13 @@ class TestServerAndClientTest {
 
   @Test
   void numbersOutOfRangeAreWrongUsage() {
-    assertWrong("--server-address is IP:PORT, got localhost", runClient("-a", "localhost"));
+    assertWrong("--server-address must be IP:PORT, got localhost", runClient("-a", "localhost"));
     assertWrong(
-        "--num-concurrent-connections is 1 to 65535, got 0",
+        "--num-concurrent-connections must be 1 to 65535, got 0",
         runClient("-a", "127.0.0.1:1", "-n", "0"));
     assertWrong("--server-address", runClient());
     assertWrong(
-        "--port is 0 to 65535, got 65536",
+        "--port must be 0 to 65535, got 65536",
         CommandRun.of(Main::commandLine, "", "operator", "test-server", "--port", "65536"));
   }
 }

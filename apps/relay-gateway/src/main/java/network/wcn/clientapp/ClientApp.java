@@ -131,7 +131,7 @@ public final class ClientApp {
   private void waitAfter(OperationException failure) {
     log.atWarn().addKeyValue("cause", failure.getMessage()).log("Waiting for the network");
     if (endsWithin(CHECK_INTERVAL)) {
-      throw new StartException("The server ended before it reached the network", failure);
+      throw new StartException("The server stopped before it reached the network", failure);
     }
   }
 
@@ -161,9 +161,13 @@ public final class ClientApp {
     Optional<OperationException> failure = NetworkProbe.failure(records);
     readiness.set(Unready.NETWORK_UNREACHABLE, failure.isPresent());
     if (failure.isEmpty() && !wasReachable) {
-      log.atInfo().addKeyValue("namespace", records.async().namespace()).log("The network answers");
+      log.atInfo()
+          .addKeyValue("namespace", records.async().namespace())
+          .log("The network is reachable");
     } else if (failure.isPresent() && wasReachable && ending.getCount() > 0) {
-      log.atWarn().addKeyValue("cause", failure.get().getMessage()).log("The network fails");
+      log.atWarn()
+          .addKeyValue("cause", failure.get().getMessage())
+          .log("Requests to the network are failing");
     }
     return failure;
   }

@@ -72,8 +72,8 @@ public final class ClientAppDoctor {
     checkup.recommend(
         "port",
         isRunning,
-        isRunning ? "the server runs" : "taken: " + String.join(", ", taken),
-        "unless this server has it, stop the program that does, or choose another");
+        isRunning ? "the server is running" : "taken: " + String.join(", ", taken),
+        "unless this server is using the port, stop the program that is, or choose another port");
   }
 
   private void openFiles(int connections) {
@@ -91,7 +91,7 @@ public final class ClientAppDoctor {
           "TLS",
           listener.isLoopback(),
           listener.isLoopback() ? "off, and only this machine can connect" : "off",
-          "set its two files, unless a proxy in front speaks TLS");
+          "set the certificate and key files, unless a proxy terminates TLS");
       return;
     }
     Instant end = listener.tls().get().certificates().getFirst().getNotAfter().toInstant();
@@ -110,15 +110,17 @@ public final class ClientAppDoctor {
       checkup.recommend(
           "nodes",
           access.clusterKey().isPresent() || access.nodes().size() > 1,
-          access.clusterKey().isPresent() ? "all are used" : access.nodes().size() + " named",
-          "name several, or set the cluster key, so that one may fail");
+          access.clusterKey().isPresent() ? "all nodes are used" : access.nodes().size() + " named",
+          "list several nodes, or set the cluster key, so that one node can fail");
       namespaces.forEach((label, choice) -> namespace(label, choice.open(client)));
       Duration correction = client.clockCorrection();
       checkup.recommend(
           "clock",
           correction.isZero(),
-          correction.isZero() ? "needs no correction" : correction.toMillis() + " ms from theirs",
-          "set it: timedatectl set-ntp true");
+          correction.isZero()
+              ? "needs no correction"
+              : correction.toMillis() + " ms off from the nodes' clocks",
+          "synchronize it: timedatectl set-ntp true");
     } catch (OperationException e) {
       checkup.require(
           "network", false, String.valueOf(e.getMessage()), "see client/README.md, Errors");
@@ -134,6 +136,8 @@ public final class ClientAppDoctor {
         failure.isEmpty(),
         records.async().namespace()
             + failure.map(e -> ": " + e.getMessage()).orElse(" can be read"),
-        isRefused ? "ask its operator to grant it" : "see the nodes' status page");
+        isRefused
+            ? "ask the namespace's operator to grant this client access"
+            : "see the nodes' status page");
   }
 }

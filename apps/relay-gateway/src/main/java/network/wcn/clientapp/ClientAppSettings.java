@@ -29,6 +29,6 @@ public record ClientAppSettings(
             "SHUTDOWN_GRACE_SECS",
             SettingType.SECONDS,
             "15",
-            "time that running requests have to end"));
+            "how long in-flight requests may take to finish at shutdown"));
   }
 }

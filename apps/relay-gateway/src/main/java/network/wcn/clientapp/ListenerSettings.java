@@ -43,22 +43,25 @@ public record ListenerSettings(
             prefix + "BIND_ADDRESS",
             SettingType.IP_ADDRESS,
             "127.0.0.1",
-            "address on which it listens; `::` is all");
+            "bind address; `::` means all addresses");
     int port =
         in.optional(
-            prefix + "PORT", SettingType.PORT, String.valueOf(defaults.port()), "its TCP port");
+            prefix + "PORT",
+            SettingType.PORT,
+            String.valueOf(defaults.port()),
+            "TCP port to listen on");
     Optional<TlsFiles> tls = tls(in, prefix + "TLS_CERT_FILE", prefix + "TLS_KEY_FILE");
     int max =
         in.optional(
             prefix + "MAX_CONNECTIONS",
             CONNECTIONS,
             String.valueOf(defaults.maxConnections()),
-            "further connections are refused");
+            "maximum number of connections");
     Optional<Integer> maxPerAddress =
         in.optional(
                 prefix + "MAX_CONNECTIONS_PER_ADDRESS",
                 CONNECTIONS,
-                "the same for each address of another machine"
+                "maximum connections from one remote IP address"
                     + defaults.maxPerAddress().map(usual -> "; by default " + usual).orElse(""))
             .or(defaults::maxPerAddress);
     Optional<Integer> loops =
@@ -79,10 +82,13 @@ public record ListenerSettings(
     Optional<Path> chain =
         in.optional(
             chainName, SettingType.PATH, "turns TLS on: the certificate and its chain, as PEM");
-    Optional<Path> key = in.optional(keyName, SettingType.PATH, "its key, as PEM (PKCS #8)");
+    Optional<Path> key =
+        in.optional(keyName, SettingType.PATH, "the certificate's private key, as PEM (PKCS #8)");
     if (chain.isPresent() != key.isPresent()) {
       in.problem(
-          chain.isEmpty() ? chainName : keyName, "is not set", "both files of TLS, or neither");
+          chain.isEmpty() ? chainName : keyName,
+          "is not set",
+          "both the TLS certificate and its key, or neither");
     }
     if (chain.isEmpty() || key.isEmpty()) {
       return Optional.empty();

@@ -64,22 +64,23 @@ public sealed interface NamespaceChoice {
                 in.optional(
                         "WCN_PRIVATE_NAMESPACE_KEY",
                         SettingType.SECRET_KEY,
-                        "instead: the private namespace of this key, with encrypted values")
+                        "key of a private namespace to use instead; values are encrypted")
                     .map(key -> new Private(key, /* isEncrypted= */ true)),
                 in.optional(
                         "WCN_NAMESPACE_KEY",
                         SettingType.SECRET_KEY,
-                        "instead: the private namespace of this key, with values that operators can read")
+                        "key of a private namespace to use instead; operators can read the values")
                     .map(key -> new Private(key, /* isEncrypted= */ false)),
                 in.optional(
                         "WCN_VERIFIED_NAMESPACE_KEY",
                         SettingType.SECRET_KEY,
-                        "instead: the verified namespace of this key, which holds against a lying operator")
+                        "key of a verified namespace to use instead, which tolerates one Byzantine operator")
                     .map(Verified::new))
             .<NamespaceChoice>flatMap(Optional::stream)
             .toList();
     if (chosen.size() > 1) {
-      in.problem("WCN_NAMESPACE", "and the keys of namespaces exclude each other", "one of them");
+      in.problem(
+          "WCN_NAMESPACE", "and the namespace key settings are mutually exclusive", "one of them");
     }
     return chosen.stream().findFirst();
   }

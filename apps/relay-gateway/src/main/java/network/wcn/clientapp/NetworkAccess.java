@@ -48,10 +48,12 @@ public record NetworkAccess(
   public static NetworkAccess read(Environment in) {
     Optional<Path> path =
         in.optional(
-            CONFIG, SettingType.PATH, "a `client.json`; the next variables replace its fields");
+            CONFIG,
+            SettingType.PATH,
+            "path of a `client.json`; the following variables override its fields");
     Optional<ClientConfig> file = path.flatMap(named -> config(in, named));
     Optional<List<String>> nodes =
-        in.optional(NODES, SettingType.listOf(NODE), "nodes to begin with; one is enough")
+        in.optional(NODES, SettingType.listOf(NODE), "bootstrap nodes; one is enough")
             .or(() -> file.map(own -> own.nodes().stream().map(ClientNode::toString).toList()));
     Optional<SecretKey> key =
         in.optional(
@@ -60,7 +62,10 @@ public record NetworkAccess(
                 "the client's key, whose peer ID an operator has listed")
             .or(() -> file.map(ClientConfig::secretKey));
     Optional<ClusterKey> clusterKey =
-        in.optional(CLUSTER_KEY, SettingType.CLUSTER_KEY, "lets the server find and use all nodes")
+        in.optional(
+                CLUSTER_KEY,
+                SettingType.CLUSTER_KEY,
+                "the cluster key, which lets the server discover and use all nodes")
             .or(() -> file.flatMap(ClientConfig::clusterKey));
     Optional<NamespaceChoice> namespace =
         NamespaceChoice.read(in).or(() -> file.flatMap(NamespaceChoice::of));
@@ -94,7 +99,7 @@ public record NetworkAccess(
             "WCN_OPERATION_TIMEOUT_MS",
             SettingType.integer(1, 600_000),
             "10000",
-            "time for one operation, retries included");
+            "timeout of one operation, including retries");
     return new NetworkAccess(
         nodes.orElse(List.of()),
         key.orElseGet(SettingType.SECRET_KEY.placeholder()),

@@ -19,7 +19,7 @@ public record Subnet(InetAddress first, int bits) {
   public static Subnet parse(String text) {
     String[] parts = text.split("/", 2);
     if (!NetUtil.isValidIpV4Address(parts[0]) && !NetUtil.isValidIpV6Address(parts[0])) {
-      throw new IllegalArgumentException("that is no IP address");
+      throw new IllegalArgumentException("that is not an IP address");
     }
     InetAddress address = InetAddress.ofLiteral(parts[0]);
     int bits = parts.length == 1 ? sizeBits(address) : Integer.parseInt(parts[1]);

@@ -41,9 +41,11 @@ final class TlsContext {
     modifiedMillis = modified;
     try {
       context = files.load();
-      log.info("New connections get the new TLS certificate");
+      log.info("Reloaded the TLS certificate for new connections");
     } catch (InputException e) {
-      log.atWarn().addKeyValue("cause", e.getMessage()).log("The former TLS certificate stays");
+      log.atWarn()
+          .addKeyValue("cause", e.getMessage())
+          .log("Could not reload the TLS certificate; the previous one stays in use");
     }
   }
 }

@@ -16,11 +16,11 @@ import picocli.CommandLine.Mixin;
 /** {@code wcn gateway}: the commands that check a gateway. {@link Main} starts one. */
 @Command(
     name = "gateway",
-    description = "Serves the network to clients of Redis. Without a command, it starts.",
+    description = "Runs a gateway for Redis clients. Without a subcommand, it starts the server.",
     footer = {
       "",
-      "Settings are variables (WCN_CONFIG, GATEWAY_PORT, GATEWAY_PASSWORD, ...).",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
+      "Settings come from environment variables (WCN_CONFIG, GATEWAY_PORT, GATEWAY_PASSWORD, ...).",
+      "Exit status: 0 success, 1 failure, 2 usage error, 78 invalid settings."
     })
 public final class GatewayCommand extends CommandGroup implements TopLevelCommand {
   private final Map<String, String> variables;
@@ -43,8 +43,9 @@ public final class GatewayCommand extends CommandGroup implements TopLevelComman
   @Command(
       name = "doctor",
       description = {
-        "Checks settings, port, certificate and each user's namespace: OK, WARN or FAIL.",
-        "Exit status 1 after a FAIL."
+        "Checks the settings, port, certificate and each user's namespace. Reports OK,"
+            + " WARN or FAIL for each check.",
+        "Exits with status 1 if any check fails."
       })
   int doctor(@Mixin Output output) {
     Environment in = new Environment(variables);

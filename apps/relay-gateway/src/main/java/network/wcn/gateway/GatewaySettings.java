@@ -48,19 +48,19 @@ public record GatewaySettings(
             in.optional(
                     "GATEWAY_DEFAULT_TTL_SECS",
                     SettingType.integer(1, Integer.MAX_VALUE),
-                    "lifetime of what is written without one, if shorter than the network's longest")
+                    "TTL for keys written without one, capped at the network's maximum TTL")
                 .map(Duration::ofSeconds)
                 .orElse(TimeToLive.UNLIMITED),
             in.optional(
                 "GATEWAY_SHORTEN_TTL",
                 SettingType.FLAG,
                 "false",
-                "shortens a lifetime that the network does not allow, instead of refusing it"),
+                "whether to cap a TTL at the network's maximum instead of rejecting it"),
             in.optional(
                 "GATEWAY_ALLOW_NON_ATOMIC",
                 SettingType.FLAG,
                 "false",
-                "runs `RENAME`, and transactions on hashes or several keys, step by step"),
+                "whether to run `RENAME`, and transactions on hashes or several keys, non-atomically"),
             in.optional(
                 "GATEWAY_SEPARATE_TYPES",
                 SettingType.FLAG,
@@ -71,13 +71,13 @@ public record GatewaySettings(
             "GATEWAY_MAX_PARALLEL_COMMANDS",
             SettingType.integer(1, 1024),
             "128",
-            "commands of one connection that run at once; 1 keeps the order across keys");
+            "maximum concurrent commands per connection; 1 preserves the order across keys");
     long maxBufferBytes =
         in.optional(
             "GATEWAY_MAX_BUFFER_BYTES",
             SettingType.bytes(1 << 20),
             String.valueOf(128 << 20),
-            "memory of all requests and replies; one of them may have a quarter");
+            "memory for buffering all requests and replies; a single one may use a quarter of it");
     return new GatewaySettings(
         app, users, store, new ConnectionLimits(maxParallel, maxBufferBytes));
   }
@@ -86,7 +86,10 @@ public record GatewaySettings(
     Optional<String> password =
         in.optional(PASSWORD, User.PASSWORD, "password of the user `default`");
     Optional<Path> file =
-        in.optional(USERS_FILE, SettingType.PATH, "users with their passwords and namespaces");
+        in.optional(
+            USERS_FILE,
+            SettingType.PATH,
+            "file that lists users with their passwords and namespaces");
     if (password.isEmpty() && file.isEmpty() && !app.listener().isLoopback()) {
       in.problem(
           "GATEWAY_BIND_ADDRESS",
@@ -102,7 +105,8 @@ public record GatewaySettings(
     }
     if (password.isPresent()) {
       if (users.stream().anyMatch(user -> user.name().equals(Accounts.DEFAULT_USER))) {
-        in.problem(PASSWORD, "is set, and the file of users has `default`, too", "one of the two");
+        in.problem(
+            PASSWORD, "is set, but the users file also defines `default`", "only one of the two");
       }
       users.add(new User(Accounts.DEFAULT_USER, password.get(), app.network().namespace()));
     }

@@ -46,7 +46,7 @@ record User(String name, String password, NamespaceChoice namespace) {
       users.add(user);
     }
     if (users.isEmpty()) {
-      throw file.refusal("/users", "has no entry");
+      throw file.refusal("/users", "is an empty list");
     }
     return users;
   }

@@ -22,31 +22,42 @@ final class BudgetSettings {
             "RELAY_MAX_REQUESTS_PER_SEC",
             SettingType.integer(1, 1_000_000),
             "100",
-            "of one client; ten times as many at once");
-    int ofAddress = rate(in, "RELAY_MAX_ADDRESS_REQUESTS_PER_SEC", "of one address", ofClient);
-    int ofProject = rate(in, "RELAY_MAX_PROJECT_REQUESTS_PER_SEC", "of one project", ofAddress);
+            "requests per second for one client, with bursts of ten times as many");
+    int ofAddress =
+        rate(
+            in,
+            "RELAY_MAX_ADDRESS_REQUESTS_PER_SEC",
+            "requests per second for one IP address",
+            ofClient);
+    int ofProject =
+        rate(
+            in,
+            "RELAY_MAX_PROJECT_REQUESTS_PER_SEC",
+            "requests per second for one project",
+            ofAddress);
     return Map.of(
         Scope.CLIENT,
             new Allowance(ofClient, bytes(in, "RELAY_MAX_CLIENT_BYTES", 64, "one client")),
         Scope.ADDRESS,
-            new Allowance(ofAddress, bytes(in, "RELAY_MAX_ADDRESS_BYTES", 256, "one address")),
+            new Allowance(ofAddress, bytes(in, "RELAY_MAX_ADDRESS_BYTES", 256, "one IP address")),
         Scope.PROJECT,
             new Allowance(ofProject, bytes(in, "RELAY_MAX_PROJECT_BYTES", 2_048, "one project")),
         Scope.RELAY,
             new Allowance(
-                Integer.MAX_VALUE, bytes(in, "RELAY_MAX_STORED_BYTES", 4_096, "all together")));
+                Integer.MAX_VALUE,
+                bytes(in, "RELAY_MAX_STORED_BYTES", 4_096, "all clients together")));
   }
 
   private static int rate(Environment in, String name, String meaning, int narrower) {
     return in.optional(
             name,
             SettingType.integer(1, 100_000_000),
-            meaning + "; by default ten times the one above")
+            meaning + "; by default ten times the previous setting")
         .orElse(WIDER * narrower);
   }
 
   private static long bytes(Environment in, String name, long usualMib, String who) {
     return in.optional(
-        name, SettingType.bytes(1), String.valueOf(usualMib * MIB), "what " + who + " may store");
+        name, SettingType.bytes(1), String.valueOf(usualMib * MIB), "storage quota for " + who);
   }
 }

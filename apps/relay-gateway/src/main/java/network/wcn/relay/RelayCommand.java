@@ -14,11 +14,12 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "relay",
     description =
-        "Carries messages between WalletConnect apps and wallets. Without a command it runs.",
+        "Runs a relay between WalletConnect apps and wallets. Without a subcommand, it starts the server.",
     footer = {
       "",
-      "Settings are the server's variables (WCN_NODES, RELAY_URLS, ...); see docs/use/relay.md.",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
+      "Settings come from the server's environment variables (WCN_NODES, RELAY_URLS,"
+          + " ...); see docs/use/relay.md.",
+      "Exit status: 0 success, 1 failure, 2 usage error, 78 invalid settings."
     })
 public final class RelayCommand extends CommandGroup implements TopLevelCommand {
   private final Map<String, String> variables;
@@ -41,8 +42,8 @@ public final class RelayCommand extends CommandGroup implements TopLevelCommand 
   @Command(
       name = "doctor",
       description = {
-        "Checks the settings, the port and the network: OK, WARN or FAIL, and what to do.",
-        "Exit status 1 after a FAIL."
+        "Checks the settings, the port and the network. Reports OK, WARN or FAIL for each check, with advice.",
+        "Exits with status 1 if any check fails."
       })
   int doctor(@Mixin Output output) {
     return RelayDoctor.examine(new Environment(variables)).show(output);

@@ -28,7 +28,7 @@ final class RelayDoctor {
         "URLs",
         !admission.urls().isEmpty() || settings.app().listener().isLoopback(),
         admission.urls().isEmpty()
-            ? "only those of loopback"
+            ? "only loopback URLs"
             : admission.urls().stream()
                 .map(Endpoint::toString)
                 .sorted()
@@ -38,7 +38,7 @@ final class RelayDoctor {
         "projects",
         !isPublic || !admission.projectIds().isEmpty(),
         admission.projectIds().isEmpty()
-            ? "all are admitted"
+            ? "all project IDs are accepted"
             : admission.projectIds().size() + " admitted",
         "set RELAY_PROJECT_IDS, unless anybody may use this relay");
     boolean isBehindProxy = isPublic && settings.app().listener().isLoopback();
@@ -46,7 +46,7 @@ final class RelayDoctor {
         "proxies",
         !isBehindProxy || !settings.proxies().trusted().isEmpty(),
         settings.proxies().trusted().size() + " trusted",
-        "set RELAY_TRUSTED_PROXIES, or no address has a limit");
+        "set RELAY_TRUSTED_PROXIES, or the per-address limits do not apply");
     settings
         .push()
         .ifPresent(push ->
@@ -59,7 +59,7 @@ final class RelayDoctor {
     checkup.recommend(
         "wake-ups",
         !isPublic || !wake.getAddress().isLoopbackAddress(),
-        "other relays send them to %s, UDP port %d"
+        "other relays send wake-ups to %s, UDP port %d"
             .formatted(wake.getAddress().getHostAddress(), wake.getPort()),
         "set RELAY_WAKE_ADDRESS if there are relays on other machines");
   }

@@ -83,12 +83,13 @@ public record RelaySettings(
             "RELAY_SWEEP_INTERVAL_SECS",
             SettingType.INTERVAL,
             "60",
-            "how often each subscribed topic is read again; the longest delay after a lost wake-up"),
+            "how often each subscribed topic is polled, which bounds the delay if a wake-up"
+                + " from another relay is lost"),
         in.optional(
             "RELAY_MAX_HOLD_SECS",
             SettingType.SECONDS,
             "300",
-            "how long a request is repeated while the network fails"));
+            "how long a request is retried while the network is failing"));
   }
 
   /**
@@ -103,14 +104,18 @@ public record RelaySettings(
 
   private static Admission admission(Environment in) {
     return new Admission(
-        set(in, "RELAY_URLS", URL, "the URLs that clients are given; by default those of loopback"),
+        set(
+            in,
+            "RELAY_URLS",
+            URL,
+            "public URLs that clients use as `relayUrl`; by default the loopback URLs"),
         set(in, "RELAY_PROJECT_IDS", PROJECT_ID, "admits only these project IDs"),
         set(in, "RELAY_ORIGINS", ORIGIN, "admits only web pages and apps of these origins"),
         in.optional(
             "RELAY_CLOCK_TOLERANCE_SECS",
             SettingType.SECONDS,
             "3600",
-            "how wrong the times in a client's token may be"));
+            "clock skew allowed in a client's token"));
   }
 
   private static Proxies proxies(Environment in) {
@@ -118,14 +123,18 @@ public record RelaySettings(
         in.optional(
                 "RELAY_TRUSTED_PROXIES",
                 SettingType.listOf(SUBNET),
-                "proxies that name their clients' addresses")
+                "proxies that are trusted to report client IP addresses")
             .orElse(List.of()),
-        in.optional("RELAY_PROXY_HEADER", HEADER, Proxies.NONE.header(), "in which they do that"));
+        in.optional(
+            "RELAY_PROXY_HEADER",
+            HEADER,
+            Proxies.NONE.header(),
+            "header in which those proxies report the client's address"));
   }
 
   private static String header(String name) {
     if (!name.matches("[\\w!#$%&'*+.^`|~-]+")) {
-      throw new IllegalArgumentException("no header has this name");
+      throw new IllegalArgumentException("not a valid header name");
     }
     return name;
   }
@@ -139,7 +148,7 @@ public record RelaySettings(
     String origin = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
     boolean lacksScheme = !origin.contains("://") && origin.contains(":");
     if (lacksScheme || !origin.matches("([a-z][a-z0-9+.-]*://)?[^/*?#]+")) {
-      throw new IllegalArgumentException("an origin has a scheme, and no path or wildcard");
+      throw new IllegalArgumentException("an origin must have a scheme, and no path or wildcard");
     }
     return origin.replaceFirst(origin.startsWith("https:") ? ":443$" : ":80$", "");
   }
@@ -152,20 +161,25 @@ public record RelaySettings(
             "RELAY_MAX_MESSAGE_BYTES",
             usual.maxMessageBytes(),
             MAX_MESSAGE_BYTES,
-            "the size of a message"),
+            "maximum size of a message"),
         limit(
             in,
             "RELAY_MAX_MAILBOX_MESSAGES",
             usual.maxMailboxMessages(),
             10_000,
-            "one client's messages in a topic that nobody has received"),
-        limit(in, "RELAY_MAX_SUBSCRIBERS", usual.maxSubscribers(), 10_000, "clients of one topic"),
+            "maximum undelivered messages per client and topic"),
+        limit(
+            in,
+            "RELAY_MAX_SUBSCRIBERS",
+            usual.maxSubscribers(),
+            10_000,
+            "maximum subscribers per topic"),
         limit(
             in,
             "RELAY_MAX_SUBSCRIPTIONS",
             usual.maxSubscriptions(),
             1_000_000,
-            "topics of one connection"),
+            "maximum subscriptions per connection"),
         in.optional(
             "RELAY_MAX_TTL_SECS",
             SettingType.integer(MIN_LONGEST_TTL_SECONDS, Limits.MAX_TTL_SECONDS),
@@ -186,11 +200,16 @@ public record RelaySettings(
             SettingType.IP_ADDRESS,
             "where other relays reach this one; by default an address of this machine");
     if (address.filter(InetAddress::isAnyLocalAddress).isPresent()) {
-      in.problem(name, "names no machine", "the address at which other relays reach this one");
+      in.problem(
+          name,
+          "is not the address of a specific machine",
+          "the address at which other relays reach this one");
     }
     Optional<Integer> port =
         in.optional(
-            "RELAY_WAKE_PORT", SettingType.PORT, "its UDP port; by default that of `RELAY_PORT`");
+            "RELAY_WAKE_PORT",
+            SettingType.PORT,
+            "UDP port for wake-ups from other relays; by default the same as `RELAY_PORT`");
     return new InetSocketAddress(
         address.orElseGet(() -> usualWakeAddress(listener, admission)),
         port.orElse(listener.address().getPort()));

@@ -79,7 +79,8 @@ class DifferencesTest {
   void thirtyDaysAreTheLongestLifetime() {
     expect(
         "SET s v EX 2592000 => +OK",
-        "SET s w EX 2592001 => -ERR this lifetime is not supported: a record lives for at most 30 days here; GATEWAY_SHORTEN_TTL=true shortens it instead",
+        "SET s w EX 2592001 => -ERR this TTL is not supported: the network's maximum is"
+            + " 30 days; set GATEWAY_SHORTEN_TTL=true to cap longer TTLs",
         "GET s => $v");
   }
 
@@ -153,14 +154,14 @@ class DifferencesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "GETEX s PERSIST, this lifetime, GATEWAY_SHORTEN_TTL",
-    "PERSIST s, this lifetime, 30 days",
-    "HEXPIRE h 0 NX FIELDS 1 f, NX or XX of a lifetime, every record has one",
+    "GETEX s PERSIST, this TTL, GATEWAY_SHORTEN_TTL",
+    "PERSIST s, this TTL, 30 days",
+    "HEXPIRE h 0 NX FIELDS 1 f, NX or XX on a TTL, every record in this network has a TTL",
     "HSETEX h FXX FIELDS 2 f 2 g 2, this condition, one record",
     "RENAME s t, RENAME, GATEWAY_ALLOW_NON_ATOMIC",
     "WATCH h, WATCH of a hash, one record",
-    "EVAL return 0, EVAL, no scripts",
-    "CLIENT TRACKING ON, CLIENT TRACKING, notify"
+    "EVAL return 0, EVAL, does not run Lua scripts",
+    "CLIENT TRACKING ON, CLIENT TRACKING, no pub/sub"
   })
   void whatCannotBePromisedIsRefusedAndChangesNothing(String request, String name, String reason) {
     expect("SET s 1 => +OK", "HSET h f 1 => :1");
@@ -206,7 +207,8 @@ class DifferencesTest {
   @Test
   void aCounterWhoseAnswerIsLostSaysSoAndInvitesNoRetry() {
     gateway.network.failNextWriteAfterApplying(OperationException.Kind.TIMEOUT);
-    assertThat(client.call("INCR s")).startsWith("-ERR it is unknown whether the write is applied");
+    assertThat(client.call("INCR s"))
+        .startsWith("-ERR it is unknown whether the write was applied");
     expect("GET s => $1");
   }
 
@@ -278,7 +280,7 @@ class DifferencesTest {
   void aFailedWriteSaysThatItMayTakeEffect() {
     gateway.network.failNextWriteAfterApplying(OperationException.Kind.TIMEOUT);
     String reply = client.call("SET s v");
-    assertTrue(reply.matches("-TRYAGAIN .*; the write may take effect"), reply);
+    assertTrue(reply.matches("-TRYAGAIN .*; the write may still take effect"), reply);
     expect("GET s => $v");
     gateway.network.setAvailable(false);
     assertTrue(client.call("MGET s t").startsWith("-TRYAGAIN "));

@@ -61,7 +61,7 @@ class GatewayAccessTest {
     try (TestGateway gateway = new TestGateway(WITH_PASSWORD);
         RespClient client = gateway.connect()) {
       client.send("*2\r\n$4\r\nAUTH\r\n$1000000\r\n");
-      assertTrue(client.reply().endsWith("at most 16384 bytes"));
+      assertTrue(client.reply().endsWith("must not exceed 16384 bytes"));
       assertTrue(client.isAtEnd());
     }
   }
@@ -101,7 +101,7 @@ class GatewayAccessTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "|has no entry",
+        "|is an empty list",
         "{'name':'a','password':'PASS'}|needs exactly one of",
         "{'name':'a','password':'hunter2','namespace':'NS'}|password is too short",
         "{'name':'a','pasword':'PASS','namespace':'NS'}|pasword is not a known field",

@@ -118,7 +118,7 @@ class RelayServerIT {
     wallet.nextPush();
 
     ending.close();
-    assertEquals("1001 this relay is ending; connect again", wallet.closed.join());
+    assertEquals("1001 this relay is shutting down; connect again", wallet.closed.join());
     app.publish(TOPIC, "while offline");
 
     TestClient again = new TestClient(other.url(), WALLET);
@@ -187,17 +187,19 @@ class RelayServerIT {
 
     wallet.subscribe(TOPIC);
     assertEquals(
-        "a topic has at most 1 subscribers", app.subscribe(TOPIC).at("/error/message").asText());
+        "a topic can have at most 1 subscribers",
+        app.subscribe(TOPIC).at("/error/message").asText());
     JsonNode batch =
         wallet.call("irn_batchSubscribeBlocking", "{'topics':['%s','%s']}".formatted(TOPIC, OTHER));
     assertEquals(64, batch.at("/result/0/id").asText().length());
     assertEquals(
-        "a connection has at most 1 subscriptions", batch.at("/result/1/error/message").asText());
+        "a connection can have at most 1 subscriptions",
+        batch.at("/result/1/error/message").asText());
     wallet.call("irn_unsubscribe", "{'topic':'" + TOPIC + "','id':'invented'}");
     assertEquals("", error(app.subscribe(TOPIC)));
 
     app.send("x".repeat(70_000));
-    assertEquals("1009 a message has at most 5 bytes", app.closed.join());
+    assertEquals("1009 a message can have at most 5 bytes", app.closed.join());
     wallet.socket.sendBinary(ByteBuffer.wrap(new byte[] {-1}), true).join();
     assertEquals("1003 this relay takes only text in UTF-8", wallet.closed.join());
   }
@@ -287,7 +289,7 @@ class RelayServerIT {
   void theLogNamesAProxyWithoutAddressesAndAFullRelay() {
     String url = start("RELAY_TRUSTED_PROXIES=127.0.0.1", "RELAY_MAX_CONNECTIONS=2").url();
     var _ = List.of(new TestClient(url, APP), new TestClient(url, WALLET));
-    assertEquals(1, log.count("A trusted proxy names no address"));
+    assertEquals(1, log.count("A trusted proxy did not report the client's address"));
 
     assertThrows(CompletionException.class, () -> new TestClient(url, APP));
     assertTrue(log.count("has too many connections") > 0);
@@ -342,7 +344,7 @@ class RelayServerIT {
 
     assertEquals("", error(new TestClient(withNewKey.get(), one).publish(TOPIC, "m")));
     assertEquals(
-        "this address may store 1000 bytes",
+        "this address may store at most 1000 bytes",
         new TestClient(withNewKey.get(), one).publish(TOPIC, "m").at("/error/message").asText());
     assertEquals(503, status(withNewKey.get(), one));
     assertEquals(

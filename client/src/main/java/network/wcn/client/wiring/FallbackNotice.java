@@ -23,9 +23,10 @@ final class FallbackNotice {
     boolean isChosen = named.equals(Optional.of(library.toString()));
     if (library == QuicLibrary.KWIK && !isChosen && !hasWarned.getAndSet(true)) {
       warn.accept(
-          "The native QUIC library does not load here, so the WCN client uses its QUIC in pure"
-              + " Java, which nobody outside has audited. WCN_TRANSPORT=kwik chooses it without"
-              + " this warning. On Linux, check that java.io.tmpdir is writable and not mounted noexec.");
+          "The native QUIC library does not load here, so the WCN client uses its pure"
+              + " Java implementation, which has had no external audit. WCN_TRANSPORT=kwik"
+              + " chooses it without this warning. On Linux, check that java.io.tmpdir is"
+              + " writable and not mounted noexec.");
     }
   }
 }

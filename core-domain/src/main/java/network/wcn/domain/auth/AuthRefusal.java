@@ -9,17 +9,18 @@ public enum AuthRefusal {
   UNAUTHORIZED(1, "neither the contract nor this node lists the client"),
   UNKNOWN_PURPOSE(2, "the purpose of a token is \"storage\""),
   NAMESPACE_SIGNATURE(
-      3, "a namespace is not proven: ask for a nonce on this connection, and sign it within 60 s"),
-  TOO_MANY_NAMESPACES(4, "a token has at most " + TokenRequest.MAX_NAMESPACES + " namespaces"),
+      3,
+      "ownership of a namespace is not proven: request a nonce on this connection, and sign it within 60 s"),
+  TOO_MANY_NAMESPACES(4, "a token can have at most " + TokenRequest.MAX_NAMESPACES + " namespaces"),
   TTL_OUT_OF_RANGE(5, "a token lives for 1 to " + TokenRequest.MAX_TTL_SECONDS + " seconds"),
   THROTTLED(6, "too many requests of this client: ask another node, or wait"),
   TOKEN_MALFORMED(10, "this is not a token"),
   TOKEN_SIGNATURE(11, "the token was not signed by the node that it names"),
-  TOKEN_EXPIRED(12, "the token is over, or not valid yet: ask for a new one"),
+  TOKEN_EXPIRED(12, "the token has expired or is not valid yet: ask for a new one"),
   TOKEN_PURPOSE(13, "the token is not for storage"),
   TOKEN_NETWORK(14, "the token is for another network"),
-  TOKEN_ISSUER(15, "the node that gave the token is not in the network: ask for a new one"),
-  TOKEN_SUBJECT(16, "the token was given to another client"),
+  TOKEN_ISSUER(15, "the node that issued the token is not in the network: ask for a new one"),
+  TOKEN_SUBJECT(16, "the token was issued to another client"),
   TOKEN_REVOKED(17, "the token was revoked");
 
   private final int code;

@@ -32,7 +32,8 @@ public sealed interface AttemptFailure {
   record Throttled() implements AttemptFailure {
     @Override
     public String toString() {
-      return "the node gives this client's key no more tokens for now; keep one client for all calls, or wait";
+      return "the node is rate limiting token requests for this client's key; reuse one"
+          + " client for all calls, or wait";
     }
   }
 

@@ -52,7 +52,8 @@ public final class VoterRules {
     return isMajority(healthyCount, staying.size())
         ? Optional.empty()
         : Optional.of(
-            "of the %d voters that would stay only %d would vote, which is no majority; start %s first, or leave out a voter that is down"
+            ("of the %d voters that would stay only %d would vote, which is not a majority;"
+                    + " start %s first, or leave out a voter that is down")
                 .formatted(staying.size(), healthyCount, missing));
   }
 

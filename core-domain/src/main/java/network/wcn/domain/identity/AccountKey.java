@@ -18,13 +18,13 @@ public final class AccountKey {
   public static String check(String text) {
     if (!text.matches("(0x)?[0-9a-fA-F]{64}")) {
       throw new IllegalArgumentException(
-          "an account's private key is 64 hex digits, with or without 0x, got "
+          "an account's private key must be 64 hex digits, with or without 0x, got "
               + text.length()
-              + " characters that are not");
+              + " characters in another format");
     }
     BigInteger number = new BigInteger(text.substring(text.length() - 64), 16);
     if (number.signum() == 0 || number.compareTo(CURVE_ORDER) >= 0) {
-      throw new IllegalArgumentException("the private key is no key of the curve secp256k1");
+      throw new IllegalArgumentException("the private key is not a valid secp256k1 key");
     }
     return text;
   }

@@ -39,9 +39,9 @@ public final class ClusterKey {
     String digits = text.startsWith("0x") ? text.substring(2) : text;
     if (digits.length() != 2 * SIZE_BYTES || !digits.chars().allMatch(HexFormat::isHexDigit)) {
       throw new IllegalArgumentException(
-          "a cluster encryption key is 64 hex digits, got "
+          "a cluster encryption key must be 64 hex digits, got "
               + text.length()
-              + " characters that are not");
+              + " characters in another format");
     }
     return new ClusterKey(Bytes.fromHex(digits));
   }

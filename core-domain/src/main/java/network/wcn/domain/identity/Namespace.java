@@ -84,7 +84,9 @@ public record Namespace(OperatorId operator, int index) {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || text.startsWith("0x0x") || Integer.parseInt(form.group(2)) > 255) {
       throw new IllegalArgumentException(
-          "a namespace is <operator address>/<0 to 255>, got \"" + StrayKeys.hide(text) + "\"");
+          "a namespace must be <operator address>/<0 to 255>, got \""
+              + StrayKeys.hide(text)
+              + "\"");
     }
     return new Namespace(OperatorId.parse(form.group(1)), Integer.parseInt(form.group(2)));
   }

@@ -47,7 +47,7 @@ public record OperatorId(Bytes address) implements Comparable<OperatorId> {
 
   private static IllegalArgumentException refused(String text) {
     return new IllegalArgumentException(
-        "an address on chain is 0x and 40 hex digits, got \"" + StrayKeys.hide(text) + "\"");
+        "an address on chain must be 0x and 40 hex digits, got \"" + StrayKeys.hide(text) + "\"");
   }
 
   public boolean isZero() {

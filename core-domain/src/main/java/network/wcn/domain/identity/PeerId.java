@@ -52,7 +52,7 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
       return new PeerId(Base58.decode(text));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "a peer ID is base58 text like 12D3KooW…, got \""
+          "a peer ID must be base58 text like 12D3KooW…, got \""
               + StrayKeys.hide(text)
               + "\": "
               + e.getMessage(),
@@ -77,7 +77,8 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
   private static int digestOffset(Bytes multihash) {
     // Valid codes and lengths fit in one varint byte; two bytes would not be minimal.
     if (multihash.size() < 2) {
-      throw new IllegalArgumentException("a multihash of " + multihash.size() + " bytes is cut");
+      throw new IllegalArgumentException(
+          "a multihash of " + multihash.size() + " bytes is truncated");
     }
     int code = multihash.at(0);
     int length = multihash.at(1);

@@ -19,7 +19,7 @@ public enum IncentiveError {
       "{0:account} holds {1:tokens} WCT, and this needs {2:tokens}"),
   INSUFFICIENT_ALLOWANCE(
       "ERC20InsufficientAllowance(address,uint256,uint256)",
-      "{0:account} may take {1:tokens} WCT, and this needs {2:tokens}"),
+      "{0:account} has an allowance of {1:tokens} WCT, and this needs {2:tokens}"),
   TRANSFER_RESTRICTED("TransferRestricted()", "the token does not allow this transfer yet"),
 
   INVALID_AMOUNT("InvalidAmount(uint256)", "an amount of {0:tokens} WCT changes nothing"),
@@ -36,7 +36,7 @@ public enum IncentiveError {
       "the lock is too long: it would end on {0:time}, and the limit is {1:time}"),
   LOCK_TIME_NOT_INCREASED(
       "LockTimeNotIncreased(uint256,uint256)",
-      "the lock ends on {0:time}, and {1:time} is not later"),
+      "the lock ends on {0:time}, and the new end, {1:time}, is not later"),
   INVALID_DURATION(
       "InvalidDuration(uint256)",
       "a permanent lock lasts 4, 8, 12, 26, 52, 78 or 104 weeks and never gets shorter, got {0:weeks}"),
@@ -46,7 +46,7 @@ public enum IncentiveError {
       "DurationTooShort(uint256,uint256)",
       "{0:weeks} weeks are less than the {1:weeks} that the lock has left"),
 
-  CONTRACT_KILLED("ContractKilled()", "the distributor was shut down for good"),
+  CONTRACT_KILLED("ContractKilled()", "the distributor was shut down permanently"),
   UNAUTHORIZED_CLAIMER("UnauthorizedClaimer()", "only the staker or its recipient may claim"),
   INVALID_TIMESTAMP("InvalidTimestamp()", "that week is before the distributor's first"),
 
@@ -65,7 +65,8 @@ public enum IncentiveError {
       "the next report is that of epoch {0:number}, got {1:number}"),
   EPOCH_FINALIZED("EpochFinalized(uint256)", "the report of epoch {0:number} is final"),
   OPERATORS_NOT_SORTED(
-      "OperatorsNotSorted(uint256)", "the report's operators do not ascend at index {0:number}"),
+      "OperatorsNotSorted(uint256)",
+      "the report's operators are not in ascending order at index {0:number}"),
   UNKNOWN_OPERATOR("UnknownOperator(uint256)", "operator {0:number} is not registered"),
   UPTIME_OUT_OF_RANGE(
       "UptimeUnitsOutOfRange(uint256,uint256)",
@@ -121,7 +122,7 @@ public enum IncentiveError {
       "NotOwnerOrManager(address)",
       "{0:account} is neither the operator's owner nor a registry manager"),
   SIGNATURE_EXPIRED("SignatureExpired(uint256)", "the signature expired on {0:time}"),
-  INVALID_KEY("InvalidKey()", "that is no usable Ed25519 key"),
+  INVALID_KEY("InvalidKey()", "that is not a usable Ed25519 key"),
   SAME_KEY("SameKey()", "the new key is the current one"),
   KEY_ALREADY_USED("KeyAlreadyUsed()", "another operator has that key"),
   KEY_RETIRED("KeyRetired()", "that key was retired and can never be used again"),
@@ -131,7 +132,7 @@ public enum IncentiveError {
   CLUSTER_ADDRESS_REGISTERED(
       "ClusterAddressAlreadyRegistered(address)", "the operator {0:account} is registered already"),
   REGISTRY_FULL("RegistryFull(uint256)", "the registry would hold more than {0:number} operators"),
-  UNCHANGED_STATE("UnchangedState()", "the contract says that already"),
+  UNCHANGED_STATE("UnchangedState()", "the contract already has this value"),
   INVALID_SIGNATURE(
       "InvalidSignature()",
       "the signature is not the key's, or is for another owner, contract or chain"),
@@ -153,7 +154,7 @@ public enum IncentiveError {
   INVALID_CONSENT(
       "InvalidConsent(address)",
       "the operator's account {0:account} did not sign this application"),
-  NOT_CANDIDATE("NotCandidate(address)", "{0:account} is no candidate"),
+  NOT_CANDIDATE("NotCandidate(address)", "{0:account} is not a candidate"),
   NOT_ENROLLED("NotEnrolled(address)", "{0:account} is neither a member nor a candidate"),
   IN_PROBATION("InProbation(uint256)", "the probation lasts until {0:time}"),
   INVALID_ADMISSION_RULES("InvalidAdmissionRules()", "the rules of admission are out of range"),
@@ -162,22 +163,24 @@ public enum IncentiveError {
       "the cluster is migrating, has a placement, or lists an operator without shards or registration"),
   INVALID_CLUSTER_SETTINGS(
       "InvalidClusterSettings()",
-      "an open network allows 1024 bytes of operator data or more, and has at least 5 members and its minimum"),
-  MIGRATION_RUNS("MigrationRuns(uint256)", "a migration runs, and has time until {0:time}"),
-  RESTING("Resting(uint256)", "the network rests after a migration until {0:time}"),
-  NOTHING_TO_DO("NothingToDo()", "no candidate has passed its probation, and no member can go"),
+      "an open network must allow at least 1024 bytes of operator data, and have at"
+          + " least 5 members and no fewer than its configured minimum"),
+  MIGRATION_RUNS("MigrationRuns(uint256)", "a migration is running, with a deadline of {0:time}"),
+  RESTING("Resting(uint256)", "the cooldown after the last migration lasts until {0:time}"),
+  NOTHING_TO_DO("NothingToDo()", "no candidate has passed its probation, and no member can leave"),
   TOO_FEW_CANDIDATES(
       "TooFewCandidates(uint256,uint256)",
       "to keep its minimum the network needs {1:number} of the candidates, and {0:number} have passed their probation"),
   NEWCOMER_LIMIT("NewcomerLimit(uint256)", "no more newcomers are admitted before {0:time}"),
   HELD_UP_BY_MAINTENANCE(
       "HeldUpByMaintenance(uint256)",
-      "an operator's maintenance holds the migration up, at most until {0:time}"),
+      "an operator's maintenance is blocking the migration, at most until {0:time}"),
 
   INVALID_COMMISSION(
-      "InvalidCommission(uint256)", "a commission is 0 to 10000 basis points, got {0:number}"),
+      "InvalidCommission(uint256)", "a commission must be 0 to 10000 basis points, got {0:number}"),
   NO_BACKERS_TAKEN(
-      "NoBackersTaken(address)", "{0:account} takes no backers: it has stated no commission"),
+      "NoBackersTaken(address)",
+      "{0:account} does not accept backers: it has not set a commission"),
   OUTWEIGHED_BY_BACKERS(
       "OutweighedByBackers(uint256,uint256)",
       "the stake weight will be {0:weight} when the next epoch begins, and must exceed {1:weight}"),
@@ -187,26 +190,27 @@ public enum IncentiveError {
       "GovernorInsufficientProposerVotes(address,uint256,uint256)",
       "{0:account} has a stake weight of {1:weight}, and a proposal takes {2:weight}"),
   DESCRIPTION_TOO_LONG(
-      "DescriptionTooLong(uint256)", "a description has at most 1000 bytes, got {0:number}"),
+      "DescriptionTooLong(uint256)", "a description can have at most 1000 bytes, got {0:number}"),
   UNKNOWN_PROPOSAL("GovernorNonexistentProposal(uint256)", "there is no proposal {0:proposal}"),
   UNEXPECTED_PROPOSAL_STATE(
       "GovernorUnexpectedProposalState(uint256,uint8,bytes32)",
-      "proposal {0:proposal} exists already, or is in no state for this"),
+      "proposal {0:proposal} already exists, or its state does not allow this"),
   ALREADY_VOTED("GovernorAlreadyCastVote(address)", "{0:account} has voted already"),
   TIMELOCK_NOT_READY(
       "TimelockUnexpectedOperationState(bytes32,bytes32)", "the timelock's delay has not passed"),
   REVIEW_DUE(
-      "ReviewDue(address)", "the facts about {0:account} have changed, and must be recorded first"),
+      "ReviewDue(address)", "the status of {0:account} has changed, and must be recorded first"),
   TOO_MANY_UNPROVEN(
       "TooManyUnproven()",
-      "with more newcomers, too many members would not have shown that they hold their data"),
+      "no more newcomers can join until more members have shown that they hold their data"),
   INVALID_VOTING_RULES(
       "InvalidVotingRules()",
       "that would leave the rules of voting out of range, or the governor without its timelock"),
   UNREACHED_VOTING_RULES(
       "UnreachedVotingRules()",
       "a proposal can raise the quorum only to its own turnout, and the threshold only to its proposer's weight"),
-  INVALID_QUORUM("InvalidQuorum(uint256)", "a quorum is 1 to 10000 basis points, got {0:number}"),
+  INVALID_QUORUM(
+      "InvalidQuorum(uint256)", "a quorum must be 1 to 10000 basis points, got {0:number}"),
   INVALID_VOTING_PERIOD(
       "GovernorInvalidVotingPeriod(uint256)", "a vote cannot last {0:number} seconds"),
   TOO_MANY_PROPOSALS(

@@ -28,7 +28,7 @@ public record PenaltyRules(int scoreFactor, int withholdAtBps, int suspendAfter)
     Checks.range("the number of epochs before a suspension", suspendAfter, MAX_SUSPEND_AFTER);
     if (suspendAfter > 0 && withholdAtBps == 0) {
       throw new IllegalArgumentException(
-          "a suspension follows withheld epochs, so it needs a share that withholds them");
+          "suspension requires withheld epochs, so the threshold for withholding must be set too");
     }
   }
 

@@ -14,7 +14,7 @@ public final class Periods {
   static void check(String what, Duration period, Duration min) {
     if (period.compareTo(min) < 0 || period.compareTo(MAX) > 0) {
       throw new IllegalArgumentException(
-          "%s is %s to %s, got %s".formatted(what, text(min), text(MAX), text(period)));
+          "%s must be %s to %s, got %s".formatted(what, text(min), text(MAX), text(period)));
     }
   }
 

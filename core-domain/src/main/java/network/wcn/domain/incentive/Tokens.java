@@ -33,8 +33,8 @@ public final class Tokens {
   public static BigInteger parse(String text) {
     if (!AMOUNT.matcher(text).matches()) {
       throw new IllegalArgumentException(
-          "an amount of tokens is like 1500 or 0.25, with at most 18 digits on each side of the"
-              + " point, got \""
+          "an amount of tokens must look like 1500 or 0.25, with at most 18 digits on each"
+              + " side of the point, got \""
               + text
               + "\"");
     }

@@ -33,7 +33,8 @@ public record VotingRules(
     Periods.check("a voting period", period, Duration.ofHours(1));
     Periods.check("a timelock's delay", timelockDelay, Duration.ofMinutes(1));
     if (quorumBps < 1 || quorumBps > Scores.MAX_BPS) {
-      throw new IllegalArgumentException("a quorum is 1 to 10000 basis points, got " + quorumBps);
+      throw new IllegalArgumentException(
+          "a quorum must be 1 to 10000 basis points, got " + quorumBps);
     }
     if (threshold.compareTo(totalWeight) > 0) {
       throw new IllegalArgumentException(

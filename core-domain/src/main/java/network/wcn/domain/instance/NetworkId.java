@@ -30,7 +30,8 @@ public record NetworkId(OperatorId contract, long keyHash) {
   public static NetworkId parse(String text) {
     int slash = text.indexOf('/');
     if (slash < 0) {
-      throw new IllegalArgumentException("a network is ADDRESS/KEY_HASH, got \"" + text + "\"");
+      throw new IllegalArgumentException(
+          "a network must be ADDRESS/KEY_HASH, got \"" + text + "\"");
     }
     return new NetworkId(
         OperatorId.parse(text.substring(0, slash)),

@@ -29,12 +29,12 @@ public record Labels(String region, String organization) {
   public Labels {
     if (!REGION.matcher(region).matches()) {
       throw new IllegalArgumentException(
-          "a region has up to 16 lower-case letters, digits and hyphens, like eu or us-east");
+          "a region can have up to 16 lower-case letters, digits and hyphens, like eu or us-east");
     }
     if (organization.getBytes(StandardCharsets.UTF_8).length > MAX_ORGANIZATION_SIZE_BYTES
         || organization.chars().anyMatch(Character::isISOControl)) {
       throw new IllegalArgumentException(
-          "an organization has up to 32 bytes of UTF-8, without control characters");
+          "an organization can have up to 32 bytes of UTF-8, without control characters");
     }
   }
 

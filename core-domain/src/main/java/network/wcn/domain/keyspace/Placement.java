@@ -39,7 +39,8 @@ public record Placement(int replicas, List<Member> members) implements Layout {
     public Member {
       Checks.range("an operator slot", slot, Keyspace.MAX_OPERATORS - 1);
       if (weight < 1 || weight > MAX_WEIGHT) {
-        throw new IllegalArgumentException("a weight is 1 to " + MAX_WEIGHT + ", got " + weight);
+        throw new IllegalArgumentException(
+            "a weight must be 1 to " + MAX_WEIGHT + ", got " + weight);
       }
     }
   }
@@ -53,7 +54,7 @@ public record Placement(int replicas, List<Member> members) implements Layout {
   public Placement {
     members = members.stream().sorted(Comparator.comparingInt(Member::slot)).toList();
     if (!ReplicaSet.isSize(replicas) || (replicas == 1 && members.size() > 1)) {
-      throw new IllegalArgumentException("a shard has 3 or 5 replicas, got " + replicas);
+      throw new IllegalArgumentException("a shard must have 3 or 5 replicas, got " + replicas);
     }
     if (members.size() < replicas) {
       throw new IllegalArgumentException(

@@ -24,10 +24,10 @@ public record UniformLayout(List<Integer> slots) implements Layout {
     slots = List.copyOf(new TreeSet<>(slots));
     if (slots.size() < REPLICAS) {
       throw new IllegalArgumentException(
-          "a keyspace has at least 5 operators, got " + slots.size());
+          "a keyspace must have at least 5 operators, got " + slots.size());
     }
     if (slots.getFirst() < 0 || slots.getLast() >= Keyspace.MAX_OPERATORS) {
-      throw new IllegalArgumentException("an operator slot is 0 to 255, got " + slots);
+      throw new IllegalArgumentException("an operator slot must be 0 to 255, got " + slots);
     }
   }
 

@@ -27,7 +27,7 @@ public record Ipv4Address(int bits) {
     Matcher octets = FORM.matcher(text);
     if (!octets.matches()) {
       throw new IllegalArgumentException(
-          "an IPv4 address is four decimal octets like 203.0.113.10, got \"" + text + "\"");
+          "an IPv4 address must be four decimal octets like 203.0.113.10, got \"" + text + "\"");
     }
     int bits = 0;
     for (int i = 1; i <= SIZE_BYTES; i++) {

@@ -61,7 +61,7 @@ public record NetworkSettings(
     Checks.range("migrationRxBytesPerSecond", migrationRxBytesPerSecond, MAX_U32);
     if (maxTtl.compareTo(TimeToLive.MAX) < 0) {
       throw new IllegalArgumentException(
-          "the longest lifetime is at least 30 days, on which clients and relays rely");
+          "the maximum TTL must be at least 30 days, because clients and relays rely on that");
     }
     placements = Collections.unmodifiableMap(new TreeMap<>(placements));
   }

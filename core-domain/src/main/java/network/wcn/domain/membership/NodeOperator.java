@@ -37,7 +37,8 @@ public record NodeOperator(
     nodes = List.copyOf(nodes);
     clients = List.copyOf(clients);
     if (nodes.isEmpty()) {
-      throw new IllegalArgumentException("an operator runs at least 1 node, " + id + " has none");
+      throw new IllegalArgumentException(
+          "an operator must run at least 1 node, " + id + " has none");
     }
   }
 
@@ -71,7 +72,7 @@ public record NodeOperator(
   public NodeOperator requireNodesForChain() {
     if (nodes.size() < MIN_NODES) {
       throw new IllegalArgumentException(
-          "on a chain an operator runs at least 2 nodes, " + id + " has " + nodes.size());
+          "on a chain an operator must run at least 2 nodes, " + id + " has " + nodes.size());
     }
     return this;
   }
@@ -85,7 +86,7 @@ public record NodeOperator(
     int size = name.getBytes(StandardCharsets.UTF_8).length;
     if (size > MAX_NAME_SIZE_BYTES) {
       throw new IllegalArgumentException(
-          "an operator's name has at most 32 bytes, \"" + name + "\" has " + size);
+          "an operator's name can have at most 32 bytes, \"" + name + "\" has " + size);
     }
     return this;
   }

@@ -19,7 +19,7 @@ public final class Opening {
     List<String> obstacles = new ArrayList<>();
     SlotMask members = cluster.newestKeyspace().operators();
     if (cluster.migration().isRunning()) {
-      obstacles.add("a migration runs");
+      obstacles.add("a migration is running");
     }
     if (cluster.newestKeyspace().replicationStrategy() != KeyspaceSpec.UNIFORM) {
       obstacles.add("it has a placement, and an open network spreads its shards evenly");

@@ -64,7 +64,7 @@ public record Probation(int rounds, int reachable) {
         return Optional.of("another operator lists the node " + node.peerId());
       }
       if (!isCallable(node.address(), members)) {
-        return Optional.of(node.address() + " is no public address");
+        return Optional.of(node.address() + " is not a public address");
       }
     }
     return Optional.empty();

@@ -88,7 +88,7 @@ public record Retention(long maxTtlSeconds) {
   public Retention {
     if (maxTtlSeconds <= 0) {
       throw new IllegalArgumentException(
-          "the maximum time to live is at least 1 second, got " + maxTtlSeconds);
+          "the maximum TTL must be at least 1 second, got " + maxTtlSeconds);
     }
   }
 
@@ -144,7 +144,8 @@ public record Retention(long maxTtlSeconds) {
    */
   public Verdict verdictOn(RecordHeader header, long nowUnixSeconds) {
     if (nowUnixSeconds < 0) {
-      throw new IllegalArgumentException("a clock before 1970 forgets nothing: " + nowUnixSeconds);
+      throw new IllegalArgumentException(
+          "the time for tombstone GC must not be before 1970: " + nowUnixSeconds);
     }
     if (isVersionAhead(header, nowUnixSeconds)) {
       return Verdict.REMOVE;

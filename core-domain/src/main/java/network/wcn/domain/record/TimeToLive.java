@@ -30,7 +30,7 @@ public record TimeToLive(Duration duration, Duration max) {
   public TimeToLive {
     if (duration.compareTo(MIN) < 0 || duration.compareTo(max) > 0) {
       throw new IllegalArgumentException(
-          "a time to live is 1 second to %s, got %s"
+          "a TTL must be 1 second to %s, got %s"
               .formatted(
                   describe(max),
                   duration.equals(UNLIMITED) ? "unlimited" : inSeconds(duration) + " s"));

@@ -28,7 +28,7 @@ class AttemptFailureTest {
             "too short",
             "no answer",
             "no node",
-            "no more tokens",
+            "rate limiting token requests",
             "no quorum",
             "too large");
 

@@ -28,7 +28,7 @@ class PeerIdTest {
   void aKeyOfAnotherSizeIsRefusedAsAKey() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> PeerId.ofEd25519(KEY.slice(0, 31)))
-        .withMessageContaining("public key has 32 bytes");
+        .withMessageContaining("public key must have 32 bytes");
   }
 
   @Test

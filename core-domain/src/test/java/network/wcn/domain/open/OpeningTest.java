@@ -65,7 +65,7 @@ class OpeningTest {
   @Test
   void aMigrationMustEndFirst() {
     copying = SlotMask.of(List.of(0));
-    assertEquals(List.of("a migration runs"), obstacles());
+    assertEquals(List.of("a migration is running"), obstacles());
   }
 
   @Test

@@ -101,7 +101,7 @@ class ProbationTest {
     ClusterOperator candidate = operatorAt(9, PRIVATE);
 
     assertEquals(
-        Optional.of("10.0.0.1 is no public address"),
+        Optional.of("10.0.0.1 is not a public address"),
         objection(candidate, operatorAt(1, PRIVATE), operatorAt(2, PUBLIC)));
     assertEquals(
         Optional.empty(),
@@ -112,7 +112,7 @@ class ProbationTest {
   @Test
   void aReservedAddressIsNeverCalled() {
     assertEquals(
-        Optional.of("224.0.0.1 is no public address"),
+        Optional.of("224.0.0.1 is not a public address"),
         objection(operatorAt(9, "224.0.0.1"), operatorAt(1, PRIVATE)));
   }
 }

@@ -13,7 +13,7 @@ class TimeToLiveTest {
   @CsvSource({"PT0.9S, 0.9", "PT0S, 0", "PT-5S, -5", "PT720H0.001S, 2592000.001"})
   void lessThanASecondAndMoreThanThirtyDaysAreRefused(Duration duration, String seconds) {
     assertEquals(
-        "a time to live is 1 second to 30 days, got " + seconds + " s",
+        "a TTL must be 1 second to 30 days, got " + seconds + " s",
         assertThrows(IllegalArgumentException.class, () -> new TimeToLive(duration)).getMessage());
   }
 

@@ -56,7 +56,7 @@ public interface RpcLink extends AutoCloseable {
       if (e.getCause() instanceof LinkException fault) {
         throw fault;
       }
-      throw new IllegalStateException("a call failed in an unforeseen way", e);
+      throw new IllegalStateException("a call failed unexpectedly", e);
     }
   }
 

@@ -11,7 +11,7 @@ public sealed interface MergeResult {
   /** Refuses a key that is longer than {@code longest} bytes. */
   static MergeResult tooLong(RecordKey key, int longest) {
     return new Refused(
-        "key and field have %s bytes, at most %s are stored".formatted(key.sizeBytes(), longest));
+        "key and field have %s bytes, but the limit is %s".formatted(key.sizeBytes(), longest));
   }
 
   record Stored() implements MergeResult {

@@ -39,7 +39,8 @@ public sealed class StoreException extends RuntimeException permits StoreFault {
 
   /** Returns the fault of stored bytes that cannot be read, met while {@code doing}. */
   public static StoreException ofDamage(String doing, Throwable cause) {
-    return new StoreException(Kind.CORRUPT, "damage was met while " + doing + ": " + cause, cause);
+    return new StoreException(
+        Kind.CORRUPT, "found corruption while " + doing + ": " + cause, cause);
   }
 
   public Kind kind() {

@@ -30,9 +30,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "bench",
     description = {
-      "Loads a devnet as the network's clients do: a connection to every node, a node "
-          + "chosen for each call, a stream for each call.",
-      "Prints a row for each number of callers."
+      "Measures the throughput and latency of a network.",
+      "By default it connects to every node, and chooses a node and opens a stream for"
+          + " each call. Prints one row for each number of callers."
     },
     mixinStandardHelpOptions = true,
     subcommands = {
@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
       StorageBenchCommand.class,
       BackupBenchCommand.class
     },
-    footer = {"", "Exit status: 0 done, 1 failed or a wrong answer, 2 wrong usage."})
+    footer = {"", "Exit status: 0 success, 1 failed or a wrong answer, 2 usage error."})
 public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
   @Mixin private LoadOptions load = new LoadOptions();
 
@@ -51,16 +51,15 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
       names = "--config",
       paramLabel = "FILE",
       description = {
-        "The network's devnet.json (default: WCN_CONFIG, then the default devnet), or a client.json,",
-        "which implies --java-client.",
-        "Several are measured in turns, which compares two builds on one machine."
+        "The network's devnet.json (default: WCN_CONFIG, then the default devnet), or a"
+            + " client.json, which implies --java-client.",
+        "Repeat it to measure several networks alternately, for example to compare two builds."
       })
   private List<Path> configs = List.of();
 
   @Option(
       names = "--java-client",
-      description =
-          "Call as the Java client library does: the nearest nodes, with its own retries.")
+      description = "Use the Java client library, with its node selection and retries.")
   private boolean usesLibrary;
 
   @Option(names = "--direct", description = "Let the Java client library call the replicas itself.")
@@ -72,7 +71,8 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
       paramLabel = "KIND",
       converter = NamespaceKind.Name.class,
       description =
-          "Use a new namespace, private or verified, through the Java client library. Both are measured in turns.")
+          "Use a new namespace, private or verified, through the Java client library. If"
+              + " you pass both kinds, they are measured alternately.")
   private List<NamespaceKind> kinds = List.of();
 
   @Override
@@ -186,7 +186,7 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
     try {
       return new ServerLinks(NetworkFile.read(file).clientKey().orElseThrow(), nodes, false);
     } catch (LinkException e) {
-      throw new CommandException(e.getMessage() + "; \"wcn devnet status\" says what runs");
+      throw new CommandException(e.getMessage() + "; \"wcn devnet status\" shows what is running");
     }
   }
 }

@@ -10,7 +10,6 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.bench.scale.MeasuredCosts;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -21,11 +20,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "capacity",
     description = {
-      "Calculates how many operations a second larger networks carry.",
+      "Estimates the throughput of larger networks.",
       "Takes what wcn bench scale has measured, or the CPU times of one operation with five "
           + "operators. Disks and bandwidth are not considered."
     },
-    showDefaultValues = true,
     mixinStandardHelpOptions = true)
 final class CapacityCommand implements Runnable {
   private static final int MAX_OPERATORS = 256;
@@ -37,47 +35,59 @@ final class CapacityCommand implements Runnable {
   @Option(
       names = "--measured",
       paramLabel = "FILE",
-      showDefaultValue = Visibility.NEVER,
-      description = "The output of wcn bench scale --json. Prints how many machines carry --load.")
+      description =
+          "The output of wcn bench scale --json. Prints how many machines are needed for --load.")
   private Optional<Path> measured = Optional.empty();
 
   @Option(
       names = "--cores",
       split = ",",
       paramLabel = "N",
-      description = "With --measured: cores of a machine; a row for each.")
+      description =
+          "With --measured: cores per machine (default ${DEFAULT-VALUE}). Prints one row per value.")
   private List<Integer> cores = List.of(2, 4, 8);
 
   @Option(
       names = "--node-cpu-us",
       paramLabel = "MICROS",
-      showDefaultValue = Visibility.NEVER,
       description = "CPU time of all nodes together for one operation.")
   private Optional<Double> nodeMicros = Optional.empty();
 
   @Option(
       names = "--database-cpu-us",
       paramLabel = "MICROS",
-      showDefaultValue = Visibility.NEVER,
       description = "CPU time of all databases together for one operation.")
   private Optional<Double> databaseMicros = Optional.empty();
 
-  @Option(names = "--operators", split = ",", paramLabel = "N", description = "A row for each.")
+  @Option(
+      names = "--operators",
+      split = ",",
+      paramLabel = "N",
+      description = "Numbers of operators (default ${DEFAULT-VALUE}). Prints one row per value.")
   private List<Integer> operators = List.of(16, 24);
 
-  @Option(names = "--nodes-per-operator", paramLabel = "N", description = "Nodes of an operator.")
+  @Option(
+      names = "--nodes-per-operator",
+      paramLabel = "N",
+      description = "Nodes of an operator (default ${DEFAULT-VALUE}).")
   private int nodes = 2;
 
-  @Option(names = "--node-cores", paramLabel = "N", description = "Cores of one node.")
+  @Option(
+      names = "--node-cores",
+      paramLabel = "N",
+      description = "Cores of one node (default ${DEFAULT-VALUE}).")
   private int nodeCores = 4;
 
-  @Option(names = "--database-cores", paramLabel = "N", description = "Cores of a database.")
+  @Option(
+      names = "--database-cores",
+      paramLabel = "N",
+      description = "Cores of a database (default ${DEFAULT-VALUE}).")
   private int databaseCores = 8;
 
   @Option(
       names = "--load",
       paramLabel = "OPS",
-      description = "Operations a second to compare with.")
+      description = "Target load, in operations per second (default ${DEFAULT-VALUE}).")
   private int load = 70_000;
 
   @Override
@@ -88,7 +98,7 @@ final class CapacityCommand implements Runnable {
     } else if (measured.isEmpty() && nodeMicros.isPresent() && databaseMicros.isPresent()) {
       showOperators(nodeMicros.get(), databaseMicros.get());
     } else {
-      throw output.wrongUsage("give either --measured, or --node-cpu-us and --database-cpu-us");
+      throw output.wrongUsage("pass either --measured, or --node-cpu-us and --database-cpu-us");
     }
   }
 
@@ -115,7 +125,8 @@ final class CapacityCommand implements Runnable {
       }
     }
     lines.add(
-        "Machines that carry %d operations a second with half of their CPU time.".formatted(load));
+        "Machines needed for %d operations per second at half of their CPU capacity."
+            .formatted(load));
     output.answer(String.join("\n", lines), new JsonObject().put("load", load).put("rows", rows));
   }
 

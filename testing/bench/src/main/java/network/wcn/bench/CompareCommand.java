@@ -26,12 +26,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "compare",
     description = {
-      "Starts five of wcn server, separate servers and etcd on this machine, one after another, "
-          + "and measures each under the same loads: new, and then warm.",
-      "Our servers run with the Java options of the packages. The defaults take about 25 minutes."
+      "Compares wcn server, separate node and database processes, and etcd. Starts a"
+          + " five-member cluster of each on this machine in turn, and measures it cold and"
+          + " warm under the same workloads.",
+      "The WCN servers run with the Java options of the packages. The defaults take about 25 minutes."
     },
     mixinStandardHelpOptions = true,
-    footer = {"", "Exit status: 0 done, 1 failed, 2 wrong usage."})
+    footer = {"", "Exit status: 0 success, 1 failure, 2 usage error."})
 final class CompareCommand implements Callable<Integer> {
   private static final int MAX_SECONDS = 3_600;
 
@@ -50,7 +51,7 @@ final class CompareCommand implements Callable<Integer> {
       names = "--loads",
       split = ",",
       paramLabel = "NAME",
-      description = "The rows, of: ${COMPLETION-CANDIDATES} (default: all).")
+      description = "Workloads to run, from: ${COMPLETION-CANDIDATES} (default: all).")
   private List<Load> loads = List.of();
 
   @Option(
@@ -64,7 +65,8 @@ final class CompareCommand implements Callable<Integer> {
       names = "--warm-up",
       paramLabel = "SECONDS",
       defaultValue = "240",
-      description = "How long our servers then get all loads in turns (default ${DEFAULT-VALUE}).")
+      description =
+          "How long to warm up the WCN servers with all workloads (default ${DEFAULT-VALUE}).")
   private int warmUp;
 
   @Option(
@@ -79,26 +81,28 @@ final class CompareCommand implements Callable<Integer> {
       names = "--duration",
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "How long to measure it (default ${DEFAULT-VALUE}).")
+      description = "How long to measure each workload (default ${DEFAULT-VALUE}).")
   private int duration;
 
   @Option(
       names = "--etcd",
       paramLabel = "PROGRAM",
       defaultValue = "etcd",
-      description = "The server of etcd (default: the one on PATH). Its load needs Go.")
+      description =
+          "The etcd executable (default: the one on PATH). Its load generator requires Go.")
   private String etcd = "";
 
   @Option(
       names = "--reference",
       paramLabel = "DIR",
-      description = "Also measure the reference: where its wcn_node and wcn_db are.")
+      description =
+          "Also measure the reference implementation, using wcn_node and wcn_db from this directory.")
   private Optional<Path> reference = Optional.empty();
 
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "Where to make a temporary folder for the data (default: .build).")
+      description = "Where to make a temporary directory for the data (default: .build).")
   private Optional<Path> directory = Optional.empty();
 
   @Option(
@@ -164,7 +168,7 @@ final class CompareCommand implements Callable<Integer> {
     if (!stores.contains(Contender.REFERENCE)) {
       output.warnUnused("--reference", "unless --stores names the reference");
     } else if (reference.isEmpty()) {
-      throw output.wrongUsage("to measure the reference, name its folder with --reference");
+      throw output.wrongUsage("to measure the reference, name its directory with --reference");
     }
     return stores.stream().distinct().toList();
   }

@@ -34,7 +34,8 @@ public final class LoadOptions extends Output {
       names = {"-c", "--callers"},
       split = ",",
       defaultValue = "1,16,100,400",
-      description = "Callers at once, a row of results for each number (default ${DEFAULT-VALUE}).")
+      description =
+          "Number of concurrent callers; prints one row per value (default ${DEFAULT-VALUE}).")
   private List<Integer> callers = List.of();
 
   @Option(
@@ -42,7 +43,8 @@ public final class LoadOptions extends Output {
       split = ",",
       paramLabel = "NAME",
       converter = OperationName.class,
-      description = "Make only this operation, a row for each (default: a mix of all twelve).")
+      description =
+          "Run only this operation; prints one row per value (default: a mix of all twelve).")
   private List<OperationKind> operations = List.of();
 
   @Option(
@@ -57,22 +59,22 @@ public final class LoadOptions extends Output {
       paramLabel = "SECONDS",
       defaultValue = "10",
       description =
-          "After how long a call is given up and sent to another node (default ${DEFAULT-VALUE});"
-              + " the reference's client takes 2.")
+          "Timeout after which a call is retried on another node (default"
+              + " ${DEFAULT-VALUE}). The reference implementation's client uses 2.")
   private double timeout;
 
   @Option(
       names = "--reads",
       paramLabel = "PERCENT",
       defaultValue = "80",
-      description = "Share of a mix that reads (default ${DEFAULT-VALUE}).")
+      description = "Share of reads in the mix (default ${DEFAULT-VALUE}).")
   private int reads;
 
   @Option(
       names = "--maps",
       paramLabel = "PERCENT",
       defaultValue = "50",
-      description = "Share of a mix that goes to maps (default ${DEFAULT-VALUE}).")
+      description = "Share of map operations in the mix (default ${DEFAULT-VALUE}).")
   private int maps;
 
   @Option(
@@ -106,7 +108,7 @@ public final class LoadOptions extends Output {
       description = "Compare every value, count and page with what its caller wrote.")
   private boolean verify;
 
-  @Option(names = "--seed", description = "Of every random choice (default: the time).")
+  @Option(names = "--seed", description = "Random seed (default: the time).")
   private @Nullable Long seed;
 
   @Mixin private DeprecatedLoadOptions deprecated = new DeprecatedLoadOptions();
@@ -167,10 +169,10 @@ public final class LoadOptions extends Output {
 
   LoadSettings settings(boolean isChecked) {
     if (callers.stream().anyMatch(count -> count < 1) || duration <= 0) {
-      throw wrongUsage("--callers and --duration are more than 0");
+      throw wrongUsage("--callers and --duration must be more than 0");
     }
     if (!(timeout > 0 && timeout <= MAX_TIMEOUT_SECONDS)) {
-      throw wrongUsage("--timeout is more than 0 and at most " + MAX_TIMEOUT_SECONDS);
+      throw wrongUsage("--timeout must be more than 0 and at most " + MAX_TIMEOUT_SECONDS);
     }
     if (!operations.isEmpty()) {
       warnUnused("--reads", "with --operation");
@@ -216,7 +218,7 @@ public final class LoadOptions extends Output {
       target.fill(links, filled, withRecords, withMap);
     }
     if (!filled.errors().isEmpty()) {
-      throw new CommandException("the records to ask for cannot be stored: " + filled.errors());
+      throw new CommandException("could not preload the records: " + filled.errors());
     }
     printText("stored " + filled.servedCount() + " records");
   }

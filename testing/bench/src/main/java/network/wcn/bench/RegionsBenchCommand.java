@@ -31,10 +31,11 @@ import picocli.CommandLine.Option;
     description = {
       "Measures reads and writes of the Java client from each region of a devnet, through a "
           + "coordinator and with direct calls, and checks every answer.",
-      "The limit is the round trip to the nearest majority of a key's replicas."
+      "The \"limit\" column is the lowest possible latency: the round trip to the"
+          + " nearest majority of a key's replicas."
     },
     mixinStandardHelpOptions = true,
-    footer = {"", "Exit status: 0 done, 1 failed or a wrong answer, 2 wrong usage."})
+    footer = {"", "Exit status: 0 success, 1 failed or a wrong answer, 2 usage error."})
 final class RegionsBenchCommand implements Callable<Integer> {
   private static final String COLUMNS = "%-7s %-12s %-9s %8s %8s %8s %9s %7s %7s";
   private static final int RECORDS_PER_CALLER = 8;
@@ -55,7 +56,7 @@ final class RegionsBenchCommand implements Callable<Integer> {
       names = {"-c", "--callers"},
       paramLabel = "N",
       defaultValue = "4",
-      description = "Callers at once (default ${DEFAULT-VALUE}).")
+      description = "Number of concurrent callers (default ${DEFAULT-VALUE}).")
   private int callerCount;
 
   @Option(

@@ -64,14 +64,14 @@ enum Route {
 
   private LoadClient connect(
       WcnClientBuilder builder, Function<WcnClient, Records> records, String statusCommand) {
-    String advice = "; \"" + statusCommand + "\" says what runs";
+    String advice = "; \"" + statusCommand + "\" shows what is running";
     try {
       WcnClient client =
           builder.directCalls(this == DIRECT).connectTimeout(CONNECT_TIMEOUT).connect();
       JavaClient opened = new JavaClient(client, records.apply(client));
       if (this == DIRECT && !client.awaitDirectCalls(DIRECT_TIMEOUT)) {
         opened.close();
-        throw new CommandException("most operators take no direct calls" + advice);
+        throw new CommandException("most operators do not accept direct calls" + advice);
       }
       return opened;
     } catch (OperationException e) {

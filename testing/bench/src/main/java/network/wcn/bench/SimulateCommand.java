@@ -34,12 +34,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "simulate",
     description =
-        "Runs whole networks on one thread, one per seed: lost and late messages, crashes, "
-            + "partitions and migrations, with every answer checked.",
+        "Runs deterministic simulations of whole networks, with message loss, crashes,"
+            + " partitions and migrations, and checks every response.",
     mixinStandardHelpOptions = true,
     footer = {
       "",
-      "Exit status: 0 every promise was kept, 1 a seed failed or a bug stayed unnoticed, 2 wrong usage."
+      "Exit status: 0 all guarantees held, 1 a seed failed or an injected bug went"
+          + " undetected, 2 usage error."
     })
 public final class SimulateCommand implements Callable<Integer>, TopLevelCommand {
   private static final long MAX_NEW_SEEDS = 1_000_000_000_000L;
@@ -62,25 +63,24 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
 
   @Option(
       names = "--bugs",
-      description = {
-        "Instead break the rules in one line at a time, and print which seed notices it;",
-        "needs the project's sources."
-      })
+      description =
+          "Inject known bugs one at a time, and print the seed that detects each. Requires"
+              + " the project's sources.")
   private boolean bugs;
 
   @Option(
       names = "--liar",
-      description = "Simulate a verified namespace, in networks in which one operator lies.")
+      description = "Simulate a verified namespace with one Byzantine operator.")
   private boolean hasLiar;
 
   @Option(
       names = "--outages",
-      description = "Simulate networks that are off as a whole, and come back with any disks.")
+      description = "Simulate full outages, after which disks may be intact, empty or outdated.")
   private boolean hasOutages;
 
   @Option(
       names = "--conditional",
-      description = "Simulate clients that race with conditional writes, and list keys.")
+      description = "Simulate concurrent compare-and-set operations and key listings.")
   private boolean isConditional;
 
   @Override
@@ -90,7 +90,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     }
     if (Collections.frequency(List.of(hasLiar, hasOutages, isConditional), true) > 1) {
       throw new ParameterException(
-          spec.commandLine(), "give either --liar or --outages or --conditional");
+          spec.commandLine(), "pass either --liar or --outages or --conditional");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());

@@ -87,6 +87,6 @@ class CapacityCommandTest {
     assertEquals(ExitStatus.WRONG_USAGE, zero.status());
     assertTrue(zero.err().contains("CPU times are more than 0"), zero::told);
     assertEquals(ExitStatus.WRONG_USAGE, few.status());
-    assertTrue(few.err().contains("--operators is 5 to 256, got 4"), few::told);
+    assertTrue(few.err().contains("--operators must be 5 to 256, got 4"), few::told);
   }
 }

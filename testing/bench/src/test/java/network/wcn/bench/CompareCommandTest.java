@@ -34,7 +34,7 @@ class CompareCommandTest {
     CommandRun empty = run("--reference " + directory);
 
     assertEquals(ExitStatus.WRONG_USAGE, without.status());
-    assertTrue(without.err().contains("name its folder with --reference"), without::told);
+    assertTrue(without.err().contains("name its directory with --reference"), without::told);
     assertEquals(ExitStatus.WRONG_USAGE, empty.status());
     assertTrue(empty.err().contains("no program " + directory.resolve("wcn_node")), empty::told);
   }

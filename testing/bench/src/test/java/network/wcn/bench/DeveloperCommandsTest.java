@@ -23,7 +23,7 @@ class DeveloperCommandsTest {
   @Test
   void aDevnetNeedsFiveOperators() {
     assertWrong(
-        "--operators is 5 to 64, got 4",
+        "--operators must be 5 to 64, got 4",
         "devnet",
         "--dir",
         directory.resolve("net").toString(),

@@ -14,7 +14,7 @@ enum ChainKind {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "anvil" -> ANVIL;
       case "raft", "ledger" -> RAFT;
-      default -> throw new IllegalArgumentException("--chain is anvil or raft, got " + text);
+      default -> throw new IllegalArgumentException("--chain must be anvil or raft, got " + text);
     };
   }
 

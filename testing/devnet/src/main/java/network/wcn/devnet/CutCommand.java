@@ -10,13 +10,17 @@ import picocli.CommandLine.Parameters;
 /** {@code wcn devnet cut}: partitions a devnet with regions. */
 @Command(
     name = "cut",
-    description = "Drops all packets between one region and the others, within a second.")
+    description =
+        "Partitions one region from the others by dropping all packets between them."
+            + " Takes effect within a second.")
 final class CutCommand implements Runnable {
   private static final String NONE = "none";
 
   @Mixin private DevnetCommand.Place place = new DevnetCommand.Place();
 
-  @Parameters(paramLabel = "REGION", description = "Like us; " + NONE + " ends the cut.")
+  @Parameters(
+      paramLabel = "REGION",
+      description = "A region such as us, or " + NONE + " to heal the partition.")
   private String name = NONE;
 
   @Override

@@ -170,7 +170,7 @@ public final class Devnet {
     int running = running().size();
     if (running > 0) {
       throw new CommandException(
-          "the network in %1$s runs already (%2$d processes); end it with wcn devnet stop --dir %1$s"
+          "the network in %1$s is already running (%2$d processes); stop it with wcn devnet stop --dir %1$s"
               .formatted(network.directory(), running));
     }
     List<String> taken = new ArrayList<>(MachineChecks.takenPorts(file.chain().port()));
@@ -233,7 +233,7 @@ public final class Devnet {
   /** Ends one server as a crash would. */
   void kill(ServerName name) {
     if (!isRunning(name)) {
-      throw new CommandException(name + " does not run");
+      throw new CommandException(name + " is not running");
     }
     kill(List.of(name));
   }
@@ -287,7 +287,7 @@ public final class Devnet {
   void start(List<ServerName> names) {
     for (ServerName name : names) {
       if (isRunning(name)) {
-        throw new CommandException(name + " runs already");
+        throw new CommandException(name + " is already running");
       }
     }
     names.forEach(processes::start);

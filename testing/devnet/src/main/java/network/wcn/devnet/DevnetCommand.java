@@ -29,8 +29,8 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "devnet",
     description = {
-      "Starts a network on this machine: every database and node a process of its own.",
-      "Data stays in --dir and is served again at the next start. Ctrl-C ends all processes."
+      "Starts a development network on this machine, with a separate process for each database and node.",
+      "Data is kept in --dir across restarts. Ctrl-C stops all processes."
     },
     subcommands = {
       SwitchCommand.class,
@@ -44,10 +44,10 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT)
 public final class DevnetCommand implements Runnable, TopLevelCommand {
-  private static final String SERVER = "Like 3/db, 3/node-1 or voter-2.";
+  private static final String SERVER = "A server, such as 3/db, 3/node-1 or voter-2.";
   private static final String SERVERS =
-      "Like 3/db, 3/node-1 or voter-2; a region, like us; or chain, which on Raft is all voters.";
-  private static final String OPERATOR = "The operator's number, from 1 on.";
+      "A server such as 3/db, 3/node-1 or voter-2, a region such as us, or \"chain\" (with Raft, all voters).";
+  private static final String OPERATOR = "The operator's number, counting from 1.";
 
   @Mixin private Place place = new Place();
 
@@ -56,32 +56,35 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   @Option(
       names = "--memory",
       paramLabel = "MIB",
-      description = "What all servers together may take, in MiB (default: 240 for each).")
+      description = "Total memory for all servers, in MiB (default: 240 per server).")
   private Optional<Integer> memory = Optional.empty();
 
   @Mixin private ReferenceOptions reference = new ReferenceOptions();
 
   @Option(
       names = "--incentives",
-      description = "Add stake, rewards and an oracle, for good; see next-epoch.")
+      description = "Permanently add staking, rewards and an oracle. See the next-epoch command.")
   private boolean hasIncentives;
 
   @Option(
       names = "--open",
       description =
-          "Make a new network without an owner, with --incentives; see stranger and skip.")
+          "Create an open network, which has no owner. Implies --incentives. See the"
+              + " stranger and skip commands.")
   private boolean isOpen;
 
   @Option(
       names = "--relay",
       description =
-          "Add two relays for WalletConnect apps and wallets, for good; see examples/relay.")
+          "Permanently add two relays for WalletConnect apps and wallets. See examples/relay.")
   private boolean hasRelays;
 
-  @Option(names = "--gateway", description = "Add a gateway for clients of Redis, for good.")
+  @Option(names = "--gateway", description = "Permanently add a gateway for Redis clients.")
   private boolean hasGateway;
 
-  @Option(names = "--detach", description = "Return when the network is ready; it goes on.")
+  @Option(
+      names = "--detach",
+      description = "Return once the network is ready, and leave it running in the background.")
   private boolean detach;
 
   /** Where the network is kept. */
@@ -90,7 +93,8 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
         names = "--dir",
         paramLabel = "DIR",
         description =
-            "The network's directory (default: .build/devnet of this project; installed, of ~/.wcn).")
+            "The network's directory (default: .build/devnet in the checkout, or under"
+                + " ~/.wcn if wcn is installed).")
     private @Nullable Path directory;
 
     final Path directory() {
@@ -123,7 +127,8 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
               .filter(name -> up.contains(name) == running)
               .toList();
       if (names.isEmpty()) {
-        throw new CommandException(selection + (running ? " does not run" : " runs already"));
+        throw new CommandException(
+            selection + (running ? " is not running" : " is already running"));
       }
       return names;
     }
@@ -243,7 +248,7 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   @Command(
       name = "stop",
       description =
-          "Ends every process of a network in order, or those that are named; data stays.")
+          "Gracefully stops all processes of a network, or only the named ones. Data is kept.")
   void stop(
       @Mixin Place where,
       @Parameters(paramLabel = "SERVER", arity = "0..1", description = SERVERS)
@@ -288,11 +293,14 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   @Command(
       name = "join",
       description =
-          "Gives an operator its part of the data, and waits until it has it: a new one with "
-              + "servers of its own, or one that left before.")
+          "Adds a new operator with its own servers, or one that left earlier, and waits"
+              + " until it has copied its share of the data.")
   void join(
       @Mixin Place where,
-      @Parameters(paramLabel = "N", arity = "0..1", description = "The operator that left before.")
+      @Parameters(
+              paramLabel = "N",
+              arity = "0..1",
+              description = "Number of an operator that left earlier.")
           Optional<Integer> operator,
       @Option(
               names = "--program",
@@ -315,7 +323,7 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       name = "leave",
       description = {
         "Lets the others take over an operator's data, and waits until they have it.",
-        "Its servers go on, and its nodes serve clients."
+        "Its servers keep running, and its nodes still serve clients."
       })
   void leave(
       @Mixin Place where, @Parameters(paramLabel = "N", description = OPERATOR) int operator) {
@@ -339,25 +347,25 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   @Command(
       name = "roll",
       description = {
-        "Restarts every server with the present build, one after another, while the others serve.",
+        "Performs a rolling restart of all servers with the current build.",
         "If it is interrupted, call it again."
       })
   void roll(@Mixin Place where) {
     new NetworkChanges(where.devnet(), where).roll();
-    where.answer("every server runs the present build", new JsonObject().put("rolled", true));
+    where.answer("every server runs the current build", new JsonObject().put("rolled", true));
   }
 
   @Command(
       name = "refill",
       aliases = "resync",
       description = {
-        "Copies what an operator's database has to hold from the other operators: wcn node "
-            + "refill as the operator's first node.",
-        "The database has to run."
+        "Rebuilds an operator's database from the other replicas, by running wcn node"
+            + " refill as its first node.",
+        "The database must be running."
       })
   int refill(@Mixin ServerPlace where) {
     if (!where.server.isDatabase()) {
-      throw where.wrongUsage("a database is called like 3/db, got " + where.server);
+      throw where.wrongUsage("a database name must look like 3/db, got " + where.server);
     }
     Devnet devnet = where.devnet();
     DevnetFile file = devnet.network().read();

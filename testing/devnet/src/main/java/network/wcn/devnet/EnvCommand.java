@@ -10,8 +10,10 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "env",
     description = {
-      "Prints the variables of one server, its keys among them, for wcn db, wcn node and wcn voter.",
-      "They are those of our program, whichever runs. For a shell: eval \"$(wcn devnet env 3/db)\""
+      "Prints one server's environment variables, including its keys, for use with wcn"
+          + " db, wcn node and wcn voter.",
+      "These are the wcn-java variables, even if the server runs the reference"
+          + " implementation. To load them into a shell, run eval \"$(wcn devnet env 3/db)\"."
     })
 final class EnvCommand implements Runnable {
   @Mixin private DevnetCommand.ServerPlace where = new DevnetCommand.ServerPlace();

@@ -19,7 +19,7 @@ final class NextEpochCommand implements Runnable {
     if (devnet.network().read().findIncentives().isPresent()
         && !devnet.isRunning(ServerName.ORACLE)) {
       throw new CommandException(
-          "the oracle does not run: start the network, or wcn devnet start oracle");
+          "the oracle is not running: start the network, or wcn devnet start oracle");
     }
     Epoch ended = new DevnetIncentives(devnet.network()).nextEpoch(place::note);
     place.answer(

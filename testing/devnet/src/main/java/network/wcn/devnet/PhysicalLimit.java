@@ -40,7 +40,8 @@ public final class PhysicalLimit {
     try (ClusterContract contract = new DevnetChain(file).asOwner()) {
       view = contract.view();
     } catch (ChainException e) {
-      throw new CommandException(e.getMessage() + "; \"wcn devnet status\" says what runs", e);
+      throw new CommandException(
+          e.getMessage() + "; \"wcn devnet status\" shows what is running", e);
     }
     Map<Integer, Region> regions = new HashMap<>();
     for (DevnetFile.Operator operator : file.operators()) {

@@ -130,7 +130,7 @@ final class ReadinessProbe {
   private void requireRunning(Set<ServerName> names, Set<ServerName> running) {
     for (ServerName name : names) {
       if (!running.contains(name)) {
-        throw new CommandException(name + " ended while it started; " + endOfLog(name));
+        throw new CommandException(name + " exited during startup; " + endOfLog(name));
       }
     }
   }

@@ -15,7 +15,8 @@ final class ReferenceOptions {
     @Option(
         names = "--reference",
         paramLabel = "DIR",
-        description = "Where the reference's wcn_node and wcn_db are; the network remembers it.")
+        description =
+            "Directory with wcn_node and wcn_db of the reference implementation. The devnet remembers it.")
     private Optional<Path> path = Optional.empty();
 
     boolean isGiven() {

@@ -71,7 +71,7 @@ record ReferenceServers(String directory, Set<String> servers) {
     Path program = Path.of(directory, name.isDatabase() ? "wcn_db" : "wcn_node");
     if (!Files.isRegularFile(program)) {
       throw new CommandException(
-          "%s needs the reference's program, but there is no file %s; name its directory by --reference"
+          "%s needs the reference's program, but there is no file %s; name its directory with --reference"
               .formatted(name, program));
     }
     if (!Files.isExecutable(program)) {

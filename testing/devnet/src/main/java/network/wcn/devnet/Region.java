@@ -37,7 +37,8 @@ public enum Region {
   public static Region parse(String name) {
     return find(name)
         .orElseThrow(() ->
-            new IllegalArgumentException("a region is eu, us, ap or sa, got \"" + name + "\""));
+            new IllegalArgumentException(
+                "a region must be eu, us, ap or sa, got \"" + name + "\""));
   }
 
   /** Returns how long a packet takes from here to a node in {@code other}, and back. */

@@ -82,7 +82,7 @@ public record ServerName(Role role, int operator, int index) {
     Matcher name = OF_OPERATOR.matcher(text);
     if (!name.matches()) {
       throw new IllegalArgumentException(
-          "a server is called like voter-2, 3/db or 3/node-1, got \"" + text + "\"");
+          "a server name must look like voter-2, 3/db or 3/node-1, got \"" + text + "\"");
     }
     int operator = Integer.parseInt(name.group(1));
     return name.group(2) == null

@@ -150,7 +150,7 @@ final class ServerProcesses {
   long setAside(ServerName name) {
     ProcessHandle process = running().get(name);
     if (process == null) {
-      throw new CommandException(name + " does not run");
+      throw new CommandException(name + " is not running");
     }
     oldPidFile(name)
         .process()

@@ -26,22 +26,23 @@ final class ShapeOptions {
   @Option(
       names = "--nodes-per-operator",
       paramLabel = "N",
-      description = "How many nodes each has beside its database, 2 to 16 (default 2).")
+      description = "Number of nodes per operator, 2 to 16 (default 2).")
   private Optional<Integer> nodesPerOperator = Optional.empty();
 
   @Option(
       names = "--base-port",
       paramLabel = "PORT",
       description =
-          "The chain's port; the servers' ports follow (default 31000). From 32768 on, Linux may have "
-              + "given them to others.")
+          "The chain's port; the servers' ports follow (default 31000). Ports from 32768"
+              + " up may collide with ephemeral ports on Linux.")
   private Optional<Integer> basePort = Optional.empty();
 
   @Option(
       names = "--chain",
       paramLabel = "KIND",
       description =
-          "What keeps the view: anvil, an EVM chain (default in a checkout), or raft, which needs only Java.")
+          "Where the cluster view is stored: anvil, an EVM chain (default in a checkout),"
+              + " or raft, which needs only Java.")
   private Optional<String> chain = Optional.empty();
 
   @Option(
@@ -55,20 +56,20 @@ final class ShapeOptions {
       split = ",",
       paramLabel = "REGION",
       description =
-          "Operators take these in turn (eu, us, ap, sa), and packets take as long as between them. "
-              + "A client sits where its variable REGION says, else in the first.")
+          "Regions to assign to operators round-robin (eu, us, ap, sa), with simulated"
+              + " latency between them. A client is in the region set in its REGION variable, or else in the first.")
   private List<String> regions = List.of();
 
   @Option(
       names = "--replicas",
       paramLabel = "N",
       description =
-          "Spread 3 or 5 replicas of each shard over the regions (default: 5, wherever they fall).")
+          "Spread 3 or 5 replicas of each shard over the regions (default: 5, regardless of region).")
   private Optional<Integer> replicas = Optional.empty();
 
   Optional<Integer> replicas(Output output) {
     if (replicas.isPresent() && !List.of(3, 5).contains(replicas.get())) {
-      throw output.wrongUsage("--replicas is 3 or 5, got " + replicas.get());
+      throw output.wrongUsage("--replicas must be 3 or 5, got " + replicas.get());
     }
     return replicas;
   }
@@ -100,13 +101,13 @@ final class ShapeOptions {
     boolean prefersRaft = voters.isPresent() || ProjectDirectory.installation().isPresent();
     if (chain(output).orElse(prefersRaft ? ChainKind.RAFT : ChainKind.ANVIL) == ChainKind.ANVIL) {
       if (voters.isPresent()) {
-        throw output.wrongUsage("--voters goes with --chain raft");
+        throw output.wrongUsage("--voters requires --chain raft");
       }
       return 0;
     }
     int count = voters.orElse(1);
     if (!List.of(1, 3, 5).contains(count)) {
-      throw output.wrongUsage("--voters is 1, 3 or 5, got " + count);
+      throw output.wrongUsage("--voters must be 1, 3 or 5, got " + count);
     }
     return count;
   }

@@ -19,13 +19,13 @@ final class SkipCommand implements Runnable {
   @Parameters(
       paramLabel = "TIME",
       converter = DurationText.Period.class,
-      description = "Like 90m or 2d.")
+      description = "How far to advance, such as 90m or 2d.")
   private Duration period = Duration.ZERO;
 
   @Override
   public void run() {
     if (period.isZero() || period.compareTo(MAX) > 0) {
-      throw place.wrongUsage("TIME is 1s to 3650d");
+      throw place.wrongUsage("TIME must be 1s to 3650d");
     }
     Devnet devnet = place.devnet();
     DevnetFile file = devnet.network().read();

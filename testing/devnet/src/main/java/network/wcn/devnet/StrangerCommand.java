@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "stranger",
     description = {
-      "Starts the servers of a new operator beside an open network, and gives it tokens and ether.",
+      "Starts the servers of a would-be operator of an open network, and funds it with tokens and ether.",
       "It prints the commands with which that operator stakes and applies."
     })
 final class StrangerCommand implements Runnable {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "switch",
     description = {
-      "Restarts one server as ours or as the reference, with the same key and ports.",
+      "Restarts one server as wcn-java or as the reference implementation, with the same key and ports.",
       "No data is copied: each kind of database has a directory of its own."
     })
 final class SwitchCommand implements Runnable {
@@ -31,8 +31,8 @@ final class SwitchCommand implements Runnable {
       names = "--beside",
       paramLabel = "PORT",
       description =
-          "For a database: starts it on PORT and the next two, beside the one that runs. Nodes"
-              + " call it from their next start on. See docs/deploy/switching.md.")
+          "Start the new database on PORT and the next two ports, and keep the old one"
+              + " running. Nodes use the new one after their next restart. See docs/deploy/switching.md.")
   private @Nullable Integer besidePort;
 
   @Override

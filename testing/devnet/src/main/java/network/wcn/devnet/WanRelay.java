@@ -78,7 +78,7 @@ public final class WanRelay {
         cutOff = new RegionCut(network.directory()).read();
         routeNewNodes();
       } catch (IOException e) {
-        log.warn("A change of the network cannot be followed", e);
+        log.warn("Could not apply a change to the network", e);
       }
     }
   }

@@ -92,7 +92,7 @@ class RaftDevnetIT {
     while (!end.hasPassed(Ticker.system())) {
       CommandRun refused =
           network.tried("operator", "rename", "--name", "lost", "--as", "1", "--yes");
-      assertTrue(refused.err().contains("no voter answers for a majority"), refused::told);
+      assertTrue(refused.err().contains("could not reach a majority of the voters"), refused::told);
     }
     network.devnet("start", "chain");
     changeTheViewAndCompare();

@@ -92,15 +92,16 @@ public final class RecordCipher {
       }
       throw new UnreadableValueException(
           place,
-          "is empty, which proves nothing; if earlier programs stored empty values, read them in"
-              + " the encryption mode LENIENT");
+          "is empty, so it cannot be authenticated; if earlier programs stored empty"
+              + " values, read them in the encryption mode LENIENT");
     }
     return openFormat2(place, stored)
         .or(() -> openFormat1(place, stored))
         .orElseThrow(() ->
             new UnreadableValueException(
                 place,
-                "does not decrypt: its %d bytes were written with another secret or none, changed, or moved here"
+                ("cannot be decrypted: its %d bytes were written with another secret or without"
+                        + " encryption, were modified, or were copied from another key")
                     .formatted(stored.size())));
   }
 

@@ -62,9 +62,9 @@ public final class SecretKey {
 
   private static IllegalArgumentException refused(String text) {
     return new IllegalArgumentException(
-        "a secret key is 32 bytes in padded base64 (44 characters), got "
+        "a secret key must be 32 bytes in padded base64 (44 characters), got "
             + text.length()
-            + " characters that are not");
+            + " characters in another format");
   }
 
   public String secretText() {

@@ -62,7 +62,7 @@ public final class OwnersJson {
         }
       }
     } catch (IOException e) {
-      throw new IllegalArgumentException("the answer is no JSON", e);
+      throw new IllegalArgumentException("the answer is not valid JSON", e);
     }
     return new Answer(operator, remembered);
   }

@@ -43,7 +43,7 @@ final class StakingLens {
       if (!weeks.isEmpty()
           && !page.isEmpty()
           && !page.getFirst().epoch().equals(weeks.getLast().epoch().plus(1))) {
-        throw new ChainException(staker + " claimed while its rewards were read; look again");
+        throw new ChainException(staker + " claimed while its rewards were read; try again");
       }
       weeks.addAll(page);
     } while (page.size() == WEEKS_PER_PAGE);

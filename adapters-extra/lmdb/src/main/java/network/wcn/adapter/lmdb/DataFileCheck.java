@@ -107,7 +107,7 @@ final class DataFileCheck {
       throw LmdbFaults.damaged(path + " is missing");
     } catch (IndexOutOfBoundsException e) {
       throw LmdbFaults.damaged(
-          path + " is damaged or cut short: it leads to a wrong place, " + e.getMessage());
+          path + " is damaged or truncated: it contains an invalid offset, " + e.getMessage());
     } catch (InternalError e) { // This is how Java tells that a mapped page cannot be read.
       throw new StoreException(StoreException.Kind.IO, "the disk cannot read " + path, e);
     }
@@ -143,7 +143,7 @@ final class DataFileCheck {
             && meta.get(INT, FREE_TREE_AT) == pageBytes
             && meta.get(LONG, TRANSACTION_AT) % 2 == number,
         number,
-        "it is no meta page");
+        "it is not a meta page");
     return meta;
   }
 

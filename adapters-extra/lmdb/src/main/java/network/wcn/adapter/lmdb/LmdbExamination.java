@@ -104,8 +104,8 @@ final class LmdbExamination implements ExportCursor {
       throw new StoreException(
           StoreException.Kind.IO,
           data
-              + " is being written by a process that this one cannot see: run it beside that"
-              + " process, or begin again");
+              + " is being written by a process that this one cannot see: run this command in"
+              + " the same container as that process, or try again");
     }
   }
 

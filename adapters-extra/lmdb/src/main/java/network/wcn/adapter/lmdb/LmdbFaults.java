@@ -74,8 +74,7 @@ final class LmdbFaults {
           + " exec)";
     }
     if (isResult(cause, READERS_FULL)) {
-      return "every place in its table of readers is taken: there are too many reads, exports and"
-          + " inspects at once";
+      return "its reader table is full: there are too many reads, exports and inspects at once";
     }
     return String.valueOf(cause.getMessage());
   }
@@ -85,16 +84,15 @@ final class LmdbFaults {
   }
 
   static StoreException damaged(RowKey key) {
-    return damaged(
-        "the row " + key + place(key) + " is damaged: its checksum is not that of its bytes");
+    return damaged("the row " + key + place(key) + " is damaged: its checksum does not match");
   }
 
   static StoreException damaged(String what) {
     return new StoreException(
         StoreException.Kind.CORRUPT,
         what
-            + ". Restore a backup (wcn db backup restore) or begin with an empty directory, after a"
-            + " look at the disk; the other operators send what is missing");
+            + ". Check the disk, then restore a backup (wcn db backup restore) or start with"
+            + " an empty directory; missing data is rebuilt from the other replicas");
   }
 
   private static String place(RowKey key) {

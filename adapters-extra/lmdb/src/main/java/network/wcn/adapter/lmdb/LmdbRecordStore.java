@@ -232,7 +232,7 @@ public final class LmdbRecordStore implements CopyableStore {
   @Override
   public void forget(List<PositionRange> ranges) {
     for (PositionRange range : ranges) {
-      while (!changing("forgetting a range", () -> tables.remove(range, PURGED_AT_ONCE))) {
+      while (!changing("deleting a range", () -> tables.remove(range, PURGED_AT_ONCE))) {
         // Others write between two runs.
       }
     }
@@ -318,7 +318,7 @@ public final class LmdbRecordStore implements CopyableStore {
       throw new StoreException(
           StoreException.Kind.DISK_FULL, "the memory map is full until LMDB is opened again");
     }
-    changing("writing for a trial", tables::probe);
+    changing("making a test write", tables::probe);
   }
 
   @Override
@@ -327,7 +327,7 @@ public final class LmdbRecordStore implements CopyableStore {
       StoreDirectory.checkWritable(open.whyReadOnly());
     }
     clock.saveRegularly();
-    StoreException met = inside("looking behind the sweep", () -> sweepFault.getAndSet(null));
+    StoreException met = inside("checking the background sweep", () -> sweepFault.getAndSet(null));
     if (met != null) {
       throw met;
     }

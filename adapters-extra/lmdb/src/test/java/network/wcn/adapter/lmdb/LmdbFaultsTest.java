@@ -45,7 +45,7 @@ final class LmdbFaultsTest {
       tables.give(only);
       StoreException fault = LmdbFaults.of("reading", met);
       assertEquals(StoreException.Kind.IO, fault.kind());
-      assertTrue(fault.toString().contains("table of readers"), fault.toString());
+      assertTrue(fault.toString().contains("reader table is full"), fault.toString());
     }
   }
 

@@ -86,7 +86,7 @@ final class MemoryServer implements RpcServer {
           LinkException.Kind.WRONG_PEER_ID, "expected " + link.target().peer() + ", got " + self);
     }
     if (isDraining) {
-      throw new LinkException(LinkException.Kind.CONNECT, "the server is ending");
+      throw new LinkException(LinkException.Kind.CONNECT, "the server is shutting down");
     }
     require(limits.admit(ADDRESS));
     limits.opened(ADDRESS);

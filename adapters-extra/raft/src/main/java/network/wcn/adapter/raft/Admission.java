@@ -72,7 +72,7 @@ final class Admission {
       return directory.isFounder() ? found(others) : join(group, Optional.empty());
     }
     if (stored.isEmpty()) {
-      return join(group, Optional.of("it has no log of the founding that FORMAT names"));
+      return join(group, Optional.of("it has no log for the Raft group named in FORMAT"));
     }
     long committed = committedByThisVoter(others);
     directory.progress().update(reached -> reached.atLeast(0, committed));
@@ -84,7 +84,7 @@ final class Admission {
     flaw.ifPresent(found ->
         log.atWarn()
             .addKeyValue("found", found)
-            .log("The voter's directory is repaired; it holds all that the voter had applied"));
+            .log("The voter's directory was repaired; no applied entry was lost"));
     stored.get().repair();
     return Standing.RUNNING;
   }
@@ -127,11 +127,13 @@ final class Admission {
     return rival.hasQuorum()
         ? new Standing(
             Phase.OTHER_FOUNDING,
-            "its directory is of the founding %s, and the other voters are of %s: they were restored, or keep another network. %s"
+            ("its directory belongs to the Raft group %s, but the other voters belong to %s:"
+                    + " they were restored, or serve another network. %s")
                 .formatted(own, theirs, VoterDirectory.REMEDY))
         : new Standing(
             Phase.WAITING,
-            "its directory is of the founding %s, that of %s is of %s, and neither has a majority; start the other voters"
+            ("its directory belongs to the Raft group %s, the directory of %s belongs to %s,"
+                    + " and neither group has a majority; start the other voters")
                 .formatted(own, rival.peer(), theirs));
   }
 
@@ -150,7 +152,7 @@ final class Admission {
       case Choice.Wait _ ->
           new Standing(
               Phase.FOUNDING,
-              "it waits for most of the voters; run wcn voter init on each, and start them");
+              "it is waiting for a majority of the voters; run wcn voter init on each, and start them");
     };
   }
 
@@ -168,11 +170,12 @@ final class Admission {
           new Standing(
               Phase.FOUNDING,
               ofOtherGenesis.isEmpty()
-                  ? "a network is founded once all of its first voters run with an empty directory and its genesis; it waits for "
+                  ? "a network bootstraps once all of its initial voters are running with an empty"
+                      + " directory and its genesis file; waiting for "
                       + hosts(missing)
                   : "RAFT_GENESIS or RAFT_VOTERS differ at "
                       + hosts(ofOtherGenesis)
-                      + "; give all first voters the same");
+                      + "; use the same values on all initial voters");
     };
   }
 
@@ -190,7 +193,9 @@ final class Admission {
 
   private Standing begin(UUID founding) throws IOException {
     directory.begin(founding);
-    log.atInfo().addKeyValue("founding", founding).log("The voter begins a new log");
+    log.atInfo()
+        .addKeyValue("founding", founding)
+        .log("The voter is starting with an empty Raft log");
     return Standing.RUNNING;
   }
 
@@ -206,7 +211,8 @@ final class Admission {
       next = "It joins the others as a new member";
     } else if (damage.isPresent()) {
       next =
-          "It joins anew once the other voters have a majority. If they cannot, restore the group from wcn voter export";
+          "It rejoins once the other voters have a majority. If they cannot, restore the"
+              + " group from wcn voter export";
     } else if (config.firstView().isPresent()) {
       next =
           "The network exists, so it joins once the other voters have a majority. If they cannot, restore the group from wcn voter export";

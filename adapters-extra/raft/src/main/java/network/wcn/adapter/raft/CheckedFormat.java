@@ -40,7 +40,8 @@ enum CheckedFormat {
     }
     int end = file.size() - HASH_BYTES;
     if (end < header().size() || !hash(file.slice(0, end)).equals(file.slice(end, file.size()))) {
-      throw new MalformedMessageException("it is damaged or cut off: the checksum does not match");
+      throw new MalformedMessageException(
+          "it is damaged or truncated: the checksum does not match");
     }
     return LedgerCodec.decode(file.slice(header().size(), end), content);
   }

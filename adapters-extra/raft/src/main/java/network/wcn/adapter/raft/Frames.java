@@ -54,7 +54,7 @@ final class Frames {
     try {
       socket.close();
     } catch (IOException e) {
-      LoggerFactory.getLogger(Frames.class).debug("A connection did not close in order", e);
+      LoggerFactory.getLogger(Frames.class).debug("A connection did not close cleanly", e);
     }
   }
 }

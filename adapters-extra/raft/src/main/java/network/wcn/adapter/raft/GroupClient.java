@@ -117,7 +117,7 @@ final class GroupClient implements AutoCloseable {
       pause(RETRY_PAUSE);
     } while (!deadline.hasPassed(ticker));
     throw new ChainException(
-        "no voter answers for a majority (" + String.join("; ", reasons.values()) + ")");
+        "could not reach a majority of the voters (" + String.join("; ", reasons.values()) + ")");
   }
 
   private static Reply ask(VoterLink voter, Request request) {
@@ -136,7 +136,7 @@ final class GroupClient implements AutoCloseable {
     }
     if (!state.network().equals(network)) {
       throw new ChainException(
-          "the voters keep the network " + state.network() + ", not " + network);
+          "the voters serve the network " + state.network() + ", not " + network);
     }
     return state;
   }
@@ -170,7 +170,8 @@ final class GroupClient implements AutoCloseable {
           next.apply(
               state
                   .ledger()
-                  .orElseThrow(() -> new ChainException("a voter left out the view"))
+                  .orElseThrow(() ->
+                      new ChainException("a voter's response did not include the cluster view"))
                   .view());
       if (call.isEmpty()) {
         return;
@@ -211,7 +212,7 @@ final class GroupClient implements AutoCloseable {
               "the command is oversized: it has " + size + " bytes, and the limit is " + maxBytes));
     }
     if (!(ask(request) instanceof Reply.Done(Outcome outcome))) {
-      throw new ChainException("a voter did not say what became of the command");
+      throw new ChainException("a voter did not report the outcome of the command");
     }
     return isApplied(outcome);
   }

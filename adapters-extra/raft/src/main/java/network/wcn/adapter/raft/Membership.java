@@ -91,7 +91,8 @@ final class Membership {
     try (RaftClient client = setup.client(founding, asked, CHANGE_TIMEOUT)) {
       RaftClientReply reply = client.admin().setConfiguration(change);
       if (!reply.isSuccess()) {
-        throw new IOException("the leader did not change the members", reply.getException());
+        throw new IOException(
+            "the Raft leader did not apply the membership change", reply.getException());
       }
     }
     log.atInfo().addKeyValue("members", to).log("The members of the group have changed");

@@ -94,7 +94,7 @@ final class Participation implements AutoCloseable {
       log.atLevel(next.phase() == Phase.FOUNDING ? Level.INFO : Level.WARN)
           .addKeyValue("state", next.phase().text())
           .addKeyValue("reason", next.reason())
-          .log("This voter does not vote");
+          .log("This voter is not participating in the Raft group");
     }
     standing = next;
   }
@@ -150,7 +150,7 @@ final class Participation implements AutoCloseable {
           instanceof Outcome.Applied) {
         log.atInfo()
             .addKeyValue("network", first.get().genesis().network())
-            .log("The network is founded");
+            .log("The network is bootstrapped");
       }
     }
     directory.endFounding();

@@ -43,7 +43,7 @@ final class ProgressFile {
       log.atWarn()
           .addKeyValue("file", file)
           .addKeyValue("reason", e.getMessage())
-          .log("A file cannot be read, and is written anew");
+          .log("Rewriting a file that cannot be read");
       return LogProgress.NONE;
     }
   }

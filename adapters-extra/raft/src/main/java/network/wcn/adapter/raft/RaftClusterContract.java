@@ -51,7 +51,8 @@ public final class RaftClusterContract implements ClusterContract {
     return group
         .read(network, Request.Read.LEDGER)
         .ledger()
-        .orElseThrow(() -> new ChainException("a voter left out the view"))
+        .orElseThrow(
+            () -> new ChainException("a voter's response did not include the cluster view"))
         .view();
   }
 
@@ -114,7 +115,7 @@ public final class RaftClusterContract implements ClusterContract {
     if (group.ask(new Request.Describe()) instanceof Reply.Description(VoterStatus status)) {
       return status;
     }
-    throw new ChainException("a voter does not describe itself");
+    throw new ChainException("a voter did not report its status");
   }
 
   /**

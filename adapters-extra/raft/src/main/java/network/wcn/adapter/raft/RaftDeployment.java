@@ -102,9 +102,9 @@ public final class RaftDeployment implements ContractDeployment {
       }
       throw CallNotSentException.before(
           new ChainException(
-              "the voters keep the network "
+              "the voters serve the network "
                   + state.network()
-                  + " already, and a group keeps only one"));
+                  + " already, and a group can serve only one"));
     }
     boolean _ =
         group.send(

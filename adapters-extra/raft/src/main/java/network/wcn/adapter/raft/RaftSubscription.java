@@ -66,7 +66,7 @@ final class RaftSubscription implements ClusterContract.Subscription {
         if (!hasFailed && !group.isClosed()) {
           log.atWarn()
               .addKeyValue("reason", e.getMessage())
-              .log("Changes of the view are not heard");
+              .log("Not receiving updates of the cluster view");
         }
         hasFailed = true;
       }

@@ -105,7 +105,7 @@ final class Replica implements AutoCloseable {
     try {
       return submit(RaftClientRequest.readRequestType(), Message.EMPTY, QUORUM_TIMEOUT).isSuccess();
     } catch (IOException e) {
-      log.debug("No majority confirms a read", e);
+      log.debug("Could not confirm a read with a majority of the voters", e);
       return false;
     }
   }
@@ -229,7 +229,7 @@ final class Replica implements AutoCloseable {
                   null,
                   WRITE_TIMEOUT.toMillis()));
     } catch (IOException e) {
-      log.warn("This voter cannot give up the leadership", e);
+      log.warn("This voter could not transfer its leadership", e);
     }
   }
 

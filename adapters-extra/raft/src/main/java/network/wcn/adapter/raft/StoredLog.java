@@ -167,7 +167,7 @@ final class StoredLog {
         if (segment.equals(found.getLast()) && name.contains("inprogress")) {
           tornEnd = Optional.of(name + " ends with a torn entry");
         } else {
-          losses.add(name + " is damaged or cut off");
+          losses.add(name + " is damaged or truncated");
         }
       }
     }

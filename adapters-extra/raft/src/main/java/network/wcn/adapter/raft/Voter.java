@@ -271,12 +271,13 @@ public final class Voter implements AutoCloseable {
     }
     loggedMembers = members;
     if (members.isEmpty()) {
-      log.warn("This voter has no majority behind it; wcn voter doctor says who is missing");
+      log.warn(
+          "This voter cannot reach a majority; run wcn voter doctor to see which voters are missing");
     } else {
       log.atInfo()
           .addKeyValue("leader", members.getFirst())
           .addKeyValue("members", members.size())
-          .log("This voter has a majority behind it");
+          .log("This voter can reach a majority");
     }
   }
 

@@ -21,7 +21,8 @@ public record VoterAddress(PeerId peer, String host, int port) {
    */
   public VoterAddress {
     if (port < 1 || port > MAX_PORT) {
-      throw new IllegalArgumentException("a voter's port is 1 to " + MAX_PORT + ", got " + port);
+      throw new IllegalArgumentException(
+          "a voter's port must be 1 to " + MAX_PORT + ", got " + port);
     }
   }
 
@@ -32,7 +33,7 @@ public record VoterAddress(PeerId peer, String host, int port) {
    *     a provider's URL may hold a password
    */
   public static VoterAddress of(URI url) {
-    String form = "a voter's URL is raft://PEER_ID@HOST:PORT";
+    String form = "a voter's URL must be raft://PEER_ID@HOST:PORT";
     if (!SCHEME.equals(url.getScheme())) {
       throw new IllegalArgumentException(form + ", got " + url.getScheme() + "://");
     }
@@ -43,7 +44,7 @@ public record VoterAddress(PeerId peer, String host, int port) {
     try {
       peer = PeerId.parse(url.getUserInfo());
     } catch (IllegalArgumentException _) {
-      throw new IllegalArgumentException(form + ", and what stands before the @ is no peer ID");
+      throw new IllegalArgumentException(form + ", and the part before the @ is not a peer ID");
     }
     return new VoterAddress(peer, url.getHost(), url.getPort());
   }

@@ -35,11 +35,11 @@ public record VoterConfig(
     Set<PeerId> peers = new HashSet<>();
     for (VoterAddress voter : voters) {
       if (!peers.add(voter.peer())) {
-        throw new IllegalArgumentException(voter.peer() + " is named twice");
+        throw new IllegalArgumentException(voter.peer() + " is listed twice");
       }
     }
     if (!peers.contains(key.peerId())) {
-      throw new IllegalArgumentException("this voter, " + key.peerId() + ", is not named");
+      throw new IllegalArgumentException("this voter, " + key.peerId() + ", is not in the list");
     }
   }
 

@@ -53,7 +53,8 @@ public final class VoterDirectory implements AutoCloseable {
 
   /** What to do with a directory that cannot vote again. */
   static final String REMEDY =
-      "wcn voter export saves its view; move the directory away, and the voter joins the others";
+      "Save its view with wcn voter export, then move the directory away so that the"
+          + " voter rejoins the others";
 
   private final Path directory;
   private final PeerId voter;
@@ -103,8 +104,9 @@ public final class VoterDirectory implements AutoCloseable {
         if (other.status().flatMap(VoterStatus::network).isPresent()) {
           throw new IOException(
               other.isHealthy()
-                  ? "the other voters keep a network already; start this one without init, and it joins them"
-                  : "the voter at %s keeps a network already, without a majority; to restore it, run wcn voter export there and stop that voter first"
+                  ? "the other voters serve a network already; start this one without init, and it joins them"
+                  : ("the voter at %s serves a network already, without a majority; to restore it,"
+                          + " run wcn voter export there and stop that voter first")
                       .formatted(other.address().hostAndPort()));
         }
       }
@@ -146,7 +148,7 @@ public final class VoterDirectory implements AutoCloseable {
     }
     ProcessLock lock =
         ProcessLock.take(directory, LOCK)
-            .orElseThrow(() -> new IOException(directory + " is used by a voter that runs"));
+            .orElseThrow(() -> new IOException(directory + " is used by a running voter"));
     try {
       return new VoterDirectory(directory, config.key().peerId(), lock);
     } catch (IOException e) {
@@ -164,7 +166,7 @@ public final class VoterDirectory implements AutoCloseable {
     Matcher line = FORMAT_LINE.matcher(found);
     if (!line.matches()) {
       throw new IOException(
-          file + " is damaged, or of another program or a later release. " + REMEDY);
+          file + " is damaged, or was written by another program or a later release. " + REMEDY);
     }
     String owner = line.group(1) != null ? line.group(1) : line.group(2);
     if (!voter.toString().equals(owner)) {

@@ -56,7 +56,7 @@ public record VoterHealth(VoterAddress address, Optional<VoterStatus> status, St
     String reason = status.get().standing().reason();
     return Optional.of(
         reason.isEmpty()
-            ? "it reaches no leader; start most of the voters, and open TCP %d between them"
+            ? "it cannot reach a leader; start a majority of the voters, and open TCP %d between them"
                 .formatted(address.peerPort())
             : reason);
   }

@@ -57,7 +57,7 @@ public final class VoterLink implements AutoCloseable {
   /** Such a voter is of the shared founding, and names its group only in the answer to a read. */
   private VoterStatus statusOfEarlierRelease() throws IOException {
     if (!(ask(new Request.Describe()) instanceof Reply.Description(VoterStatus status))) {
-      throw new IOException("it does not describe itself");
+      throw new IOException("it did not report its status");
     }
     if (!status.hasQuorum() && status.network().isEmpty()) {
       return status;
@@ -85,7 +85,7 @@ public final class VoterLink implements AutoCloseable {
         case Reply.NoNetwork _ -> throw new IOException("it has no network");
         default ->
             throw new IOException(
-                "it is of an earlier release; run wcn voter export of this one on its machine");
+                "it runs an earlier release; on its machine, run wcn voter export from this release");
       };
     } catch (IOException e) {
       throw new ChainException(voter.hostAndPort() + ": " + reason(e), e);

@@ -43,7 +43,7 @@ public final class VoterProbe {
       return List.copyOf(results);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ChainException("interrupted while the voters were asked", e);
+      throw new ChainException("interrupted while querying the voters", e);
     } finally {
       threads.shutdown();
     }

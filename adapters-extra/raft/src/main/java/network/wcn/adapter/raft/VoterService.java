@@ -25,7 +25,7 @@ final class VoterService {
   private static final Duration LONG_POLL = Duration.ofSeconds(2);
 
   private static final Reply NO_MAJORITY = new Reply.Unavailable("it has no majority");
-  private static final Reply FOUNDING = new Reply.Unavailable("it is founding the network");
+  private static final Reply FOUNDING = new Reply.Unavailable("it is bootstrapping the network");
 
   /** Shorter than a client waits for the answer to its command. */
   private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(3);

@@ -36,7 +36,7 @@ class FoundingAnswerIT {
       Replica replica = voter.replica().orElseThrow();
       await().until(replica::catchUp);
 
-      assertEquals(new Reply.Unavailable("it is founding the network"), service.answer(read));
+      assertEquals(new Reply.Unavailable("it is bootstrapping the network"), service.answer(read));
       await().until(() -> finishesFounding(voter, replica));
       assertInstanceOf(Reply.State.class, service.answer(read));
     }

@@ -82,7 +82,8 @@ class GroupRecoveryIT {
           assertThrows(
               CallNotSentException.class,
               () -> owner.setVoters(List.of(leader, voters.address(dead).peer(), fresh)));
-      assertTrue(String.valueOf(refusal.getMessage()).contains("no majority"), refusal::toString);
+      assertTrue(
+          String.valueOf(refusal.getMessage()).contains("not a majority"), refusal::toString);
 
       owner.setVoters(List.of(leader, voters.address(live).peer(), fresh));
     }

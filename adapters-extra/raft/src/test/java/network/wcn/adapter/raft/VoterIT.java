@@ -241,7 +241,7 @@ class VoterIT {
     try (SingleVoter group = new SingleVoter(directory)) {
       config = group.config;
       assertSays(
-          "a voter that runs", assertThrows(IOException.class, () -> SingleVoter.start(config)));
+          "a running voter", assertThrows(IOException.class, () -> SingleVoter.start(config)));
     }
     SecretKey key = SecretKey.random();
     VoterConfig other =

@@ -102,7 +102,7 @@ public final class QuicheConnection implements QuicEngine {
                       ssl,
                       !route.isClient()));
       if (made == null) {
-        throw new IllegalStateException("quiche makes no connection");
+        throw new IllegalStateException("quiche could not create a connection");
       }
       return new QuicheConnection(tls, made, route);
     } finally {
@@ -224,7 +224,7 @@ public final class QuicheConnection implements QuicEngine {
           new LinkException(Kind.QUIC, "the peer breaks the protocol, quiche error " + error));
     }
     return Quiche.quiche_conn_is_closed(pointer())
-        ? Optional.of(new LinkException(Kind.CONNECTION, "the peer is silent"))
+        ? Optional.of(new LinkException(Kind.CONNECTION, "the peer stopped responding"))
         : Optional.empty();
   }
 

@@ -26,7 +26,7 @@ public final class QuicheSettings {
    */
   public QuicheSettings(QuicStack.Parameters parameters, boolean isLocal) {
     if (config == -1) {
-      throw new IllegalStateException("quiche makes no settings");
+      throw new IllegalStateException("quiche could not create its configuration");
     }
     long window = Math.max(parameters.windowBytes(), MIN_WINDOW_BYTES);
     long streamWindow = window / STREAM_WINDOWS_PER_CONNECTION;

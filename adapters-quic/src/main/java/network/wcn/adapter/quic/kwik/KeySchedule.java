@@ -141,7 +141,7 @@ final class KeySchedule extends TlsClientEngineImpl {
    */
   void checkFinished(FinishedMessage message) throws DecryptErrorAlert {
     if (!MessageDigest.isEqual(verifyData(peer), message.getVerifyData())) {
-      throw new DecryptErrorAlert("the handshake was changed on its way");
+      throw new DecryptErrorAlert("the handshake was modified on its way");
     }
   }
 

@@ -184,7 +184,7 @@ final class KwikConnection implements QuicEngine {
   public void onTimeout() {
     long now = clock.getAsLong();
     if (end == null && idleDeadline() <= now) {
-      end = new LinkException(Kind.CONNECTION, "the peer is silent");
+      end = new LinkException(Kind.CONNECTION, "the peer stopped responding");
       sender.stop();
     }
     recovery.onTimeout(now);

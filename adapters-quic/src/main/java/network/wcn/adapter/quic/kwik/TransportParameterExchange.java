@@ -92,7 +92,7 @@ final class TransportParameterExchange {
         TlsExtensions.require(QuicTransportParametersExtension.class, extensions)
             .getTransportParameters();
     if (!hasSameConnectionIds(peer)) {
-      throw new HandshakeFailureAlert("the connection IDs were changed on their way");
+      throw new HandshakeFailureAlert("the connection IDs were modified on their way");
     }
     idle.limit(peer.getMaxIdleTimeout());
     mtu.onPeerLimit(peer.getMaxUdpPayloadSize());

@@ -93,7 +93,7 @@ public abstract class UdpStack implements QuicStack {
     try {
       selector = Selector.open();
     } catch (IOException e) {
-      throw new UncheckedIOException("the system has no room for an event thread", e);
+      throw new UncheckedIOException("the system could not create an event thread", e);
     }
     thread.start();
   }

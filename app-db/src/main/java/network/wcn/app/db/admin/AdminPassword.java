@@ -14,7 +14,7 @@ public record AdminPassword(Bytes text) {
   /** Accepts at least 12 characters unless {@code isWeakAllowed}, and no template's password. */
   public static AdminPassword of(String text, boolean isWeakAllowed) {
     if (TEMPLATES.contains(text)) {
-      throw new IllegalArgumentException("the password is the one of the template");
+      throw new IllegalArgumentException("the password is still the placeholder from the template");
     }
     if (text.isEmpty() || (text.length() < MIN_LENGTH && !isWeakAllowed)) {
       throw new IllegalArgumentException("the password has fewer than 12 characters");

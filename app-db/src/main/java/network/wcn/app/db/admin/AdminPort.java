@@ -119,7 +119,8 @@ final class AdminPort implements AutoCloseable {
     }
     log.atWarn()
         .addKeyValue("port", settings.port())
-        .log("The standard admin port is taken; set ADMIN_SERVER_PORT to have one");
+        .log(
+            "The default admin port is in use, so the admin API is off; set ADMIN_SERVER_PORT to a free port");
     thread.shutdown();
   }
 
@@ -139,7 +140,7 @@ final class AdminPort implements AutoCloseable {
       lastProblem = problem;
       log.atWarn()
           .addKeyValue("reason", problem)
-          .log("The admin port cannot be opened at ADMIN_SERVER_BIND yet, and is tried again");
+          .log("The admin port cannot be opened at ADMIN_SERVER_BIND yet; retrying");
     }
   }
 

@@ -78,14 +78,14 @@ public final class AdminServer implements AutoCloseable {
     }
     Function<AdminRequest, HttpReply> route = methods.get(request.method());
     if (route == null) {
-      return AdminReply.failure(405, "METHOD_NOT_ALLOWED", "The route has other methods")
+      return AdminReply.failure(405, "METHOD_NOT_ALLOWED", "Method not allowed for this route")
           .withHeader("Allow", String.join(", ", methods.keySet()));
     }
     if (request.method().equals("POST") && !changes.take(sender)) {
       return tooMany();
     }
     if (request.isTooLarge()) {
-      return AdminReply.failure(413, "PAYLOAD_TOO_LARGE", "The body may have 4096 bytes");
+      return AdminReply.failure(413, "PAYLOAD_TOO_LARGE", "The body must not exceed 4096 bytes");
     }
     return route.apply(
         new AdminRequest(request.query(), request.header("X-Admin-Password"), request.body()));

@@ -20,7 +20,7 @@ public record AdminSettings(
 
   private static final SettingType<String> TEXT =
       new SettingType<>(
-          "at least 12 characters, not the template's",
+          "at least 12 characters, different from the template's placeholder",
           true,
           () -> "",
           AdminSettings::withoutComment);
@@ -30,24 +30,27 @@ public record AdminSettings(
         in.optional(
             "ADMIN_SERVER_PORT",
             SettingType.PORT,
-            "TCP port for backups and health; by default 4201 if it is free");
+            "TCP port of the admin API (backups and health); by default 4201 if it is free");
     return new AdminSettings(
         port.orElse(STANDARD_PORT),
         port.isPresent(),
         in.optional(
-            "ADMIN_SERVER_BIND", SettingType.SERVER_HOST, "127.0.0.1", "address of the admin port"),
+            "ADMIN_SERVER_BIND",
+            SettingType.SERVER_HOST,
+            "127.0.0.1",
+            "bind address of the admin port"),
         passwordIn(in),
         in.optional(
             "ADMIN_LIST_REQUIRES_PASSWORD",
             SettingType.FLAG,
             "false",
-            "whether the list of backups needs the password, too"));
+            "whether listing backups also requires the password"));
   }
 
   /** A comment line in the password's file must not become a part of the password. */
   private static String withoutComment(String text) {
     if (text.contains("\n") && text.lines().anyMatch(line -> line.startsWith("#"))) {
-      throw new IllegalArgumentException("a password has no comment lines");
+      throw new IllegalArgumentException("a password must not contain comment lines");
     }
     return text;
   }
@@ -57,13 +60,13 @@ public record AdminSettings(
         in.optional(
             "ADMIN_PASSWORD",
             TEXT,
-            "password of the admin port; without it the port tells only health and status");
+            "password for the admin port; without it, the port keeps servingly health and status");
     boolean isWeakAllowed =
         in.optional(
             "ADMIN_PASSWORD_ALLOW_WEAK",
             SettingType.FLAG,
             "false",
-            "whether a shorter password is accepted");
+            "whether to accept an admin password shorter than 12 characters");
     try {
       return text.filter(given -> !given.isEmpty())
           .map(given -> AdminPassword.of(given, isWeakAllowed));

@@ -111,7 +111,7 @@ public final class Administration {
       }
       return Optional.of(backups);
     } catch (DumpException fault) {
-      throw new StartException("Backups do not work here (" + fault.problem() + ")", fault);
+      throw new StartException("Backups are unavailable (" + fault.problem() + ")", fault);
     }
   }
 
@@ -138,7 +138,7 @@ public final class Administration {
           .run()
           .map(done -> AdminReply.success(done.json()))
           .orElseGet(() ->
-              AdminReply.failure(409, "GC_IN_PROGRESS", "Garbage is being collected already"));
+              AdminReply.failure(409, "GC_IN_PROGRESS", "Garbage collection is already running"));
     } catch (StoreException fault) {
       return AdminReply.failure(500, "GC_FAILED", String.valueOf(fault.getMessage()));
     }

@@ -14,13 +14,13 @@ public record OperationSettings(BackupSettings backup, AdminSettings admin, GcPo
             "STORAGE_GC_INTERVAL_SECS",
             SettingType.INTERVAL,
             "86400",
-            "seconds between two full clean-ups of expired records");
+            "seconds between full garbage collections of expired records");
     boolean keepsHistory =
         in.optional(
             "STORAGE_KEEP_HISTORY",
             SettingType.FLAG,
             "false",
-            "whether to clean up only on request");
+            "whether to run full garbage collections only on request");
     return new OperationSettings(
         BackupSettings.from(in), AdminSettings.from(in), new GcPolicy(interval, keepsHistory));
   }

@@ -106,7 +106,8 @@ final class BackupRun {
       log.atWarn()
           .addKeyValue("directory", database)
           .setCause(e)
-          .log("What a restore has replaced cannot be removed; the next backup tries again");
+          .log(
+              "Could not remove the database that a restore replaced; the next backup will try again");
     }
   }
 
@@ -126,7 +127,8 @@ final class BackupRun {
     if (free < neededBytes) {
       throw new DumpException(
           DumpProblem.DUMP_FAILED,
-          "%s needs %d free bytes on %s, there are %d".formatted(what, neededBytes, disk, free));
+          "%s needs %d free bytes on %s, but only %d are available"
+              .formatted(what, neededBytes, disk, free));
     }
   }
 
@@ -135,7 +137,7 @@ final class BackupRun {
     Path partial = dumps.partialOf(row);
     TransferPace pace = TransferPace.of(settings.bytesPerSecond());
     try {
-      requireRoom(database, store.copyBytes(), "the copy that a dump is made from");
+      requireRoom(database, store.copyBytes(), "the temporary copy for a backup");
       store.copyTo(copy);
       RecordCounts counts = RecordCounts.of(engine.examine(copy), pace);
       // Only now: a damaged database must not cost a good dump.
@@ -174,7 +176,8 @@ final class BackupRun {
       case StoreException fault ->
           new DumpException(
               DumpProblem.DUMP_FAILED, "the database cannot be copied: " + reason, fault);
-      default -> new DumpException(DumpProblem.DUMP_FAILED, "the dump failed: " + reason, failure);
+      default ->
+          new DumpException(DumpProblem.DUMP_FAILED, "the backup failed: " + reason, failure);
     };
   }
 }

@@ -29,26 +29,29 @@ public record BackupSettings(
             "BACKUP_RETENTION_DAYS",
             SettingType.integer(0, 36_500),
             "7",
-            "days to keep backups, 0 for ever");
+            "days to keep backups; 0 keeps them forever");
     return new BackupSettings(
         in.optional(
-            "DUMP_DIR", SettingType.PATH, "directory of backups; without it there are none"),
+            "DUMP_DIR", SettingType.PATH, "directory for backups; if unset, backups are disabled"),
         new BackupPolicy(interval, days),
         in.optional(
             "BACKUP_RATE_LIMIT_BYTES_PER_SEC",
             SettingType.bytes(0),
             "50000000",
-            "bytes per second that a backup reads, 0 for no limit"),
+            "read rate limit of a backup in bytes per second; 0 for no limit"),
         secret(
             in,
             "ENCRYPTION_SECRET_FILE_PATH",
             "file with the secret that encrypts backups; keep a copy elsewhere"),
-        secret(in, "ENCRYPTION_SECRET_FILE_PATH_OLD", "file with the secret of older backups"),
+        secret(
+            in,
+            "ENCRYPTION_SECRET_FILE_PATH_OLD",
+            "file with the previous secret, for decrypting older backups"),
         in.optional(
             "BACKUP_SELF_TEST_ON_START",
             SettingType.FLAG,
             "true",
-            "whether to back up and restore two records before serving"));
+            "whether to test backup and restore with two records at startup"));
   }
 
   private static Optional<DumpSecret> secret(Environment in, String variable, String meaning) {

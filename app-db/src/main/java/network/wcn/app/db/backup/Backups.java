@@ -64,7 +64,9 @@ public final class Backups {
     try {
       BackupRun.removeCopy(database);
     } catch (IOException e) {
-      log.atWarn().setCause(e).log("The copy of an interrupted backup is not removed");
+      log.atWarn()
+          .setCause(e)
+          .log("Could not remove the temporary copy left by an interrupted backup");
     }
   }
 
@@ -73,7 +75,7 @@ public final class Backups {
       settleLocked();
     } catch (DumpException fault) {
       // Another process is working, or the disk is read-only: the next backup tries again.
-      log.atWarn().setCause(fault).log("The dump directory cannot be locked now");
+      log.atWarn().setCause(fault).log("The backup directory cannot be locked now");
     }
   }
 
@@ -82,7 +84,7 @@ public final class Backups {
     try {
       dumps.settle(clock.now());
     } catch (DumpException fault) {
-      log.atWarn().setCause(fault).log("What an earlier backup may have left is not removed");
+      log.atWarn().setCause(fault).log("Could not clean up after an earlier backup");
     }
   }
 

@@ -66,7 +66,8 @@ final class ChunkedDump extends InputStream {
     ByteBuffer fields = ByteBuffer.wrap(header, MAGIC.length + 1, HEADER_BYTES - MAGIC.length - 1);
     int iterations = fields.getInt();
     if (iterations < 1 || iterations > MAX_ITERATIONS) {
-      throw DumpException.invalid("the dump's key takes " + iterations + " iterations");
+      throw DumpException.invalid(
+          "the backup specifies an unsupported number of key derivation iterations: " + iterations);
     }
     byte[] salt = new byte[SALT_BYTES];
     fields.get(salt);
@@ -78,7 +79,7 @@ final class ChunkedDump extends InputStream {
         return new SecretKeySpec(master.doFinal(Bytes.utf8("wcn dump data").unsafeArray()), "AES");
       }
     }
-    throw DumpException.invalid("the dump is encrypted with another secret");
+    throw DumpException.invalid("the backup is encrypted with another secret");
   }
 
   /** The JDK's own takes only text, and a secret may be any bytes. */
@@ -119,7 +120,7 @@ final class ChunkedDump extends InputStream {
     byte flag = in.readByte();
     int size = in.readInt();
     if (size < SEAL_BYTES || size > MAX_CHUNK_BYTES) {
-      throw DumpException.invalid("chunk " + number + " of the dump has " + size + " bytes");
+      throw DumpException.invalid("chunk " + number + " of the backup has " + size + " bytes");
     }
     byte[] sealed = new byte[size];
     in.readFully(sealed);
@@ -130,10 +131,10 @@ final class ChunkedDump extends InputStream {
               ? decrypted(key.get(), flag, sealed)
               : ByteBuffer.wrap(sealed, 0, size - SEAL_BYTES);
     } catch (GeneralSecurityException _) {
-      throw DumpException.invalid("chunk " + number + " of the dump was changed");
+      throw DumpException.invalid("chunk " + number + " of the backup was changed");
     }
     if (wasLast && in.read() >= 0) {
-      throw DumpException.invalid("the dump goes on after its last chunk");
+      throw DumpException.invalid("the backup has extra data after its last chunk");
     }
     number++;
   }

@@ -87,14 +87,14 @@ final class DumpCipher {
         }
       }
     }
-    throw DumpException.invalid("the dump is damaged, or encrypted with another secret");
+    throw DumpException.invalid("the backup is damaged, or encrypted with another secret");
   }
 
   /** Fails if there is no secret to decrypt a dump with. */
   static void requireAny(List<DumpSecret> secrets) {
     if (secrets.isEmpty()) {
       throw new DumpException(
-          DumpProblem.ENCRYPTION_SECRET_MISSING, "the dump is encrypted and no secret is set");
+          DumpProblem.ENCRYPTION_SECRET_MISSING, "the backup is encrypted and no secret is set");
     }
   }
 

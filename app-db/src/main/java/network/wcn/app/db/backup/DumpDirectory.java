@@ -57,13 +57,13 @@ public final class DumpDirectory {
       if (FileReaders.areEveryone(absolute)) {
         log.atWarn()
             .addKeyValue("directory", absolute)
-            .log("Everyone on this machine can read the dump directory");
+            .log("Everyone on this machine can read the backup directory");
       }
       return dumps;
     } catch (IOException | UnsupportedOperationException e) {
       throw new DumpException(
           DumpProblem.DUMP_FAILED,
-          "user %s cannot write to the dump directory %s"
+          "user %s cannot write to the backup directory %s"
               .formatted(System.getProperty("user.name"), absolute),
           e);
     }
@@ -127,7 +127,7 @@ public final class DumpDirectory {
     } catch (IOException e) {
       throw new DumpException(
           DumpProblem.DUMP_FILE_ACCESS_ERROR,
-          "the dump directory cannot be read: " + InputException.describe(e),
+          "the backup directory cannot be read: " + InputException.describe(e),
           e);
     }
   }

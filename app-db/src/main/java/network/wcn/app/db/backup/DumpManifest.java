@@ -122,7 +122,7 @@ public record DumpManifest(
       int format = root.required("format").asInt();
       if (format > FORMAT) {
         throw DumpException.invalid(
-            "the dump has format " + format + ", the newest known here is " + FORMAT);
+            "the backup has format " + format + ", but this release reads formats up to " + FORMAT);
       }
       List<Entry> files = new ArrayList<>();
       for (JsonNode file : root.required("files")) {

@@ -71,11 +71,11 @@ final class DumpPruning {
       log.atError()
           .addKeyValue("dump", row.fileName())
           .setCause(e)
-          .log("An old dump cannot be removed and is tried again with the next backup");
+          .log("Could not remove an old backup; the next backup will try again");
       return Optional.empty();
     }
     metrics.deleted();
-    log.atInfo().addKeyValue("dump", row.fileName()).log("Removed an old dump");
+    log.atInfo().addKeyValue("dump", row.fileName()).log("Removed an old backup");
     return Optional.of(row.become(DumpStatus.DELETED, row.meta(), clock.now()));
   }
 }

@@ -69,10 +69,10 @@ public final class DumpReader {
       }
       return manifest;
     } catch (EOFException | ZipException | IllegalArgumentException damage) {
-      throw DumpException.invalid("the dump is damaged: " + damage.getMessage());
+      throw DumpException.invalid("the backup is damaged: " + damage.getMessage());
     } catch (IOException e) {
       throw new DumpException(
-          DumpProblem.DUMP_FILE_ACCESS_ERROR, "the dump cannot be read or unpacked: " + e, e);
+          DumpProblem.DUMP_FILE_ACCESS_ERROR, "the backup cannot be read or unpacked: " + e, e);
     }
   }
 
@@ -91,7 +91,7 @@ public final class DumpReader {
     private Bytes manifest = Bytes.empty();
     private Bytes mac = Bytes.empty();
     private long unpackedBytes;
-    private final Progress progress = new Progress("Unpacking a dump", Ticker.system());
+    private final Progress progress = new Progress("Unpacking a backup", Ticker.system());
 
     Extraction(long dumpBytes, Optional<Path> directory) {
       this.dumpBytes = dumpBytes;
@@ -135,7 +135,7 @@ public final class DumpReader {
     private void moving(int bytes) {
       unpackedBytes += bytes;
       if (unpackedBytes > dumpBytes) {
-        throw DumpException.invalid("the dump's files are larger than the dump");
+        throw DumpException.invalid("the backup's files are larger than the backup");
       }
       progress.moved(bytes, dumpBytes);
     }
@@ -145,14 +145,14 @@ public final class DumpReader {
      */
     DumpManifest checked(Optional<DumpCipher> cipher) {
       if (manifest.isEmpty()) {
-        throw DumpException.invalid("this is no dump, or one that was cut: it has no manifest");
+        throw DumpException.invalid("not a backup file, or truncated: it has no manifest");
       }
       if (cipher.isPresent() && !cipher.get().mac(manifest).equals(mac)) {
-        throw DumpException.invalid("the dump's manifest was changed");
+        throw DumpException.invalid("the backup's manifest was changed");
       }
       DumpManifest decoded = DumpManifest.decode(manifest.unsafeArray());
       if (!decoded.files().equals(files)) {
-        throw DumpException.invalid("the dump's files are not those of its manifest");
+        throw DumpException.invalid("the backup's files do not match its manifest");
       }
       return decoded;
     }
@@ -185,7 +185,7 @@ public final class DumpReader {
   private static String checkedPath(String path) {
     for (String part : path.split("/", -1)) {
       if (!NAME.matcher(part).matches()) {
-        throw DumpException.invalid("the dump holds a file with the path \"" + path + "\"");
+        throw DumpException.invalid("the backup holds a file with the path \"" + path + "\"");
       }
     }
     return path;

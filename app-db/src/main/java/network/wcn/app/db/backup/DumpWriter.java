@@ -51,14 +51,14 @@ public final class DumpWriter {
       FileTree.sync(target);
       return manifest;
     } catch (IOException e) {
-      throw new DumpException(DumpProblem.DUMP_FAILED, "the dump cannot be written: " + e, e);
+      throw new DumpException(DumpProblem.DUMP_FAILED, "the backup cannot be written: " + e, e);
     }
   }
 
   private List<DumpManifest.Entry> writeFiles(Path directory, ZipOutputStream zip)
       throws IOException {
     long total = FileTree.sizeBytes(directory);
-    Progress progress = new Progress("Writing a dump", Ticker.system());
+    Progress progress = new Progress("Writing a backup", Ticker.system());
     List<DumpManifest.Entry> entries = new ArrayList<>();
     for (Path file : FileTree.filesOf(directory)) {
       String path = directory.relativize(file).toString();

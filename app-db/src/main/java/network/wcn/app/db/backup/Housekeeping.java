@@ -84,7 +84,7 @@ public final class Housekeeping implements AutoCloseable {
     } catch (StoreException fault) {
       log.atError().addKeyValue("kind", fault.kind()).setCause(fault).log("Housekeeping failed");
     } catch (RuntimeException bug) {
-      log.error("Housekeeping failed for no known reason", bug);
+      log.error("Housekeeping failed unexpectedly", bug);
     }
   }
 
@@ -132,7 +132,7 @@ public final class Housekeeping implements AutoCloseable {
     threads.shutdown();
     try {
       if (!threads.awaitTermination(10, TimeUnit.SECONDS)) {
-        log.warn("A backup or garbage collection is cut off by the end of the process");
+        log.warn("Shutdown interrupted a backup or garbage collection");
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -67,7 +67,7 @@ public final class Restoration {
   /** Unpacks a dump below {@code scratchParent}, checks every byte and reads every record. */
   public DumpManifest verify(Path dump, Path scratchParent) {
     try {
-      requireSpace(dump, scratchParent, 0, "name a larger place with --scratch-dir");
+      requireSpace(dump, scratchParent, 0, "choose a directory with more space with --scratch-dir");
       Path scratch = DumpDirectory.scratchIn(scratchParent);
       try {
         return unpacking.unpack(dump, scratch.resolve("database"));
@@ -77,7 +77,7 @@ public final class Restoration {
     } catch (IOException e) {
       throw new DumpException(
           DumpProblem.RESTORE_FAILED,
-          "the dump cannot be unpacked (%s): name another place with --scratch-dir"
+          "the backup cannot be unpacked (%s): choose another directory with --scratch-dir"
               .formatted(InputException.describe(e)),
           e);
     }
@@ -96,7 +96,9 @@ public final class Restoration {
               : hours + " hours old";
       throw new DumpException(
           DumpProblem.DUMP_TOO_OLD,
-          "the dump is %s, and deletions are remembered for %d hours: it can bring deleted records back. An empty database is filled by the other operators. To restore it all the same, use %s"
+          ("the backup is %s, and tombstones are kept for only %d hours, so restoring it"
+                  + " can bring deleted records back. It is safer to start with an empty database,"
+                  + " which is rebuilt from the other replicas. To restore it anyway, use %s")
               .formatted(age, TOMBSTONE_TTL_HOURS, option));
     }
   }
@@ -107,7 +109,8 @@ public final class Restoration {
     if (LiveSwitch.isUnderWayIn(database)) {
       throw new DumpException(
           DumpProblem.RESTORE_FAILED,
-          "the database takes part in a switch, see wcn db switch status. To give that up, stop the server and restore then");
+          "the database takes part in a switch, see wcn db switch status. To abandon the"
+              + " switch, stop the server and then restore");
     }
     logging(
         dump,
@@ -159,11 +162,12 @@ public final class Restoration {
         dump,
         database,
         restored.discardableBytes(),
-        "that counts the old database as free. Use a larger disk");
+        "this already includes the space of the old database. Use a larger disk");
     if (!consent.contains(Consent.DISCARD_DATABASE)) {
       throw new DumpException(
           DumpProblem.RESTORE_FAILED,
-          "the disk of %s has no room for the dump's %d bytes beside the old database. Make room, or stop the server and use wcn db backup restore --discard-database"
+          ("the disk of %s has no room for the backup's %d bytes in addition to the old"
+                  + " database. Make room, or stop the server and use wcn db backup restore --discard-database")
               .formatted(database, Files.size(dump)));
     }
     requireSuitable(unpacking.check(dump), consent);
@@ -177,7 +181,7 @@ public final class Restoration {
     if (free < Files.size(dump)) {
       throw new DumpException(
           DumpProblem.RESTORE_FAILED,
-          "unpacking needs %d free bytes in %s, there are %d; %s"
+          "unpacking needs %d free bytes in %s, but only %d are available; %s"
               .formatted(Files.size(dump), place, free, advice));
     }
   }
@@ -200,7 +204,8 @@ public final class Restoration {
     Optional<DirectoryOwner> owner = ownerOfDatabase();
     if (owner.isPresent() && manifest.owner().isPresent() && !owner.equals(manifest.owner())) {
       throw DumpException.invalid(
-          "the dump is of %s, but %s is of %s. If that is meant, restore it into an empty directory"
+          ("the backup belongs to %s, but %s belongs to %s. If this is intended, restore it"
+                  + " into an empty directory")
               .formatted(manifest.owner().get(), database, owner.get()));
     }
   }
@@ -209,7 +214,9 @@ public final class Restoration {
     try {
       return new IdentityFile(database).owner();
     } catch (StoreException fault) {
-      log.atWarn().setCause(fault).log("It is not known whose the directory is");
+      log.atWarn()
+          .setCause(fault)
+          .log("Could not determine which network and operator the directory belongs to");
       return Optional.empty();
     }
   }

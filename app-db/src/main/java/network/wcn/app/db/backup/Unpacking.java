@@ -27,14 +27,14 @@ final class Unpacking {
       Files.createDirectory(directory);
       manifest = new DumpReader(secrets).extract(dump, directory);
     } catch (IOException e) {
-      throw new DumpException(DumpProblem.RESTORE_FAILED, "the dump cannot be unpacked: " + e, e);
+      throw new DumpException(DumpProblem.RESTORE_FAILED, "the backup cannot be unpacked: " + e, e);
     }
     requireEngine(manifest);
     RecordCounts found = count(directory);
     if (!found.equals(manifest.counts())) {
       throw new DumpException(
           DumpProblem.INVALID_DUMP_FILE,
-          "the dump says it holds " + manifest.counts() + ", there are " + found);
+          "the backup says it holds " + manifest.counts() + ", but it contains " + found);
     }
     return manifest;
   }
@@ -49,12 +49,12 @@ final class Unpacking {
   private void requireEngine(DumpManifest manifest) {
     if (!manifest.engine().equals(engine.name())) {
       throw DumpException.invalid(
-          "the dump is of the engine %1$s, this is %2$s: set STORAGE_BACKEND=%1$s"
+          "the backup was made with the engine %1$s, but this database uses %2$s: set STORAGE_BACKEND=%1$s"
               .formatted(manifest.engine(), engine.name()));
     }
     if (manifest.engineFormat() > engine.formatVersion()) {
       throw DumpException.invalid(
-          "the dump is of the later version %s, in format %d; the newest known here is %d"
+          "the backup was written by the later version %s, in format %d; this release reads formats up to %d"
               .formatted(manifest.writer(), manifest.engineFormat(), engine.formatVersion()));
     }
   }
@@ -65,7 +65,7 @@ final class Unpacking {
     } catch (StoreException fault) {
       throw new DumpException(
           DumpProblem.INVALID_DUMP_FILE,
-          "the dump's database cannot be read: " + fault.getMessage(),
+          "the backup's database cannot be read: " + fault.getMessage(),
           fault);
     }
   }

@@ -66,7 +66,7 @@ final class Reclaimer {
       failed = fault.kind() != StoreException.Kind.CLOSED;
       log.atWarn()
           .addKeyValue("reason", fault.getMessage())
-          .log("The space of expired records was not freed, which will be tried again");
+          .log("Could not reclaim the space of expired records; will retry");
     } finally {
       ended(Duration.ofNanos(ticker.nanos() - begunNanos), failed);
     }

@@ -116,7 +116,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     try {
       look(store);
     } catch (RuntimeException bug) {
-      log.error("The watch over the store failed for no known reason", bug);
+      log.error("The storage health check failed unexpectedly", bug);
     }
   }
 
@@ -162,7 +162,9 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     try {
       store.checkBackground().run();
     } catch (StoreException fault) {
-      log.atDebug().setCause(fault).log("The store's own work has failed"); // reported already
+      log.atDebug()
+          .setCause(fault)
+          .log("A background task of the storage engine failed"); // reported already
     }
   }
 
@@ -178,7 +180,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   private StoreException reserveTouched() {
     return new StoreException(
         StoreException.Kind.DISK_FULL,
-        "less than %,d MiB of the disk are free, which writes leave alone (STORAGE_FREE_RESERVE_BYTES)"
+        "free disk space is below the reserve of %,d MiB (STORAGE_FREE_RESERVE_BYTES)"
             .formatted(reserveBytes >> 20));
   }
 
@@ -189,7 +191,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     } catch (NoSuchFileException _) {
       return true; // Opening the store again puts its directory back.
     } catch (IOException e) {
-      log.atDebug().setCause(e).log("The disk still fails");
+      log.atDebug().setCause(e).log("The disk is still failing");
       return false;
     }
   }
@@ -199,7 +201,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
       store.probe().run();
       return true;
     } catch (StoreException fault) {
-      log.atDebug().setCause(fault).log("The store still fails");
+      log.atDebug().setCause(fault).log("The store is still failing");
       return false;
     }
   }
@@ -208,7 +210,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     try {
       store.reopen().run();
     } catch (StoreException | IllegalStateException failure) {
-      log.atWarn().setCause(failure).log("The store cannot be opened anew yet");
+      log.atWarn().setCause(failure).log("The store cannot be reopened yet");
       return false;
     }
     reopenings.increment();

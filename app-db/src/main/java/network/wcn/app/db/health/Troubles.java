@@ -118,7 +118,7 @@ final class Troubles {
       log.atError()
           .addKeyValue("trouble", trouble.text())
           .setCause(fault)
-          .log("The store fails, and the database is not ready until that has passed");
+          .log("The store is failing; the database is not ready until it recovers");
     }
   }
 

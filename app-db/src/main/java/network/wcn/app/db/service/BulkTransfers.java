@@ -114,7 +114,7 @@ final class BulkTransfers {
       log.atDebug()
           .addKeyValue("rpc", stream.method().name())
           .addKeyValue("kind", fault.kind())
-          .log("A transfer broke off");
+          .log("A transfer was interrupted");
     }
   }
 
@@ -127,7 +127,7 @@ final class BulkTransfers {
       frames.finish();
     } catch (MalformedMessageException | IllegalArgumentException | StoreException failure) {
       // The store's watch tells operators of its faults, once.
-      log.atDebug().setCause(failure).log("A request about shards has no answer");
+      log.atDebug().setCause(failure).log("Could not answer a request about shards");
     }
   }
 
@@ -138,13 +138,16 @@ final class BulkTransfers {
   private synchronized Optional<Refusal> forget(Bytes form) {
     try {
       ShardSet shards = ShardSet.fromBytes(form);
-      log.atInfo().addKeyValue("shards", shards.count()).log("Shards are removed");
+      log.atInfo().addKeyValue("shards", shards.count()).log("Removing shards");
       store.forget(shards.ranges().stream().map(PositionRange::of).toList());
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(Refusal.internal(String.valueOf(e.getMessage())));
     } catch (StoreException fault) {
-      log.atError().addKeyValue("kind", fault.kind()).setCause(fault).log("A removal failed");
+      log.atError()
+          .addKeyValue("kind", fault.kind())
+          .setCause(fault)
+          .log("Could not remove shards");
       return Optional.of(StoreRefusals.of(fault));
     }
   }
@@ -152,7 +155,7 @@ final class BulkTransfers {
   /** Returns hashes of a shard's records, by which nodes find replicas that differ. */
   private ShardPage page(ShardPage.Request request) {
     if (missing.get().shards().contains(request.shard())) {
-      throw new IllegalArgumentException("what is still being copied differs from all others");
+      throw new IllegalArgumentException("shards that are still being copied cannot be compared");
     }
     ShardPage.Builder page = new ShardPage.Builder(request);
     ShardSet.Range shard = new ShardSet.Range(request.shard(), request.shard());

@@ -88,7 +88,8 @@ final class CompletenessTracker implements FillListener {
       log.atWarn()
           .addKeyValue("shards", file.count())
           .addKeyValue("advice", Unready.UNFILLED.advice())
-          .log("The database refuses reads, and is not being filled");
+          .log(
+              "The database refuses reads because it lacks data, and no rebuild is making progress");
     }
     readiness.set(Unready.REFILLING, refuses && isFilling);
     readiness.set(Unready.UNFILLED, isUnfilled);

@@ -56,7 +56,7 @@ final class DatabaseMetricsService implements RpcService {
       answer(call, new ApiResult.Err<>(new ApiError(ApiError.NOT_FOUND, Optional.of(message))));
     } else if (!threads.submit(() -> answering(call, target))) {
       // Gauges ask the engine, so they are read where records are.
-      answer(call, new ApiResult.Err<>(ApiError.internal("too many reads wait")));
+      answer(call, new ApiResult.Err<>(ApiError.internal("too many reads are queued")));
     }
   }
 

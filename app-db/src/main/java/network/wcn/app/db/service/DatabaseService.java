@@ -169,7 +169,7 @@ final class DatabaseService implements RpcService {
             .map(RequestTrailer.Read.class::cast);
     if (!answerFromMemory(read, asked, call)
         && !readers.submit(() -> read(read, asked, call), OperationCost.of(read))) {
-      call.refuse(Refusal.network("too many reads wait"));
+      call.refuse(Refusal.network("too many reads are queued"));
     }
   }
 
@@ -233,7 +233,7 @@ final class DatabaseService implements RpcService {
               : () -> call.refuse(SignatureCheck.NOT_SIGNED);
         };
     if (!readers.submit(check, OperationCost.COSTLY)) {
-      call.refuse(Refusal.network("too many signatures wait"));
+      call.refuse(Refusal.network("too many signature checks are queued"));
     }
   }
 

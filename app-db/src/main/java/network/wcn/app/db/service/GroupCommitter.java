@@ -149,7 +149,7 @@ final class GroupCommitter implements AutoCloseable {
     boolean fits = waiting.isEmpty() || waitingBytes + pending.bytes <= bounds.bytes;
     if (waiting.size() >= bounds.calls || !fits) {
       overruns.increment();
-      return Optional.of(Refusal.network("too many writes wait for the disk"));
+      return Optional.of(Refusal.network("too many writes are waiting for the disk"));
     }
     add(pending);
     return Optional.empty();

@@ -93,7 +93,9 @@ final class GuardedService implements RpcService, AutoCloseable {
     try {
       call.answer(InstanceCodec.encodeAnswer(guard.answer(claim)));
     } catch (StoreException fault) {
-      log.atWarn().addKeyValue("reason", fault.getMessage()).log("A node's claim has no answer");
+      log.atWarn()
+          .addKeyValue("reason", fault.getMessage())
+          .log("Could not answer a node's ownership check");
       call.fail();
     }
   }

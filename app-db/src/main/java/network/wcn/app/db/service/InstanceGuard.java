@@ -93,7 +93,9 @@ final class InstanceGuard {
       outdated.increment();
       log.atWarn()
           .addKeyValue("reason", reason)
-          .log("The directory may lack acknowledged writes: it does not vote until it is refilled");
+          .log(
+              "The directory may lack acknowledged writes: it serves no reads until it is"
+                  + " rebuilt from other replicas");
     }
     missing.markIncomplete();
   }
@@ -112,7 +114,8 @@ final class InstanceGuard {
   private final class Disk implements DatabaseInstance.Disk {
     @Override
     public void markIncomplete() {
-      InstanceGuard.this.markIncomplete("the operator has used another directory since");
+      InstanceGuard.this.markIncomplete(
+          "the operator has used a different directory since this one was last in use");
     }
 
     @Override
@@ -138,7 +141,7 @@ final class InstanceGuard {
       if (!answer.owner().equals(before)) {
         log.atInfo()
             .addKeyValue("owner", answer.owner().orElseThrow())
-            .log("The directory is bound to its owner");
+            .log("The directory is now bound to its network and operator");
       }
       return answer;
     } finally {
@@ -158,11 +161,11 @@ final class InstanceGuard {
     show(
         Unready.WRONG_DIRECTORY,
         verdict == Verdict.WRONG_OWNER,
-        "The directory is of another network or operator than the nodes, and is not served");
+        "The directory belongs to a different network or operator than the nodes, so it is not served");
     show(
         Unready.TWIN_DATABASE,
         verdict == Verdict.TWIN,
-        "Another database of this operator is in use, and this one serves nobody meanwhile");
+        "Duplicate instance: another database of this operator is in use, so this one refuses requests");
   }
 
   private void show(Unready reason, boolean holds, String message) {

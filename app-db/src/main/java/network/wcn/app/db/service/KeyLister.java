@@ -66,7 +66,7 @@ final class KeyLister implements AutoCloseable {
     try {
       thread.execute(FatalErrors.reporting(() -> list(list, nowUnixSeconds, call)));
     } catch (RejectedExecutionException _) {
-      call.refuse(Refusal.network("too many listings wait"));
+      call.refuse(Refusal.network("too many key listings are queued"));
     }
   }
 

@@ -18,7 +18,7 @@ final class StoreRefusals {
       log.atDebug().addKeyValue("kind", fault.kind()).setCause(fault).log("{} failed", what);
       return of(fault);
     }
-    log.error("{} failed for a reason no engine may have", what, failure);
+    log.error("{} failed with an unexpected error from the storage engine", what, failure);
     return Refusal.internal("the database failed");
   }
 

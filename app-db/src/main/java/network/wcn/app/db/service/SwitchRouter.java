@@ -145,7 +145,7 @@ final class SwitchRouter {
             }
           });
       if (!isQueued) {
-        return completedFuture(StorageResponse.of(Refusal.network("too many reads wait")));
+        return completedFuture(StorageResponse.of(Refusal.network("too many reads are queued")));
       }
       return held.thenCompose(record ->
           record

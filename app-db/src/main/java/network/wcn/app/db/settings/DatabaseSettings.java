@@ -42,30 +42,32 @@ public record DatabaseSettings(
       int maxConcurrentRpcs) {
     private static Limits from(Environment in) {
       return new Limits(
-          in.optional(
-              "DB_CONNECTION_TIMEOUT_MS", SettingType.MILLIS, "10000", "time for a handshake"),
+          in.optional("DB_CONNECTION_TIMEOUT_MS", SettingType.MILLIS, "10000", "handshake timeout"),
           in.optional(
               "DB_MAX_IDLE_CONNECTION_TIMEOUT_MS",
               SettingType.MILLIS,
               "200",
-              "time without a packet until a connection is closed; less than 20 s counts as 20 s"),
+              "idle timeout of a connection; values below 20 s are raised to 20 s"),
           in.optional(
-              "DB_MAX_CONNECTIONS", SettingType.integer(0, MANY), "500", "connections, per port"),
+              "DB_MAX_CONNECTIONS",
+              SettingType.integer(0, MANY),
+              "500",
+              "maximum connections per port"),
           in.optional(
               "DB_MAX_CONNECTIONS_PER_IP",
               SettingType.integer(0, MANY),
               "50",
-              "connections of one address, per port"),
+              "maximum connections from one IP address, per port"),
           in.optional(
               "DB_MAX_CONNECTION_RATE_PER_IP",
               SettingType.integer(1, MANY),
               "50",
-              "new connections of one address in a second, per port"),
+              "maximum new connections per second from one IP address, per port"),
           in.optional(
               "DB_MAX_CONCURRENT_RPCS",
               SettingType.integer(1, MANY),
               "4000",
-              "calls at the same time, per port"));
+              "maximum concurrent calls per port"));
     }
   }
 
@@ -82,20 +84,20 @@ public record DatabaseSettings(
     in.optional(
         "ROCKSDB_NUM_BATCH_THREADS",
         THREADS,
-        "accepted, without effect: one thread writes all batches");
+        "ignored, because a single thread writes all batches");
     return new DatabaseSettings(
         common,
         Limits.from(in),
         in.optional(
                 "ROCKSDB_NUM_CALLBACK_THREADS",
                 THREADS,
-                "threads that read, for every engine; by default 4 for each core")
+                "number of reader threads, for any storage engine; by default 4 per core")
             .orElse(4 * CORES),
         StorageSettings.from(in),
         in.optional(
                 "ALLOWED_PEER_IDS",
                 SettingType.listOf(SettingType.PEER_ID),
-                "who may connect: the operator's nodes; by default everyone")
+                "peers that may connect, which should be only the operator's nodes; by default anyone")
             .orElse(List.of()),
         OperationSettings.from(in));
   }

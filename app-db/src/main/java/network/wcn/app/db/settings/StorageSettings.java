@@ -13,11 +13,11 @@ public record StorageSettings(EngineChoice engine, Path directory, long freeRese
         in.required(
             "ROCKSDB_DIR",
             SettingType.PATH,
-            "directory of the data, for every engine; created, but not its parents"),
+            "data directory, for any storage engine; created if missing, but its parent must exist"),
         in.optional(
             "STORAGE_FREE_RESERVE_BYTES",
             SettingType.bytes(0),
             "134217728",
-            "space of the disk that writes leave free"));
+            "free disk space below which writes are refused"));
   }
 }

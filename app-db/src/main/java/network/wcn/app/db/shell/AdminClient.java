@@ -49,8 +49,8 @@ final class AdminClient {
             .password()
             .orElseThrow(() ->
                 DatabaseAccess.wrongSettings(
-                    "a process holds the database, and its admin port wants a password: set"
-                        + " ADMIN_PASSWORD to that of the server, or stop it"));
+                    "a server has the database open, and its admin port requires a password: set"
+                        + " ADMIN_PASSWORD to the server's password, or stop the server"));
     return JSON.createObjectNode().put("password", password.text().toUtf8());
   }
 
@@ -69,8 +69,7 @@ final class AdminClient {
     InetAddress bind =
         admin.bind().lookUp().stream()
             .findFirst()
-            .orElseThrow(
-                () -> busy("no address is found for ADMIN_SERVER_BIND " + admin.bind(), null));
+            .orElseThrow(() -> busy("cannot resolve ADMIN_SERVER_BIND " + admin.bind(), null));
     InetAddress host = bind.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bind;
     return URI.create("http://" + host.getHostAddress() + ":" + admin.port() + path);
   }
@@ -80,7 +79,8 @@ final class AdminClient {
     String found = exchange(request).path("peer_id").asText();
     if (!found.equals(expected.toString())) {
       throw busy(
-          "the admin port %s is that of another database, %s: name the port of this one in ADMIN_SERVER_PORT"
+          ("the admin port %s belongs to another database, %s: set ADMIN_SERVER_PORT to the"
+                  + " port of this database")
               .formatted(request.uri().getAuthority(), found),
           null);
     }
@@ -106,12 +106,12 @@ final class AdminClient {
       return answer;
     } catch (JacksonException e) {
       throw new CommandException(
-          "what listens on " + request.uri().getAuthority() + " is no admin port of a database", e);
+          "the service at " + request.uri().getAuthority() + " is not a database's admin port", e);
     } catch (IOException e) {
       throw busy(
-          "a process holds the database, and no admin port answers on "
+          "a process has the database open, and no admin port answers on "
               + request.uri().getAuthority()
-              + ": stop that process, or name its port in ADMIN_SERVER_PORT",
+              + ": stop that process, or set its port in ADMIN_SERVER_PORT",
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

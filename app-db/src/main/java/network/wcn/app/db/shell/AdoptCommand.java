@@ -19,9 +19,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "adopt",
     description = {
-      "Declares a copied directory to be the database, so that it is not refilled.",
-      "Stop the original, copy it, run this on the copy, and start the copy. It is",
-      "refilled all the same if nodes know that the original was used since."
+      "Marks a copied data directory as the current database, so that it is not rebuilt.",
+      "Stop the original, copy its directory, run this command on the copy, and start"
+          + " the copy. It is still rebuilt if nodes know that the original was used after the copy was made."
     })
 final class AdoptCommand implements Runnable {
   @Mixin private DatabaseOptions options = new DatabaseOptions();
@@ -30,7 +30,8 @@ final class AdoptCommand implements Runnable {
   @Option(
       names = "--new-owner",
       description =
-          "Also gives it, with its records, to the network and operator of the next node that uses it.")
+          "Also reassign the directory and its records to the network and operator of the"
+              + " next node that uses it.")
   private boolean hasNewOwner;
 
   @Override
@@ -57,7 +58,7 @@ final class AdoptCommand implements Runnable {
           throw new CommandException(
               "IDENTITY.json is damaged ("
                   + reason
-                  + "): copy the directory again, or start the server, and it is refilled");
+                  + "): copy the directory again, or start the server to rebuild it from other replicas");
       case IdentityFile.Content.Intact(DirectoryIdentity identity, boolean _) -> {
         DirectoryIdentity adopted = hasNewOwner ? identity.withOwner(Optional.empty()) : identity;
         file.write(adopted);

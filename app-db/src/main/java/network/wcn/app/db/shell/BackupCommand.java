@@ -31,10 +31,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code wcn db backup}: creates, lists, verifies and restores dumps. */
-@Command(name = "backup", description = "Creates, lists, verifies and restores dumps.")
+@Command(name = "backup", description = "Creates, lists, verifies and restores backups.")
 final class BackupCommand extends CommandGroup {
   private static final String PATH = "dump_path";
-  private static final String DUMP = "The name of a file in the dump directory, or any path.";
+  private static final String DUMP = "The name of a file in the backup directory, or any path.";
 
   /** Why a server refuses a dump that a restore without it would take. */
   private static final Set<String> NEEDS_STOPPED_SERVER =
@@ -43,9 +43,10 @@ final class BackupCommand extends CommandGroup {
   @Command(
       name = "now",
       description = {
-        "Creates a dump now.",
-        "Through the admin port if a process has the database open, else from the directory itself.",
-        "Dumps older than the retention are removed afterwards."
+        "Creates a backup now.",
+        "Uses the admin port if a server has the database open, and otherwise works"
+            + " directly on the directory.",
+        "Backups older than the retention period are removed afterwards."
       })
   void now(@Mixin DatabaseOptions options, @Mixin Output output) {
     DatabaseAccess database = options.access();
@@ -62,7 +63,9 @@ final class BackupCommand extends CommandGroup {
     }
   }
 
-  @Command(name = "list", description = "Lists the dumps in the dump directory, the newest first.")
+  @Command(
+      name = "list",
+      description = "Lists the backups in the backup directory, the newest first.")
   void list(@Mixin DatabaseOptions options, @Mixin Output output) {
     DumpDirectory dumps = DumpDirectory.at(options.accessToDumps().dumpDirectory());
     List<DumpRow> rows = dumps.catalog().rows().reversed();
@@ -73,7 +76,7 @@ final class BackupCommand extends CommandGroup {
                 unlisted.stream().map(file -> "not in the catalogue  " + file))
             .collect(Collectors.joining("\n"));
     output.answer(
-        text.isEmpty() ? "There are no dumps." : text,
+        text.isEmpty() ? "There are no backups." : text,
         new JsonObject()
             .put(
                 "dumps",
@@ -92,9 +95,9 @@ final class BackupCommand extends CommandGroup {
   @Command(
       name = "verify",
       description = {
-        "Proves that a dump can be restored.",
-        "Unpacks it into a temporary directory and compares checksums and counts with what the dump",
-        "says; the database is not touched."
+        "Verifies that a backup can be restored.",
+        "Unpacks it into a temporary directory and compares checksums and record counts"
+            + " with its manifest. The database is not touched."
       })
   void verify(
       @Mixin DatabaseOptions options,
@@ -104,7 +107,8 @@ final class BackupCommand extends CommandGroup {
               names = "--scratch-dir",
               paramLabel = "DIRECTORY",
               description =
-                  "Where to unpack it; by default the dump directory if that has room, else the system's temporary one.")
+                  "Directory to unpack into (default: the backup directory if it has enough space,"
+                      + " otherwise the system's temporary directory).")
           @Nullable Path scratch) {
     DatabaseAccess database = options.accessToDumps();
     Path file = database.findDump(dump);
@@ -115,7 +119,7 @@ final class BackupCommand extends CommandGroup {
                 scratch == null
                     ? verify(database, file)
                     : database.restoration().verify(file, scratch));
-    output.printText("The dump is sound.");
+    output.printText("The backup is valid.");
     output.answer(
         new JsonObject()
             .put(PATH, dump)
@@ -148,34 +152,37 @@ final class BackupCommand extends CommandGroup {
   @Command(
       name = "restore",
       description = {
-        "Replaces the database by a dump.",
-        "Through the admin port if a process has it open, else in the directory itself. What was",
-        "there is kept beside it until the next backup.",
-        "Take the maintenance permit first. The operator's nodes then copy what is newer from the",
-        "other operators, who decide which values older than 23 hours stay.",
-        "To bring back a whole network, stop all databases, and restore them before you start any.",
-        "They then keep all that any backup holds, so records that were deleted may come back."
+        "Replaces the database with a backup.",
+        "Uses the admin port if a server has the database open, and otherwise works"
+            + " directly on the directory. The previous database is kept until the next backup.",
+        "Acquire the maintenance permit first. After the restore, the operator's nodes"
+            + " copy newer writes from the other replicas, and remove values older than 23"
+            + " hours that a majority of replicas lacks.",
+        "To restore a whole network, stop all databases and restore all of them before"
+            + " you start any. Every record in any of the backups is then kept, so deleted records may come back."
       })
   void restore(
       @Mixin DatabaseOptions options,
       @Mixin Output output,
       @Parameters(
               paramLabel = "BACKUP",
-              description = {DUMP, "A running server takes only the dumps that it lists."})
+              description = {
+                DUMP,
+                "Backup to restore. A running server accepts only the backups shown by wcn db backup list."
+              })
           String dump,
       @Option(
               names = "--accept-old",
-              description = {
-                "Restore it even if it is more than a day old: records that were deleted since may",
-                "come back. An empty database is filled by the other operators without that risk."
-              })
+              description =
+                  "Restore a backup that is more than a day old. Records deleted since then may"
+                      + " come back. Starting with an empty database, which is rebuilt from the other"
+                      + " replicas, avoids that risk.")
           boolean acceptsOld,
       @Option(
               names = "--discard-database",
-              description = {
-                "If the disk has no room for both, check the dump and then delete the old database",
-                "first. The server has to be stopped."
-              })
+              description =
+                  "If the disk has no room for both databases, verify the backup and delete the"
+                      + " old database before restoring. The server must be stopped.")
           boolean discards) {
     DatabaseAccess database = options.access();
     Set<Restoration.Consent> consent = EnumSet.noneOf(Restoration.Consent.class);
@@ -186,8 +193,9 @@ final class BackupCommand extends CommandGroup {
       consent.add(Restoration.Consent.DISCARD_DATABASE);
     }
     output.note(
-        "Warning: a majority of intact replicas removes the values older than 23 hours that it lacks."
-            + " Without one, all of the backup is kept, and deleted records may come back");
+        "Warning: restored values older than 23 hours are removed if a majority of"
+            + " intact replicas lacks them. Without such a majority, the whole backup is kept,"
+            + " and deleted records may come back");
     String restored = output.during("Restoring", () -> restore(database, dump, consent));
     output.answer("Restored " + restored, new JsonObject().put(PATH, restored));
   }
@@ -216,7 +224,7 @@ final class BackupCommand extends CommandGroup {
           ExitStatus.FAILED,
           refusal.kind(),
           refusal.getMessage()
-              + ". A running server takes only the dumps that it lists: stop it to restore any other",
+              + ". A running server accepts only the backups that it lists: stop it to restore any other",
           refusal);
     }
   }

@@ -46,8 +46,7 @@ abstract class CopyCommand implements Runnable {
       names = "--rate",
       paramLabel = "MB_PER_S",
       description =
-          "Read at most so many megabytes a second; 0 for no limit (default 20, and 0 with"
-              + " --final).")
+          "Read rate limit in MB per second; 0 for no limit (default 20, and 0 with --final).")
   private @Nullable Integer rateMegabytes;
 
   @Option(
@@ -68,10 +67,10 @@ abstract class CopyCommand implements Runnable {
       throw new CommandException(
           "the connection to a database keeps breaking ("
               + e.getMessage()
-              + "). The same command goes on where this one stopped",
+              + "). Run the command again to resume",
           e);
     } catch (MalformedMessageException e) {
-      throw new CommandException("a database sent what cannot be read: " + e.getMessage(), e);
+      throw new CommandException("a database sent malformed data: " + e.getMessage(), e);
     }
   }
 
@@ -133,7 +132,7 @@ abstract class CopyCommand implements Runnable {
     output.answer(new JsonObject().put("complete", isFinal).putAll(json(counts)));
     output.printText(
         isFinal
-            ? "All records were compared. Start the new database in place of the old one."
+            ? "All records were compared, and the copy is complete. Start the new database in place of the old one."
             : "The copy cannot serve yet. Take the maintenance permit, stop the operator's nodes,"
                 + " and run this again with --final.");
   }

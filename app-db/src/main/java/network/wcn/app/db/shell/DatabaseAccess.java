@@ -66,7 +66,7 @@ record DatabaseAccess(
     return dumpSettings
         .directory()
         .orElseThrow(
-            () -> wrongSettings("there is no dump directory: set DUMP_DIR or give --dump-dir"));
+            () -> wrongSettings("there is no backup directory: set DUMP_DIR or pass --dump-dir"));
   }
 
   /** Returns the file that a user means: one in the dump directory, or else any path. */
@@ -114,8 +114,8 @@ record DatabaseAccess(
     StoreDirectory.refuseReference(directory);
     throw new CommandException(
         Files.notExists(format) || Files.isRegularFile(directory)
-            ? "there is no database in " + directory + ": set ROCKSDB_DIR or give --dir"
-            : "user %s cannot look into %s: run this as root, or as the server's user"
+            ? "there is no database in " + directory + ": set ROCKSDB_DIR or pass --dir"
+            : "user %s cannot read %s: run this as root, or as the server's user"
                 .formatted(System.getProperty("user.name"), directory));
   }
 

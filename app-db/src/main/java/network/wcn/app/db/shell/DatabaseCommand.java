@@ -40,7 +40,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "db",
     description =
-        "Maintains a database: backups, import and export, compaction, statistics, requirements.",
+        "Maintains a database: backups, import and export, compaction, statistics and health checks.",
     subcommands = {
       BackupCommand.class,
       SwitchCommand.class,
@@ -51,10 +51,11 @@ import picocli.CommandLine.Mixin;
     },
     footer = {
       "",
-      "Settings are the server's variables (ROCKSDB_DIR, DUMP_DIR, ...); options replace them.",
+      "Settings come from the server's environment variables (ROCKSDB_DIR, DUMP_DIR,"
+          + " ...). Options override them.",
       "Log lines go to standard error; LOG_LEVEL=off silences them.",
       "",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 75 busy, 78 wrong settings."
+      "Exit status: 0 success, 1 failure, 2 usage error, 75 busy, 78 invalid settings."
     })
 public final class DatabaseCommand extends CommandGroup implements TopLevelCommand {
   private final Map<String, String> variables;
@@ -96,9 +97,11 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
   @Command(
       name = "compact",
       description = {
-        "Rewrites the database without expired records and old deletions.",
-        "Through the admin port if a process has it open, else in the directory itself.",
-        "A database that was stopped for over a day is refilled afterwards: the clock may be wrong."
+        "Compacts the database, removing expired records and old tombstones.",
+        "Uses the admin port if a server has the database open, and otherwise works"
+            + " directly on the directory.",
+        "A database that was stopped for over a day is rebuilt from other replicas"
+            + " afterwards, because the clock may be wrong."
       })
   void compact(@Mixin DatabaseOptions options, @Mixin Output output) {
     DatabaseAccess database = DatabaseAccess.from(options.variables(), WallClock.system());
@@ -134,8 +137,8 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
       name = "inspect",
       description = {
         "Prints counts, sizes and versions per namespace.",
-        "Reads every record once and writes nothing. Works beside a running server, too, and shows",
-        "what is in its files; if the server removes one of them meanwhile, run it again."
+        "This is a read-only full scan of the database's files, and also works while the"
+            + " server is running. If the server removes a file during the scan, run the command again."
       })
   void inspect(@Mixin DatabaseOptions options, @Mixin Output output) {
     DatabaseAccess database = options.access();
@@ -174,8 +177,9 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
   @Command(
       name = "doctor",
       description = {
-        "Checks machine, settings, ports, disk and backups: OK, WARN or FAIL, and what to do.",
-        "Exit status 1 after a FAIL."
+        "Checks the machine, settings, ports, disk and backups. Reports OK, WARN or FAIL"
+            + " for each check, with advice.",
+        "Exits with status 1 if any check fails."
       })
   int doctor(@Mixin DatabaseOptions options, @Mixin Output output) {
     Environment in = new Environment(options.variables());
@@ -185,8 +189,8 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
   @Command(
       name = "support-bundle",
       description =
-          "Writes settings without secrets, doctor, metrics and the last log lines into one "
-              + "archive, for whoever helps you.")
+          "Writes an archive for troubleshooting, with the settings (without secrets),"
+              + " doctor results, metrics and recent log lines.")
   void supportBundle(@Mixin DatabaseOptions options, @Mixin SupportBundle bundle) {
     Environment in = new Environment(options.variables());
     DatabaseSettings settings = DatabaseSettings.read(in);

@@ -28,43 +28,44 @@ final class DatabaseOptions {
   @Option(
       names = "--dir",
       paramLabel = "DIRECTORY",
-      description = "The database, in place of ROCKSDB_DIR; or a folder of wcn server.")
+      description = "Database directory, or a wcn server directory. Overrides ROCKSDB_DIR.")
   private @Nullable String directory;
 
   @Option(
       names = "--engine",
       paramLabel = "ENGINE",
-      description = "rocksdb, lmdb or another, in place of STORAGE_BACKEND.")
+      description = "Storage engine, such as rocksdb or lmdb. Overrides STORAGE_BACKEND.")
   private @Nullable String engine;
 
   @Option(
       names = "--dump-dir",
       paramLabel = "DIRECTORY",
-      description = "Where dumps are, in place of DUMP_DIR.")
+      description = "Backup directory. Overrides DUMP_DIR.")
   private @Nullable String dumpDirectory;
 
   @Option(
       names = "--admin-port",
       paramLabel = "PORT",
-      description = "The server's admin port, in place of ADMIN_SERVER_PORT.")
+      description = "The server's admin port. Overrides ADMIN_SERVER_PORT.")
   private @Nullable String adminPort;
 
   @Option(
       names = "--secret-file",
       paramLabel = "FILE",
-      description = "The secret of dumps, in place of ENCRYPTION_SECRET_FILE_PATH.")
+      description =
+          "File with the secret that encrypts backups. Overrides ENCRYPTION_SECRET_FILE_PATH.")
   private @Nullable String secretFile;
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "Holds the server's admin password, in place of ADMIN_PASSWORD.")
+      description = "File with the server's admin password. Overrides ADMIN_PASSWORD.")
   private @Nullable String passwordFile;
 
   @Option(
       names = "--set",
       paramLabel = "NAME=VALUE",
-      description = "Any variable of the server, in place of the environment's.")
+      description = "Override any environment variable of the server.")
   private Map<String, String> given = Map.of();
 
   /** Returns the environment's variables with what the options say in their place. */

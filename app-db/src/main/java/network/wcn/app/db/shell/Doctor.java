@@ -76,8 +76,8 @@ public final class Doctor {
     checkup.require(
         "database directory",
         Files.isDirectory(place) && Files.isWritable(place),
-        directory + (place.equals(directory) ? "" : ", to be made in " + place),
-        "let " + System.getProperty("user.name") + " write there");
+        directory + (place.equals(directory) ? "" : ", to be created in " + place),
+        "give the user " + System.getProperty("user.name") + " write permission there");
     try {
       FileStore disk = Files.getFileStore(place);
       double size = disk.getTotalSpace() / GIGABYTE;
@@ -87,13 +87,13 @@ public final class Doctor {
           "free disk space",
           free >= SCARCE * size,
           gigabytes(free),
-          "make room: without it the database refuses writes");
+          "free up disk space, or the database will refuse writes");
       double millis = syncMillis(place);
       checkup.recommend(
           "speed of disk",
           millis <= SLOW_SYNC_MILLIS,
           String.format(Locale.ROOT, "a synced write takes %.1f ms", millis),
-          "an SSD takes at most 10 ms");
+          "use an SSD, which takes at most 10 ms");
     } catch (IOException e) {
       checkup.recommend("disk", false, "cannot be measured: " + e, "check ROCKSDB_DIR");
     }
@@ -138,7 +138,7 @@ public final class Doctor {
         "encryption of backups",
         isEncrypted,
         isEncrypted ? "on" : "off",
-        "name a file with a secret in ENCRYPTION_SECRET_FILE_PATH");
+        "set ENCRYPTION_SECRET_FILE_PATH to a file that contains a secret");
   }
 
   private static String gigabytes(double size) {

@@ -13,9 +13,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "export",
     description = {
-      "Copies this database into an empty, running database of the reference.",
-      "First run it with --from while this database serves, then with --final. If it is",
-      "interrupted, the same command goes on where it stopped. See docs/deploy/switching.md."
+      "Copies this database into an empty, running database of the reference implementation.",
+      "First run it with --from while this database is serving, then again with --final.",
+      "If it is interrupted, run it again to resume. See docs/deploy/switching.md."
     })
 final class ExportCommand extends CopyCommand {
   @Option(
@@ -30,14 +30,14 @@ final class ExportCommand extends CopyCommand {
       names = "--to",
       required = true,
       paramLabel = ADDRESS,
-      description = "The database of the reference, with its secondary port.")
+      description = "The target database of the reference implementation, with its secondary port.")
   private String to = "";
 
   @Override
   void run(RpcTransport transport) {
     if (from != null
         && output().command().commandLine().getParseResult().hasMatchedOption("--dir")) {
-      throw output().wrongUsage("give --from for a running database, or --dir for a stopped one");
+      throw output().wrongUsage("pass --from for a running database, or --dir for a stopped one");
     }
     try (RemoteDatabase target = connect(transport, "--to", to)) {
       if (!target.isReference()) {

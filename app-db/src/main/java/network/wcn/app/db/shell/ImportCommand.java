@@ -11,9 +11,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "import",
     description = {
-      "Copies a running database of the reference into an empty directory.",
-      "First run it while that database serves, then with --final. If it is interrupted, the same",
-      "command goes on where it stopped. See docs/deploy/switching.md."
+      "Copies a running database of the reference implementation into an empty directory.",
+      "First run it while that database is serving, then again with --final.",
+      "If it is interrupted, run it again to resume. See docs/deploy/switching.md."
     })
 final class ImportCommand extends CopyCommand {
   @Option(

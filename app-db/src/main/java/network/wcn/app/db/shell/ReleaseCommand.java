@@ -22,10 +22,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "release",
     description = {
-      "Lets a database answer reads although it may lack records.",
-      "Safe in a new network. Otherwise it accepts the loss of what the database lacks. Use it when",
-      "the doctor says that the refill waits for operators who will not come back: it has copied",
-      "all others by then. Works whether a server has the directory open or not."
+      "Forces a database to serve reads even though it may lack records.",
+      "This is safe in a new network. Anywhere else, you accept the loss of the"
+          + " records that the database lacks. Use it when doctor reports that the rebuild"
+          + " is waiting for operators that will not come back; by then it has copied from"
+          + " all the others. Works whether or not the server is running."
     })
 final class ReleaseCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -36,7 +37,7 @@ final class ReleaseCommand implements Runnable {
 
   @Option(
       names = "--create",
-      description = "Makes an empty database if there is none, for the start of a new network.")
+      description = "Create an empty database if none exists, to bootstrap a new network.")
   private boolean creates;
 
   @Override
@@ -87,7 +88,7 @@ final class ReleaseCommand implements Runnable {
       throw new CommandException(
           "the process that has "
               + directory
-              + " open did not release it: it is no server of this version, or cannot write"
+              + " open did not release it: it is not a server of this version, or cannot write"
               + " there. Stop it, and repeat this");
     }
   }

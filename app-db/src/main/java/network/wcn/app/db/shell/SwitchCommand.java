@@ -26,28 +26,31 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "switch",
     description = {
-      "Replaces a database of the reference by this one, or back, while the operator serves.",
-      "Our server has to run in the directory. See docs/deploy/switching.md."
+      "Switches from a database of the reference implementation to wcn-java, or back, without downtime.",
+      "The wcn-java database server must be running on the directory. See docs/deploy/switching.md."
     })
 final class SwitchCommand extends CommandGroup {
   private static final Duration SERVER_TIMEOUT = Duration.ofSeconds(30);
-  private static final String REFERENCE = "The running database of the reference.";
+  private static final String REFERENCE = "The running database of the reference implementation.";
 
   @Command(
       name = "from",
-      description = "Lets our empty database pass all requests on to one of the reference.")
+      description =
+          "Makes the empty wcn-java database forward all requests to a database of the"
+              + " reference implementation.")
   void from(
       @Parameters(paramLabel = CopyCommand.ADDRESS, description = REFERENCE) String address,
       @Mixin DatabaseOptions options,
       @Mixin Output output) {
     prepare(Action.FROM, address, options, output);
     output.printText(
-        "Point your nodes at our database, one at a time. Then run \"wcn db switch copy\".");
+        "Point your nodes at the wcn-java database, one at a time. Then run \"wcn db switch copy\".");
   }
 
   @Command(
       name = "to",
-      description = "Names the empty database of the reference that replaces ours.")
+      description =
+          "Selects the empty database of the reference implementation that will replace the wcn-java database.")
   void to(
       @Parameters(paramLabel = CopyCommand.ADDRESS, description = REFERENCE) String address,
       @Mixin DatabaseOptions options,
@@ -67,8 +70,8 @@ final class SwitchCommand extends CommandGroup {
       name = "copy",
       description = {
         "Copies and compares all records, and lets the new database take over.",
-        "All of the operator's nodes have to call our database. The server goes on if this command",
-        "is interrupted; run it again to wait for the end."
+        "All of the operator's nodes must point at the wcn-java database. If this"
+            + " command is interrupted, the server keeps copying; run it again to wait for completion."
       })
   void copy(
       @Option(
@@ -76,8 +79,8 @@ final class SwitchCommand extends CommandGroup {
               paramLabel = "MB_PER_S",
               defaultValue = "" + CopyCommand.DEFAULT_RATE_MEGABYTES,
               description =
-                  "Read at most so many megabytes a second; 0 for no limit (default"
-                      + " ${DEFAULT-VALUE}). A copy that runs keeps its rate.")
+                  "Read rate limit in MB per second; 0 for no limit (default ${DEFAULT-VALUE}). A"
+                      + " copy that is already running keeps its rate.")
           int rateMegabytes,
       @Mixin DatabaseOptions options,
       @Mixin Output output) {
@@ -90,14 +93,14 @@ final class SwitchCommand extends CommandGroup {
         output.progress().during(_ -> progress.text(), () -> follow(server, request, progress));
     SwitchState state = end.state();
     if (state == null || state.phase() != Phase.COMPLETE) {
-      throw new CommandException("the copy was cancelled; the old database serves on");
+      throw new CommandException("the copy was cancelled; the old database keeps serving");
     }
     output.answer(json(end));
     output.printText(
         state.direction() == SwitchState.Direction.FROM_REFERENCE
-            ? "Our database has taken over. Stop the old one."
+            ? "The wcn-java database has taken over. Stop the old one."
             : "The reference's database has taken over. Point your nodes at it, one at a time."
-                + " Then stop ours.");
+                + " Then stop the wcn-java database.");
   }
 
   /** The server answers once a second, which paces this loop. */
@@ -116,12 +119,14 @@ final class SwitchCommand extends CommandGroup {
   @Command(
       name = "cancel",
       description =
-          "Ends a copy that is not complete. The old database serves on, and lacks nothing.")
+          "Cancels an unfinished copy. The old database keeps serving, and has all writes.")
   void cancel(@Mixin DatabaseOptions options, @Mixin Output output) {
     output.answer(json(ask(server(options), new SwitchRequest(Action.CANCEL)).orThrow()));
   }
 
-  @Command(name = "status", description = "Shows how far the switch is, and why a copy has failed.")
+  @Command(
+      name = "status",
+      description = "Shows the progress of the switch, and the reason if a copy failed.")
   void status(@Mixin DatabaseOptions options, @Mixin Output output) {
     output.answer(json(ask(server(options), new SwitchRequest(Action.STATUS))));
   }

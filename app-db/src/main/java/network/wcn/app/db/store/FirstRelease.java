@@ -34,7 +34,7 @@ final class FirstRelease {
               ? lastWrite
               : closedAt + lastWrite - modifiedSeconds(directory.resolve(RetentionClock.FILE)));
     } catch (IOException e) {
-      log.warn("It is not known when the database was last in use", e);
+      log.warn("Could not determine when the database was last in use", e);
       return OptionalLong.of(0);
     }
   }

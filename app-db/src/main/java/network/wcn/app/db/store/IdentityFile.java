@@ -84,7 +84,7 @@ public final class IdentityFile {
       if (format > FORMAT) {
         throw new StoreException(
             StoreException.Kind.FOREIGN,
-            file + " has format " + format + ", the newest known here is " + FORMAT);
+            file + " has format " + format + ", but this release reads formats up to " + FORMAT);
       }
       return new Content.Intact(decode(root), !isStill(root.required("file")));
     } catch (IOException | IllegalArgumentException e) {

@@ -67,7 +67,7 @@ record LossCheck(boolean isLost, long position) {
     try {
       MissingShardsFile.mark(directory);
     } catch (IOException e) {
-      StoreException fault = StoreDirectory.failed("noting a loss of writes in " + directory, e);
+      StoreException fault = StoreDirectory.failed("recording a loss of writes in " + directory, e);
       if (fault.kind() != StoreException.Kind.READ_ONLY) {
         throw fault;
       }
@@ -78,7 +78,7 @@ record LossCheck(boolean isLost, long position) {
     log.atError()
         .addKeyValue("cause", cause)
         .addKeyValue(
-            "advice", "find what changes the files: see docs/operate/recovery.md#lost-files")
-        .log("The database may have lost writes, and answers no reads until it is refilled");
+            "advice", "find out what modified the files: see docs/operate/recovery.md#lost-files")
+        .log("The database may have lost writes, and answers no reads until it is rebuilt");
   }
 }

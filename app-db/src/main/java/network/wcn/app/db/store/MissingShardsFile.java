@@ -193,7 +193,10 @@ public final class MissingShardsFile {
       }
       return saved;
     } catch (IOException | RuntimeException e) {
-      log.atWarn().addKeyValue("file", file).setCause(e).log("It is not known what is missing");
+      log.atWarn()
+          .addKeyValue("file", file)
+          .setCause(e)
+          .log("Could not determine which shards are missing");
       return Completeness.lacking(MissingShards.all(now));
     }
   }
@@ -288,7 +291,9 @@ public final class MissingShardsFile {
       changeDurably(completeness.afterRelease());
       log.atWarn()
           .addKeyValue("shards", shards)
-          .log("The operator has released the database: it answers reads with what it has");
+          .log(
+              "The operator forced the database online with wcn db release: it serves reads"
+                  + " from the data that it has");
     }
   }
 
@@ -307,7 +312,7 @@ public final class MissingShardsFile {
     try {
       Files.deleteIfExists(directory.resolve(RELEASE_FILE));
     } catch (IOException e) {
-      log.atDebug().setCause(e).log("A request to release the database cannot be removed");
+      log.atDebug().setCause(e).log("Could not delete the request file of wcn db release");
     }
   }
 
@@ -351,7 +356,7 @@ public final class MissingShardsFile {
     } catch (IOException e) {
       // On a full disk: what is copied twice does no harm, and the next touch tries again.
       savedAtSeconds = 0;
-      log.atDebug().setCause(e).log("It cannot be saved which shards are missing");
+      log.atDebug().setCause(e).log("Could not save the list of missing shards");
     }
   }
 

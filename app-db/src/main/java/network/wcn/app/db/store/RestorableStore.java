@@ -74,7 +74,7 @@ public final class RestorableStore implements CopyableStore {
     try (ExportCursor cursor = current.export(PositionRange.ALL)) {
       return cursor.next().isPresent();
     } catch (StoreException e) {
-      log.warn("The first record cannot be read: the database counts as empty", e);
+      log.warn("The first record cannot be read: the database is treated as empty", e);
       return false;
     }
   }
@@ -184,7 +184,7 @@ public final class RestorableStore implements CopyableStore {
     try {
       isAlone = lock.writeLock().tryLock(drain.toNanos(), TimeUnit.NANOSECONDS);
       if (!isAlone) {
-        throw new IllegalStateException("calls still run after " + drain);
+        throw new IllegalStateException("calls are still running after " + drain);
       }
       work.run();
     } catch (InterruptedException e) {
@@ -203,7 +203,7 @@ public final class RestorableStore implements CopyableStore {
 
   private <T> T using(Supplier<T> call) {
     if (away.isPresent()) {
-      throw new StoreException(away.get(), "the store is closed for a moment");
+      throw new StoreException(away.get(), "the store is temporarily closed");
     }
     lock.readLock().lock();
     try {

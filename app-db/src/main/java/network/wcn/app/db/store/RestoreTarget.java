@@ -46,7 +46,7 @@ public final class RestoreTarget {
     if (!Files.isDirectory(database)) {
       if (Files.exists(database, LinkOption.NOFOLLOW_LINKS)) {
         throw new IOException(
-            database + " is a file or a broken link, where ROCKSDB_DIR has to be a directory");
+            database + " is a file or a broken link, but ROCKSDB_DIR must be a directory");
       }
       Files.createDirectories(database);
     }

@@ -32,7 +32,7 @@ public record DatabaseAddress(PeerId peer, InetSocketAddress address) {
   }
 
   private static InetSocketAddress socketAddress(String text) {
-    String expected = "expected IP:PORT behind the @, with a port from 1 to 65535, got " + text;
+    String expected = "expected IP:PORT after the @, with a port from 1 to 65535, got " + text;
     URI uri;
     try {
       uri = new URI("quic://" + text).parseServerAuthority();

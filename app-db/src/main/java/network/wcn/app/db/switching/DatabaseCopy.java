@@ -143,8 +143,8 @@ public final class DatabaseCopy {
     CopyCounts compared =
         compare(
             this::confirmedDifference,
-            "the old database has a write that the new one lacks, so a node still calls the old"
-                + " one. Point all of the operator's nodes at ours, and copy again");
+            "the old database has a write that the new one lacks, so a node still calls the"
+                + " old one. Point all of the operator's nodes at the wcn-java database, and copy again");
     return summary(changes, compared);
   }
 
@@ -228,7 +228,7 @@ public final class DatabaseCopy {
     Optional<Checkpoint> checkpoint = retry.executeSupplier(target::checkpoint);
     if (checkpoint.isEmpty()) {
       if (!target.isEmpty()) {
-        throw wrongTarget(target, "holds records, and is no copy of " + source.name());
+        throw wrongTarget(target, "holds records, and is not a copy of " + source.name());
       }
     } else if (checkpoint.get().progress().isComplete()) {
       throw wrongTarget(target, "is a complete copy already, and may have served since");

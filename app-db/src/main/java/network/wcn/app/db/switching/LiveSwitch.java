@@ -252,7 +252,7 @@ public final class LiveSwitch implements AutoCloseable {
         .addKeyValue("direction", file.state().direction())
         .addKeyValue("phase", file.state().phase())
         .addKeyValue("reference", file.reference())
-        .log("The database takes part in a switch");
+        .log("The database is taking part in a switch; see wcn db switch status");
     Session next = new Session(file, new Route(file.state(), reference));
     session = next;
     return next;
@@ -328,11 +328,13 @@ public final class LiveSwitch implements AutoCloseable {
     if (!copying.equals(session)) {
       return;
     }
-    log.atError().setCause(why).log("The copy of the switch failed; the old database serves on");
+    log.atError()
+        .setCause(why)
+        .log("The copy of the switch failed; the old database keeps serving");
     try {
       enter(copying.file().in(Phase.PREPARED), copying.reference());
     } catch (RuntimeException e) {
-      log.error("The switch cannot be set back, so writes still go to both databases", e);
+      log.error("The switch cannot be rolled back, so writes still go to both databases", e);
     }
     failure = SwitchStatus.Failure.of(why);
   }

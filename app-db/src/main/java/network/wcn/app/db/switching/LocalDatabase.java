@@ -76,8 +76,7 @@ public final class LocalDatabase implements CopyTarget {
       throw new CopyException(
           CopyException.Kind.INCOMPLETE_SOURCE,
           name()
-              + " may lack data: it is new, is a copy, or was restored."
-              + " Start it, and wait until its nodes are ready");
+              + " may lack data: it is new, is a copy, or was restored. Start it, then wait until its nodes are ready");
     }
   }
 
@@ -107,7 +106,7 @@ public final class LocalDatabase implements CopyTarget {
               ? "this engine cannot hold a record of the source: "
                   + reason
                   + ". Use an empty directory with the engine rocksdb"
-              : name() + " stores nothing: " + reason);
+              : name() + " refused the write: " + reason);
     }
   }
 

@@ -167,14 +167,15 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
         link.lastFailure().map(LinkException::kind).orElse(LinkException.Kind.CONNECT);
     return switch (kind) {
       case WRONG_PEER_ID ->
-          refused("has another peer ID. Your nodes have the right one in DATABASE_PEER_ID");
-      case UNKNOWN_API -> refused("is no database. Is it the port of a node?");
+          refused("has a different peer ID. Your nodes have the right one in DATABASE_PEER_ID");
+      case UNKNOWN_API -> refused("is not a database. Is it the port of a node?");
       case REJECTED ->
-          refused("does not let us in. Give --secret-key-file with a key of ALLOWED_PEER_IDS");
+          refused(
+              "refused the connection. Pass --secret-key-file with a key listed in ALLOWED_PEER_IDS");
       default ->
           new CopyException(
               CopyException.Kind.UNREACHABLE,
-              address + " does not answer. Does it run, and is this one of its UDP ports?");
+              address + " does not answer. Is it running, and is this one of its UDP ports?");
     };
   }
 
@@ -184,14 +185,14 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
 
   static CopyException endedEarly(DatabaseAddress database) {
     return new CopyException(
-        CopyException.Kind.UNREACHABLE, database + " ended a transfer before it was over");
+        CopyException.Kind.UNREACHABLE, database + " ended a transfer prematurely");
   }
 
   static CopyException refusal(DatabaseAddress database, Refusal why) {
     if (why.equals(Refusal.refilling())) {
       return new CopyException(
           CopyException.Kind.INCOMPLETE_SOURCE,
-          database + " is being refilled and lacks data. Wait until its nodes are ready");
+          database + " is being rebuilt and lacks data. Wait until its nodes are ready");
     }
     String reason = why.message().orElse("no reason").replaceAll("\\p{Cntrl}", " ");
     return new CopyException(CopyException.Kind.REFUSED, database + " refuses: " + reason);

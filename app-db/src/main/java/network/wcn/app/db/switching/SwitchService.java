@@ -57,7 +57,7 @@ public final class SwitchService implements AutoCloseable {
       requests.serve(live::handle, clock);
     } catch (IOException e) {
       // The store's watch reports a failing disk, and the command that no answer comes.
-      log.atDebug().setCause(e).log("A request to switch cannot be answered");
+      log.atDebug().setCause(e).log("Could not answer a request from wcn db switch");
     }
     readiness.note(
         "switch", live.route().map(route -> route.state().phase().name().toLowerCase(Locale.ROOT)));

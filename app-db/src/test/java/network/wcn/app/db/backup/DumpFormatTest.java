@@ -213,7 +213,8 @@ class DumpFormatTest {
     Path dump = directory.resolve("newer.dump");
     Files.write(dump, zipped(Map.of("manifest.json", Bytes.utf8("{\"format\": 2}"))));
     DumpException fault = assertThrows(DumpException.class, () -> extract(dump));
-    assertEquals("the dump has format 2, the newest known here is 1", fault.getMessage());
+    assertEquals(
+        "the backup has format 2, but this release reads formats up to 1", fault.getMessage());
   }
 
   @Test

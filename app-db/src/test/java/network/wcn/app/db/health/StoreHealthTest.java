@@ -182,8 +182,7 @@ class StoreHealthTest {
     StoreException refused = assertThrows(StoreException.class, watch::writing);
     assertEquals(StoreException.Kind.DISK_FULL, refused.kind());
     assertEquals(
-        "less than 64 MiB of the disk are free, which writes leave alone"
-            + " (STORAGE_FREE_RESERVE_BYTES)",
+        "free disk space is below the reserve of 64 MiB (STORAGE_FREE_RESERVE_BYTES)",
         refused.getMessage());
     assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
 

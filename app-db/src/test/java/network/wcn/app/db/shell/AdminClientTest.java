@@ -91,6 +91,6 @@ class AdminClientTest {
     AdminClient client = client(PEER);
     CommandException failure =
         assertThrows(CommandException.class, () -> client.post("/page", client.body()));
-    assertTrue(String.valueOf(failure.getMessage()).contains("no admin port"));
+    assertTrue(String.valueOf(failure.getMessage()).contains("not a database's admin port"));
   }
 }

@@ -100,7 +100,7 @@ class DatabaseCommandIT {
 
     Files.createSymbolicLink(directory.resolve("rocksdb"), directory.resolve("rocksdb"));
     assertEquals(ExitStatus.FAILED, run("inspect"));
-    assertTrue(err.toString().contains("cannot look into"), err::toString);
+    assertTrue(err.toString().contains("cannot read"), err::toString);
   }
 
   @Test

@@ -38,6 +38,6 @@ class DatabaseOptionsTest {
     CommandRun run = list("--set ADMIN_PASSWORD=short --password-file " + file);
 
     assertEquals(ExitStatus.DONE, run.status(), run.err());
-    assertFalse(run.told().contains("beside"));
+    assertFalse(run.told().contains("is set together with"));
   }
 }

@@ -204,7 +204,7 @@ class SwitchingCommandsIT {
     DatabaseAddress wrong = new DatabaseAddress(identity.peerId(), reference.address().address());
 
     assertEquals(ExitStatus.FAILED, run("import", "--from=" + wrong, "--dir=" + data()));
-    assertTrue(err.toString().contains("another peer ID"), err::toString);
+    assertTrue(err.toString().contains("a different peer ID"), err::toString);
     assertFalse(Files.exists(data()));
   }
 

@@ -46,37 +46,41 @@ public record ChainSettings(
   /** Reads the settings; problems are noted in {@code in}. */
   static ChainSettings from(Environment in) {
     OperatorId contract =
-        in.required("SMART_CONTRACT_ADDRESS", SettingType.ADDRESS, "the network's contract");
+        in.required(
+            "SMART_CONTRACT_ADDRESS", SettingType.ADDRESS, "address of the network's contract");
     URI first =
         in.required(
-            "RPC_PROVIDER_URL", SettingType.PROVIDER_URL, "provider of the contract's chain");
+            "RPC_PROVIDER_URL",
+            SettingType.PROVIDER_URL,
+            "RPC provider of the contract's chain, or a voter");
     List<URI> fallbacks =
         in.optional(
                 "RPC_PROVIDER_URL_FALLBACKS",
                 SettingType.listOf(SettingType.PROVIDER_URL),
-                "more providers of the same chain, used in this order")
+                "fallback RPC providers for the same chain, tried in this order")
             .orElse(List.of());
     Optional<String> key =
         in.optional(
             "SMART_CONTRACT_SIGNER_PRIVATE_KEY",
             SettingType.ACCOUNT_KEY,
-            "the operator's account; on one node only");
+            "private key of the operator's account; set it on one node only");
     Optional<URI> service =
         in.optional(
             "SMART_CONTRACT_SIGNER_URL",
             SettingType.SIGNER_URL,
-            "instead of the key: a service that signs for the account, such as web3signer");
+            "remote signer, such as web3signer, to use instead of the private key");
     OptionalLong chainId =
         in.optional(
                 "RPC_CHAIN_ID",
                 SettingType.CHAIN_ID,
-                "what every provider has to serve, such as 10 for OP Mainnet; by default what the first one serves")
+                "chain ID that every provider must serve, such as 10 for OP Mainnet; by default"
+                    + " that of the first provider")
             .map(OptionalLong::of)
             .orElseGet(OptionalLong::empty);
     if (key.isPresent() && service.isPresent()) {
       in.problem(
           "SMART_CONTRACT_SIGNER_URL",
-          "is set beside SMART_CONTRACT_SIGNER_PRIVATE_KEY",
+          "is set together with SMART_CONTRACT_SIGNER_PRIVATE_KEY",
           "one of the two, or none");
     }
     if (service.isPresent() && ChainProvider.of(first).isPresent()) {
@@ -94,12 +98,12 @@ public record ChainSettings(
         in.optional(
             "SMART_CONTRACT_MAX_GAS_PRICE_GWEI",
             SettingType.GAS_PRICE_GWEI,
-            "no transaction offers more for a unit of gas; by default 20"),
+            "maximum fee per unit of gas; by default 20"),
         in.optional(
             "RPC_POLL_INTERVAL_SECS",
             SettingType.INTERVAL,
             String.valueOf(DEFAULT_POLL_INTERVAL.toSeconds()),
-            "time between reads of the contract while no provider announces its changes"));
+            "interval for polling the contract when no provider pushes events"));
   }
 
   /** Names the hosts alone: paths of providers hold keys. */

@@ -50,11 +50,16 @@ public record NodeSettings(
               "DATABASE_RPC_SERVER_ADDRESS",
               SettingType.SERVER_HOST,
               "address of the operator's database"),
-          in.required("DATABASE_PEER_ID", SettingType.PEER_ID, "identity of the database"),
           in.required(
-              "DATABASE_PRIMARY_RPC_SERVER_PORT", SettingType.PORT, "its port for operations"),
+              "DATABASE_PEER_ID", SettingType.PEER_ID, "peer ID of the operator's database"),
           in.required(
-              "DATABASE_SECONDARY_RPC_SERVER_PORT", SettingType.PORT, "its port for bulk data"));
+              "DATABASE_PRIMARY_RPC_SERVER_PORT",
+              SettingType.PORT,
+              "the database's UDP port for reads and writes"),
+          in.required(
+              "DATABASE_SECONDARY_RPC_SERVER_PORT",
+              SettingType.PORT,
+              "the database's UDP port for bulk data"));
     }
 
     public LinkTarget primary(Api api) {
@@ -72,7 +77,7 @@ public record NodeSettings(
           in.optional(
                   "AUTHORIZED_CLIENTS",
                   SettingType.listOf(SettingType.PEER_ID),
-                  "clients that may come in besides those of the contract")
+                  "clients that may connect in addition to those listed in the contract")
               .orElse(List.of()),
           fileIn(in),
           in.optional(
@@ -90,7 +95,7 @@ public record NodeSettings(
           in.optional(
               name,
               SettingType.PATH,
-              "file with more of them, one per line; changes count at once");
+              "file with more authorized clients, one per line; changes apply without a restart");
       try {
         file.ifPresent(PeerListFile::read);
       } catch (InputException e) {
@@ -111,21 +116,24 @@ public record NodeSettings(
         "ORGANIZATION",
         SettingType.TEXT,
         "your organization, for wcn operator label and onboarding-info");
-    in.optional("REGION", SettingType.REGION, "where the node runs, for the same commands");
+    in.optional(
+        "REGION",
+        SettingType.REGION,
+        "the node's region, for wcn operator label and onboarding-info");
     return new NodeSettings(
         CommonSettings.read(in),
         in.optional(
             "MAX_IDLE_CONNECTION_TIMEOUT_MS",
             SettingType.MILLIS,
             "500",
-            "time without a packet until a connection is closed, 0 for never; less than 20 s counts as 20 s"),
+            "idle timeout of a connection, or 0 for none; other values below 20 s are raised to 20 s"),
         Database.from(in),
         ChainSettings.from(in),
         RewardsSettings.read(in),
         in.required(
             "SMART_CONTRACT_ENCRYPTION_KEY",
             SettingType.CLUSTER_KEY,
-            "decrypts the addresses of nodes; the same for the whole network"),
+            "the cluster key, which decrypts the nodes' addresses; the same for the whole network"),
         in.optional(
             "OPERATOR_ADDRESS",
             SettingType.ADDRESS,
@@ -134,27 +142,29 @@ public record NodeSettings(
         in.optional(
             "PUBLIC_ADDRESS",
             SettingType.SERVER_HOST,
-            "address of this machine; nodes that have it are called at 127.0.0.1, unless one address is bound"),
+            "public address of this machine; nodes at the same address are reached over"
+                + " 127.0.0.1, unless a specific bind address is set"),
         in.optional(
             "OUTGOING_CONNECTIONS",
             SettingType.integer(1, 256),
             "20",
-            "connections to other operators' nodes where there are more nodes than that"),
+            "number of connections to keep to other operators' nodes, if the network has more nodes than this"),
         in.optional(
             "VIEW_POLL_INTERVAL_SECS",
             SettingType.SECONDS,
             "900",
-            "time between reads of the contract besides its events; at most half of VIEW_MAX_AGE_SECS"),
+            "interval for reloading the contract in addition to following its events; at"
+                + " most half of VIEW_MAX_AGE_SECS"),
         in.optional(
             "VIEW_MAX_AGE_SECS",
             SettingType.SECONDS,
             "1800",
-            "time after which an unconfirmed view makes the node not ready"),
+            "how long the cluster view may go unconfirmed before the node reports not ready"),
         in.optional(
             "ISOLATION_GRACE_SECS",
             SettingType.SECONDS,
             "10",
-            "time without most operators, or without the database, until the node is not ready"),
+            "how long most operators, or the database, may be unreachable before the node reports not ready"),
         in.optional(
                 "STATUS_PAGE",
                 SettingType.oneOf("local", "all"),

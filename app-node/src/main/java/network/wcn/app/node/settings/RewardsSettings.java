@@ -27,29 +27,29 @@ public record RewardsSettings(
             in.optional(
                 "REWARDS_CONTRACT_ADDRESS",
                 SettingType.ADDRESS,
-                "NodePerformanceRewards; the node then shows its rewards and prefers peers by stake"),
+                "address of the NodePerformanceRewards contract; if set, the node shows its"
+                    + " rewards and prefers peers by stake"),
             in.optional(
                 "STAKING_DISTRIBUTOR_ADDRESS",
                 SettingType.ADDRESS,
-                "instead, on a network that has only staking"),
+                "address of the staking distributor, for a network with staking but no performance rewards"),
             in.optional(
                 "STAKING_ACCOUNT_ADDRESS",
                 SettingType.ADDRESS,
-                "whose stake is shown; by default the operator's owner in the registry"),
-            in.optional(
-                "ORACLE_URL", OracleClient.URL, "an oracle, which knows this week's uptime"),
+                "account whose stake is shown; by default the operator's owner in the registry"),
+            in.optional("ORACLE_URL", OracleClient.URL, "URL of an oracle, for this week's uptime"),
             in.optional(
                 "REWARDS_POLL_INTERVAL_SECS",
                 SettingType.INTERVAL,
                 "600",
-                "time between looks at stake and rewards"));
+                "interval for refreshing stake and rewards"));
     if (settings.rewards.isEmpty()
         && settings.distributor.isPresent()
         && settings.stakingAccount.isEmpty()) {
       in.problem(
           "STAKING_ACCOUNT_ADDRESS",
           "is not set",
-          "an address, beside STAKING_DISTRIBUTOR_ADDRESS");
+          "an address, because STAKING_DISTRIBUTOR_ADDRESS is set");
     }
     return settings;
   }

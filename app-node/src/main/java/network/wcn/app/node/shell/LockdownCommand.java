@@ -16,9 +16,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "lockdown",
     description = {
-      "Ends all nodes and databases that this user runs here, at once, and keeps them from "
-          + "starting.",
-      "For a break-in: what to do next is in docs/operate/recovery.md."
+      "Immediately stops all nodes and databases that this user runs on this machine,"
+          + " and prevents them from starting.",
+      "Use it after a security breach. The next steps are in docs/operate/recovery.md."
     })
 final class LockdownCommand implements Callable<Integer> {
   @ParentCommand private NodeCommand node = new NodeCommand();
@@ -27,7 +27,7 @@ final class LockdownCommand implements Callable<Integer> {
   @Option(
       names = "--reason",
       defaultValue = "no reason given",
-      description = "Kept with the lockdown.")
+      description = "Reason to record with the lockdown.")
   private String reason = "";
 
   @Option(names = "--clear", description = "Let servers start again.")
@@ -48,9 +48,9 @@ final class LockdownCommand implements Callable<Integer> {
     }
     output.answer(
         isOver
-            ? "Servers may start again; installed ones by: systemctl start wcn-db wcn-node@1 ..."
-            : "Locked down: servers end within a second. Next, from another machine: new keys, see"
-                + " docs/operate/keys.md#after-a-break-in",
+            ? "Servers may start again. Start installed servers with: systemctl start wcn-db wcn-node@1 ..."
+            : "Locked down: servers stop within a second. Next, replace the keys from another"
+                + " machine; see docs/operate/keys.md#after-a-break-in",
         new JsonObject()
             .put("locked_down", !isOver)
             .put("file", lockdown.file().toAbsolutePath().toString()));

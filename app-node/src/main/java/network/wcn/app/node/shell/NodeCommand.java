@@ -27,15 +27,15 @@ import picocli.CommandLine.Mixin;
 /** {@code wcn node}: the commands of a node, such as refilling its database. */
 @Command(
     name = "node",
-    description = "Does what has to be done as a node of an operator.",
+    description = "Checks, configures and repairs a node.",
     subcommands = {RefillCommand.class, LockdownCommand.class},
     modelTransformer = OracleAlias.class,
     footer = {
       "",
-      "Settings are the server's variables (SECRET_KEY, DATABASE_PEER_ID, ...).",
+      "Settings come from the server's environment variables (SECRET_KEY, DATABASE_PEER_ID, ...).",
       "Log lines go to standard error; LOG_LEVEL=off silences them.",
       "",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
+      "Exit status: 0 success, 1 failure, 2 usage error, 78 invalid settings."
     })
 public final class NodeCommand extends CommandGroup implements TopLevelCommand, VariableSource {
   private static final int CORES = 4;
@@ -65,9 +65,9 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand, 
   @Command(
       name = "doctor",
       description = {
-        "Checks machine, settings, ports, chain, database and the way to other operators: "
-            + "OK, WARN or FAIL, and what to do.",
-        "Exit status 1 after a FAIL."
+        "Checks the machine, settings, ports, chain, database and connectivity to other"
+            + " operators. Reports OK, WARN or FAIL for each check, with advice.",
+        "Exits with status 1 if any check fails."
       })
   int doctor(@Mixin Output output) {
     Environment in = new Environment(variables);
@@ -77,8 +77,8 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand, 
   @Command(
       name = "support-bundle",
       description =
-          "Writes settings without secrets, doctor, metrics, status and the last log lines "
-              + "into one archive, for whoever helps you.")
+          "Writes an archive for troubleshooting, with the settings (without secrets),"
+              + " doctor results, metrics, status and recent log lines.")
   void supportBundle(@Mixin SupportBundle bundle) {
     Environment in = new Environment(variables);
     NodeSettings settings = NodeSettings.read(in);

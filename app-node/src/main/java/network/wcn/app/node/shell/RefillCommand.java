@@ -20,11 +20,11 @@ import picocli.CommandLine.ParentCommand;
     name = "refill",
     aliases = "resync",
     description = {
-      "Copies everything again that the operator's database has to hold.",
-      "Shows which operator sent how much. The operator's nodes need not run.",
-      "Nodes do the same by themselves when the database is empty, was copied, or was restored from",
-      "a backup. Use this if it lost data in another way. Until it has ended, the other",
-      "operators answer reads."
+      "Rebuilds the operator's database from the other replicas.",
+      "Shows how much data each operator sent. The operator's nodes do not have to be running.",
+      "Nodes start a rebuild automatically if the database is empty, was copied, or"
+          + " was restored from a backup. Use this command if it lost data in some other"
+          + " way. The other replicas serve reads until the rebuild finishes."
     })
 final class RefillCommand implements Callable<Integer> {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -45,7 +45,7 @@ final class RefillCommand implements Callable<Integer> {
                     progress.show(
                         String.format(
                             Locale.ROOT,
-                            "Copying: %,d of %,d shards are complete, %,d records came",
+                            "Copying: %,d of %,d shards are complete, %,d records received",
                             soFar.shards() - soFar.missing(),
                             soFar.shards(),
                             soFar.records())));
@@ -53,10 +53,10 @@ final class RefillCommand implements Callable<Integer> {
     if (!report.isComplete()) {
       String error =
           report.missing()
-              + " shards are missing, and none came for a minute"
+              + " shards are missing, and none has arrived for a minute"
               + report.problem().map(why -> " (" + why + ")").orElse("")
-              + ". The operator's nodes go on if they run; else repeat this when the other operators"
-              + " can be reached and no migration runs";
+              + ". If the operator's nodes are running, they continue the rebuild. Otherwise run"
+              + " this again when the other operators can be reached and no migration is running";
       object.put("error", error).put("kind", "Incomplete");
     }
     output.answer(object);

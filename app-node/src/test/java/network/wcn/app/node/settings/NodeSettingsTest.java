@@ -143,8 +143,8 @@ class NodeSettingsTest {
   void aChainThatCannotBeReadIsAClearProblem() {
     assertEquals(
         List.of(
-            "RPC_PROVIDER_URL: holds a wrong secret (not shown); expected a URL that begins with"
-                + " wss:// or https:// or ws:// or http:// or raft://"),
+            "RPC_PROVIDER_URL: holds an invalid secret (not shown); expected a URL that"
+                + " begins with wss:// or https:// or ws:// or http:// or raft://"),
         problemsWith("RPC_PROVIDER_URL", "ftp://mainnet.example"));
   }
 
@@ -159,8 +159,8 @@ class NodeSettingsTest {
     assertEquals(Optional.of(URI.create("http://signer.example:9000")), chain.signerUrl());
     assertEquals(
         List.of(
-            "SMART_CONTRACT_SIGNER_URL: is set beside SMART_CONTRACT_SIGNER_PRIVATE_KEY; expected"
-                + " one of the two, or none"),
+            "SMART_CONTRACT_SIGNER_URL: is set together with"
+                + " SMART_CONTRACT_SIGNER_PRIVATE_KEY; expected one of the two, or none"),
         problemsWith(
             "SMART_CONTRACT_SIGNER_URL",
             "http://signer.example:9000",
@@ -187,8 +187,8 @@ class NodeSettingsTest {
     assertFalse(printed.contains(CLUSTER_KEY.toLowerCase(Locale.ROOT)), printed);
     assertEquals(
         List.of(
-            "SMART_CONTRACT_SIGNER_PRIVATE_KEY: holds a wrong secret (not shown); expected 64 hex"
-                + " digits that are a secp256k1 key"),
+            "SMART_CONTRACT_SIGNER_PRIVATE_KEY: holds an invalid secret (not shown);"
+                + " expected 64 hex digits that are a secp256k1 key"),
         problemsWith("SMART_CONTRACT_SIGNER_PRIVATE_KEY", SIGNER.substring(1)));
   }
 }

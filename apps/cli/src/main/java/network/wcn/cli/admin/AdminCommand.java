@@ -18,13 +18,13 @@ import picocli.CommandLine.Option;
 /** {@code wcn admin}: the commands of a network's owner. */
 @Command(
     name = "admin",
-    description = "Administers a network's contract, as its owner.",
+    description = "Manages a network's operators, migrations and settings, as its owner.",
     addMethodSubcommands = false,
     footer = {
       "",
-      "The owner's key: --private-key-file, --private-key, --signer-url,",
-      "WCN_CLUSTER_SMART_CONTRACT_OWNER_PRIVATE_KEY, or that of a devnet. Looking needs none.",
-      "Exit status: 0 done, 1 failed, refused or declined, 2 wrong usage."
+      "The owner's key comes from --private-key-file, --private-key, --signer-url,"
+          + " WCN_CLUSTER_SMART_CONTRACT_OWNER_PRIVATE_KEY, or a devnet. Read-only commands need no key.",
+      "Exit status: 0 success, 1 failed, refused or not confirmed, 2 usage error."
     })
 public final class AdminCommand extends ContractCommandGroup {
   /** Returns the group with all of its commands, or only with that {@code called}. */
@@ -51,7 +51,9 @@ public final class AdminCommand extends ContractCommandGroup {
     return SigningRole.OWNER;
   }
 
-  @Command(name = "view", description = "Prints everything that the contract holds.")
+  @Command(
+      name = "view",
+      description = "Prints the cluster view: everything that is stored in the contract.")
   void view(@Mixin ContractOptions contract) {
     contract.run(session -> {
       NetworkView view = new NetworkView(session);
@@ -59,10 +61,10 @@ public final class AdminCommand extends ContractCommandGroup {
     });
   }
 
-  @Command(name = "transfer-ownership", description = "The same as ownership transfer.")
+  @Command(name = "transfer-ownership", description = "Alias for wcn admin ownership transfer.")
   void transferOwnership(
       @Mixin ChangeOptions contract,
-      @Option(names = "--new-owner", required = true, description = "The account that shall own.")
+      @Option(names = "--new-owner", required = true, description = "Account of the new owner.")
           OperatorId newOwner) {
     OwnershipCommand.transferTo(newOwner, contract);
   }

@@ -56,11 +56,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "deploy",
     description = {
-      "Deploys a network's contract: its code, and a proxy whose address is the one to use.",
-      "Shows chain, operators and price, asks, and sends two transactions, or more for a large",
-      "network. The account that signs them becomes the contract's owner. After a failure, run it",
-      "again: it continues, and pays for no step twice.",
-      "With a placement, two more start a migration to it, which the nodes end when all of them run."
+      "Deploys a network's contract behind a proxy. Use the proxy's address as the contract address.",
+      "Shows the chain, operators and cost, asks for confirmation, and sends two"
+          + " transactions (more for a large network). The signing account becomes the"
+          + " owner. After a failure, run the command again: it resumes without paying for any step twice.",
+      "With a placement, two more transactions start a migration to it, which"
+          + " completes once all nodes are running."
     })
 final class DeployCommand implements Runnable {
   private static final int ETHER_DIGITS = 18;
@@ -75,19 +76,18 @@ final class DeployCommand implements Runnable {
   @Option(
       names = {"-o", "--operator"},
       paramLabel = "ADDRESS",
-      description = {
-        "An operator's account, in the order of slots; it begins with a name and two nodes that do",
-        "not exist, and writes its own by wcn operator node set. Repeat it."
-      })
+      description =
+          "Account of an operator. Repeat it for each operator, in slot order. The"
+              + " operator starts with a placeholder name and two placeholder nodes, which it"
+              + " replaces with wcn operator node set.")
   private List<OperatorId> operators = List.of();
 
   @Option(
       names = "--onboarding",
       paramLabel = "FILE",
-      description = {
-        "An operator with its name and nodes, as wcn operator onboarding-info --json printed them.",
-        "Repeat it; these come before --operator."
-      })
+      description =
+          "File with an operator's name and nodes, from wcn operator onboarding-info"
+              + " --json. Repeatable. These operators get their slots before those given with --operator.")
   private List<Path> onboarding = List.of();
 
   @Override
@@ -117,7 +117,7 @@ final class DeployCommand implements Runnable {
     DeploymentCost cost = chain.cost(genesis);
     if (!cost.isAffordable()) {
       throw FeeCheck.tooLittleEther(
-          "the account %s has %s ether, this takes about %s; fund it first"
+          "the account %s has %s ether, but the deployment costs about %s; fund it first"
               .formatted(chain.account(), ether(cost.balanceWei()), ether(cost.wei())));
     }
     JsonObject preview = preview(chain, initial, members, cost).putAll(preview(wanted));
@@ -161,7 +161,9 @@ final class DeployCommand implements Runnable {
           session -> contract.sendAll(session, KeyspaceCalls.toPlace(session.view(), wanted)));
     } catch (ChainException e) {
       throw new CommandException(
-          "the contract is at %s, but its placement may not have started (%s). Do not deploy again: look by wcn admin view, and give the same options to wcn admin migration start --force"
+          ("the contract is at %s, but its placement may not have started (%s). Do not"
+                  + " deploy again: check with wcn admin view, and pass the same options to wcn"
+                  + " admin migration start --force")
               .formatted(address, e.getMessage()),
           e);
     }
@@ -193,7 +195,7 @@ final class DeployCommand implements Runnable {
       throw contract
           .output()
           .wrongUsage(
-              "a network begins with 5 to 256 operators (--operator, --onboarding), got "
+              "a new network needs 5 to 256 operators (--operator, --onboarding), got "
                   + members.size());
     }
     Set<OperatorId> seen = new HashSet<>();
@@ -205,18 +207,17 @@ final class DeployCommand implements Runnable {
           throw contract
               .output()
               .wrongUsage(
-                  "operators %s and %s both list the node %s; a node counts for one operator only"
+                  "operators %s and %s both list the node %s; a node can belong to one operator only"
                       .formatted(first, member.id(), node.peerId()));
         }
       }
       if (member.id().isZero()) {
-        throw contract.output().wrongUsage("the zero address is no operator");
+        throw contract.output().wrongUsage("the zero address is not an operator");
       }
       if (!seen.add(member.id())) {
         throw contract
             .output()
-            .wrongUsage(
-                "operator " + member.id() + " is named twice; no node could read that network");
+            .wrongUsage("operator " + member.id() + " is listed twice; list each operator once");
       }
     }
     return members;

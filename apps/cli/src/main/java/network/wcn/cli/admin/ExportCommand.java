@@ -34,15 +34,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = {
-      "Writes the network's address and view into a file.",
-      "It is the backup of a Raft group, and carries a contract's view over to one."
+      "Exports the network's address and cluster view to a file.",
+      "Use the file to back up a Raft group, or to move a network from a contract to a Raft group."
     })
 final class ExportCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Mixin private ContractOptions contract = new ContractOptions();
 
-  @Parameters(paramLabel = "FILE", description = "It holds no key.")
+  @Parameters(paramLabel = "FILE", description = "File to write. It contains no keys.")
   private Path file = Path.of("");
 
   @Option(names = "--force", description = "Replace the file if it exists.")
@@ -55,13 +55,13 @@ final class ExportCommand implements Runnable {
     @Option(
         names = "--from-voter",
         paramLabel = "URL",
-        description = "Take the view of this one voter, raft://PEER_ID@HOST:PORT.")
+        description = "Read the view from a single voter, given as raft://PEER_ID@HOST:PORT.")
     private @Nullable String voter;
 
     @Option(
         names = "--from-node",
         paramLabel = "NODE",
-        description = "Take the view of this node of the network, PEER_ID@HOST:PORT.")
+        description = "Read the view from a node, given as PEER_ID@HOST:PORT.")
     private @Nullable String node;
   }
 
@@ -91,7 +91,7 @@ final class ExportCommand implements Runnable {
       }
       throw new ChainException(
           e.getMessage()
-              + ". Without a majority, give --from-voter or --from-node, or run wcn voter export on a voter's machine",
+              + ". Without a majority, pass --from-voter or --from-node, or run wcn voter export on a voter's machine",
           e);
     }
   }
@@ -104,10 +104,10 @@ final class ExportCommand implements Runnable {
     try (NodeProbe probe = NodeProbe.open()) {
       return new ViewBackup(network, probe.viewOf(node, TIMEOUT));
     } catch (LinkException e) {
-      throw new CommandException("the node " + text + " is not reached: " + e.getMessage(), e);
+      throw new CommandException("the node " + text + " is unreachable: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandException("interrupted while the node was asked", e);
+      throw new CommandException("interrupted while querying the node", e);
     }
   }
 

@@ -28,8 +28,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Gives a new Raft group the network in a file of wcn admin export.",
-      "Address, versions and keyspaces stay, so no shard moves. Who signs becomes the owner.",
+      "Imports a file from wcn admin export into a new Raft group.",
+      "The address, versions and keyspaces are preserved, so no shard moves. The"
+          + " signing account becomes the owner.",
       "It warns if nodes know a newer view than the file."
     })
 final class ImportCommand implements Runnable {
@@ -38,7 +39,7 @@ final class ImportCommand implements Runnable {
 
   @Mixin private ChangeOptions contract = new ChangeOptions();
 
-  @Parameters(paramLabel = "FILE", description = "What wcn admin export wrote.")
+  @Parameters(paramLabel = "FILE", description = "File written by wcn admin export.")
   private Path file = Path.of("");
 
   @Override
@@ -92,7 +93,9 @@ final class ImportCommand implements Runnable {
       contract
           .output()
           .note(
-              "Warning: the file has version %s, and %d of %d nodes know a newer view, up to version %s. The import undoes those changes. To keep them, import what this writes:\n  wcn admin export FILE --from-node %s"
+              ("Warning: the file has version %s, and %d of %d nodes know a newer view, up to"
+                      + " version %s. The import undoes those changes. To keep them, export the newer"
+                      + " view and import that instead:\n  wcn admin export FILE --from-node %s")
                   .formatted(
                       view.version(),
                       newer.size(),
@@ -119,7 +122,7 @@ final class ImportCommand implements Runnable {
     } catch (IOException e) {
       throw new CommandException("cannot read " + file + ": " + InputException.describe(e), e);
     } catch (MalformedMessageException e) {
-      throw new CommandException(file + " is no exported view: " + e.getMessage(), e);
+      throw new CommandException(file + " is not an exported view: " + e.getMessage(), e);
     }
   }
 }

@@ -22,13 +22,13 @@ final class KeyspaceOptions {
   @Option(
       names = {"-a", "--add"},
       paramLabel = "OPERATOR",
-      description = "Slot or account of an operator that shall hold data; repeat it.")
+      description = "Slot or account of an operator to add to the keyspace. Repeatable.")
   private List<OperatorRef> adding = List.of();
 
   @Option(
       names = {"-r", "--remove"},
       paramLabel = "OPERATOR",
-      description = "Slot or account of an operator that shall hold none; repeat it.")
+      description = "Slot or account of an operator to remove from the keyspace. Repeatable.")
   private List<OperatorRef> removing = List.of();
 
   @Mixin private LayoutOptions layout = new LayoutOptions();
@@ -36,15 +36,15 @@ final class KeyspaceOptions {
   @Option(
       names = "--weights-by",
       paramLabel = "MEASURE",
-      description = {
-        "Sets all weights from what --metrics-url tells of the databases: capacity (disk space)",
-        "or performance (answer time). --weight overrides it."
-      })
+      description =
+          "Derive all weights from the database metrics at --metrics-url: capacity (disk"
+              + " space) or performance (latency). --weight takes precedence.")
   private Optional<MeasuredWeights.Measure> measure = Optional.empty();
 
   @Option(
       names = "--relabel",
-      description = "Place all operators by the region and organization that they have now.")
+      description =
+          "Recompute the placement from the operators' current regions and organizations.")
   private boolean relabels;
 
   /** Returns the change, which must make sense and leave enough operators. */
@@ -54,7 +54,8 @@ final class KeyspaceOptions {
       throw contract
           .output()
           .wrongUsage(
-              "nothing to migrate: give --add, --remove, --strategy, --replicas, --weight, --weights-by or --relabel");
+              "nothing to migrate: pass --add, --remove, --strategy, --replicas, --weight,"
+                  + " --weights-by or --relabel");
     }
     Layout before = session.layout(session.view().newestKeyspace());
     List<Integer> slots = slotsAfter(session, before.slots());
@@ -90,8 +91,7 @@ final class KeyspaceOptions {
       if (!before.contains(slot)) {
         throw new CommandException(
             session.label(slot)
-                + " is not in the keyspace; if it shall leave the network, remove it by wcn admin"
-                + " operator remove");
+                + " is not in the keyspace; to remove it from the network, run wcn admin operator remove");
       }
       slots.remove(slot);
     }

@@ -40,7 +40,7 @@ record KnownView(String node, BigInteger version) {
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandException("interrupted while the node " + name + " was asked", e);
+      throw new CommandException("interrupted while querying the node " + name, e);
     }
   }
 }

@@ -38,22 +38,24 @@ final class LayoutOptions {
       names = "--strategy",
       paramLabel = "NAME",
       description = {
-        "uniform: five replicas, all operators alike; a new network's default.",
-        "placement: by region, organization and weight; the reference does not know it."
+        "uniform: five replicas, spread evenly over all operators. The default for a new network.",
+        "placement: spread replicas by region, organization and weight. The reference"
+            + " implementation does not support it."
       })
   private Optional<Strategy> strategy = Optional.empty();
 
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "Operators that hold each shard, 3 or 5; 3 implies placement.")
+      description = "Replication factor, 3 or 5. A value of 3 implies --strategy placement.")
   private Optional<Integer> replicas = Optional.empty();
 
   @Option(
       names = "--weight",
       paramLabel = "OPERATOR=N",
       description =
-          "An operator's share within its region, 1 to 1000, at first 100; implies placement. Repeat it.")
+          "An operator's relative share of the shards in its region, 1 to 1000 (initially"
+              + " 100). Implies --strategy placement. Repeatable.")
   private Map<OperatorRef, Integer> weights = Map.of();
 
   boolean isGiven() {
@@ -85,17 +87,19 @@ final class LayoutOptions {
       if (impliesPlacement) {
         throw contract
             .output()
-            .wrongUsage("--strategy uniform has five replicas, and neither weights nor labels");
+            .wrongUsage(
+                "--strategy uniform always uses five replicas, and supports neither weights nor labels");
       }
       requireOperators(members, Keyspace.MIN_OPERATORS);
       return new UniformLayout(members.stream().map(Member::slot).toList());
     }
     if (count != 3 && count != 5) {
-      throw contract.output().wrongUsage("--replicas is 3 or 5, got " + count);
+      throw contract.output().wrongUsage("--replicas must be 3 or 5, got " + count);
     }
     if (count == 3 && SettingsCodec.decode(view.settings()).allowsVerifiedNamespaces()) {
       throw new CommandException(
-          "verified namespaces need five replicas, and their records could no longer be read. To give them up, run wcn admin settings set --verified-namespaces false");
+          "verified namespaces need five replicas, and their records could no longer be"
+              + " read. To disable them, run wcn admin settings set --verified-namespaces false");
     }
     requireOperators(members, count);
     requireRegions(members);
@@ -107,7 +111,8 @@ final class LayoutOptions {
   private static void requireOperators(List<Member> members, int min) {
     if (members.size() < min) {
       throw new CommandException(
-          "a keyspace with %d replicas has at least %d operators, %d would be left; add others at the same time"
+          ("a keyspace with %d replicas needs at least %d operators, but only %d would be"
+                  + " left; add others in the same migration")
               .formatted(min, min, members.size()));
     }
   }
@@ -123,8 +128,8 @@ final class LayoutOptions {
       throw new CommandException(
           "some operators have a region, but those in slots "
               + without
-              + " have none. Give them one by wcn admin operator update --region, or in their"
-              + " onboarding files; --relabel takes it for an operator that is placed already");
+              + " have none. Give them one with wcn admin operator update --region, or in their"
+              + " onboarding files; for an operator that is already in the placement, also pass --relabel");
     }
   }
 

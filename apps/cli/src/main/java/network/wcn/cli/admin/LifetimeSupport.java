@@ -20,7 +20,7 @@ final class LifetimeSupport {
   static void require(ContractSession session, List<Integer> slots) {
     if (!session.mayAskNodes()) {
       throw new CommandException(
-          "the nodes cannot be asked whether they keep long lifetimes: the cluster key is not confirmed");
+          "cannot check whether the nodes support TTLs over 30 days: the cluster key is not confirmed");
     }
     List<String> problems =
         ListedNodes.ask(
@@ -40,7 +40,7 @@ final class LifetimeSupport {
           : Optional.of(
               "or its database runs the reference or a release before 0.5.0, or that database is down");
     } catch (LinkException fault) {
-      return Optional.of("is not reached: " + fault.getMessage());
+      return Optional.of("is unreachable: " + fault.getMessage());
     }
   }
 }

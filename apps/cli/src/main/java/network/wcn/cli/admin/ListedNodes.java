@@ -63,7 +63,7 @@ final class ListedNodes {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException(
-          node.describe("was being asked when the command was interrupted"), e);
+          node.describe("was not checked because the command was interrupted"), e);
     }
   }
 }

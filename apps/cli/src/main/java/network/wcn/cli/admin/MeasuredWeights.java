@@ -60,7 +60,7 @@ final class MeasuredWeights {
       throw new CommandException(
           "the "
               + measure
-              + " of no database is known: give --metrics-url of a node"
+              + " of the databases is unknown: pass the --metrics-url of a node"
               + (measure == Measure.PERFORMANCE ? ", while clients use the network" : ""));
     }
     double median = values.values().stream().sorted().toList().get(values.size() / 2);

@@ -20,11 +20,12 @@ import picocli.CommandLine.Option;
 /** {@code wcn admin migration}: moves data to other operators, or spreads it in another way. */
 @Command(
     name = "migration",
-    description = "Moves data to other operators, or spreads it in another way.")
+    description = "Moves shards between operators, or changes how they are placed.")
 final class MigrationCommand extends CommandGroup {
   @Command(
       name = "plan",
-      description = "Prints what a migration would move, by operator; changes nothing.")
+      description =
+          "Shows how much data a migration would move for each operator, without changing anything.")
   void plan(
       @Mixin ContractOptions contract,
       @Mixin KeyspaceOptions keyspace,
@@ -32,7 +33,7 @@ final class MigrationCommand extends CommandGroup {
       @Option(
               names = "--database-bytes",
               paramLabel = "N",
-              description = "Assumed size of each database whose size no node tells.")
+              description = "Size to assume for a database whose size no node reports.")
           @Nullable Long databaseBytes) {
     OptionalLong assumed = optional(databaseBytes);
     contract.run(session -> {
@@ -46,9 +47,10 @@ final class MigrationCommand extends CommandGroup {
       name = "start",
       description = {
         "Starts a migration.",
-        "Every operator that will hold data must be ready: its data readable, every node of it",
-        "reachable and up to date. Those that leave may be down. Before the first placement,",
-        "every listed node and client must know it."
+        "Every operator that will hold data must be ready: its contract entry must be"
+            + " readable, and all its nodes reachable and up to date. Departing operators may"
+            + " be down. Before the first migration to a placement, every listed node and"
+            + " client must support placements."
       })
   void start(
       @Mixin ChangeOptions contract,
@@ -59,19 +61,19 @@ final class MigrationCommand extends CommandGroup {
       @Option(
               names = "--despite-maintenance",
               description =
-                  "Start although an operator has the maintenance permit. The contract, or all voters, must be ours, of 0.5.0 or later.")
+                  "Start even if an operator holds the maintenance permit. Requires the contract,"
+                      + " or all voters, to be from wcn-java 0.5.0 or later.")
           boolean ignoresMaintenance,
       @Option(
               names = "--clients-upgraded",
               description =
-                  "Confirm that every listed client knows placement; no node can tell that.")
+                  "Confirm that every listed client supports placements. The nodes cannot check this.")
           boolean areClientsUpgraded,
       @Option(
               names = "--wait",
-              description = {
-                "Show the progress until the migration ends, as wcn operator migration status --watch;",
-                "exit status 1 if it is aborted."
-              })
+              description =
+                  "Show progress until the migration ends, like wcn operator migration status"
+                      + " --watch. Exits with status 1 if it is aborted.")
           boolean isAwaited,
       @Option(names = "--database-bytes", hidden = true) @Nullable Long databaseBytes) {
     if (databaseBytes != null) {
@@ -123,8 +125,9 @@ final class MigrationCommand extends CommandGroup {
   @Command(
       name = "abort",
       description = {
-        "Aborts the migration that runs.",
-        "The operators from before it hold all data, what was written meanwhile too."
+        "Aborts the running migration.",
+        "No data is lost: the previous replicas still hold everything, including writes"
+            + " made during the migration."
       })
   void abort(@Mixin ChangeOptions contract) {
     contract.change(session -> {

@@ -94,18 +94,19 @@ final class MigrationPreview {
       warnings.add(
           String.format(
               Locale.ROOT,
-              "one party with two of these operators would hold two replicas of %.1f %% of the shards, where verified namespaces do not hold against it",
+              "a party that controls two of these operators would hold two replicas of %.1f %%"
+                  + " of the shards; verified namespaces cannot protect those shards from it",
               100 * SharedShards.share(2, 2, slots.size())));
     }
     if (change.after().replicas() < change.before().replicas()) {
-      warnings.add("with three replicas a shard outlasts one failure, no longer two");
+      warnings.add("with three replicas, a shard tolerates one failure instead of two");
     }
     for (int slot : change.after().slots()) {
       Labels own = session.at(slot).orElseThrow().labels();
       Labels placed = change.after().member(slot).map(Placement.Member::labels).orElse(own);
       if (!placed.region().equals(own.region()) || !placed.hasOrganizationOf(own)) {
         warnings.add(
-            session.label(slot) + " has changed its labels; they count only with --relabel");
+            session.label(slot) + " has changed its labels; they take effect only with --relabel");
       }
     }
     return warnings;

@@ -23,7 +23,7 @@ final class OnboardingFile {
   private static final SettingType<Integer> PORT = SettingType.integer(1, 65_535);
   private static final SettingType<Ipv4Address> ADDRESS =
       SettingType.open(
-          "an IPv4 address in digits, as the contract holds no host names",
+          "a numeric IPv4 address, because the contract cannot store host names",
           Ipv4Address.parse("127.0.0.1"),
           Ipv4Address::parse);
 

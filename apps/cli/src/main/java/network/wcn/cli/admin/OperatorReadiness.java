@@ -48,7 +48,7 @@ final class OperatorReadiness {
             (probe, node) -> problem(probe, node.endpoint(), newest).map(node::describe)));
     if (!problems.isEmpty()) {
       throw new CommandException(
-          "not everyone is ready to take part; repair this first, or give --force:\n\t"
+          "some operators are not ready for the migration; fix these problems first, or pass --force:\n\t"
               + String.join("\n\t", problems));
     }
   }
@@ -67,9 +67,9 @@ final class OperatorReadiness {
           Retry.of("node", untilNewest).executeSupplier(() -> knownVersion(probe, node));
       return known.compareTo(newest) >= 0
           ? Optional.empty()
-          : Optional.of("knows version " + known + " of the contract only, not " + newest);
+          : Optional.of("is still at version " + known + " of the contract, instead of " + newest);
     } catch (LinkException fault) {
-      return Optional.of("is not reached: " + fault.getMessage());
+      return Optional.of("is unreachable: " + fault.getMessage());
     }
   }
 
@@ -78,7 +78,7 @@ final class OperatorReadiness {
       return probe.view(node, TIMEOUT).version();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandException("interrupted while node " + node.peerId() + " was asked", e);
+      throw new CommandException("interrupted while querying node " + node.peerId(), e);
     }
   }
 }

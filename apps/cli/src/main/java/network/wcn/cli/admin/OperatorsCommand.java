@@ -23,9 +23,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code wcn admin operator}: adds, changes and removes the operators of the network. */
-@Command(name = "operator", description = "The operators of the network.")
+@Command(name = "operator", description = "Adds, changes and removes operators.")
 final class OperatorsCommand extends CommandGroup {
-  private static final String WHICH = "The operator's slot, as view numbers them, or account.";
+  private static final String WHICH = "The operator's slot (see wcn admin view) or account.";
 
   static final class NewOperator {
     @Option(
@@ -37,14 +37,15 @@ final class OperatorsCommand extends CommandGroup {
     @Option(
         names = {"-n", "--name"},
         required = true,
-        description = "At most 32 bytes of UTF-8.")
+        description = "The operator's name, at most 32 bytes of UTF-8.")
     private String name = "";
 
     @Option(
         names = "--node",
         required = true,
         description =
-            "\"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY SECONDARY\"; repeat it, on a chain at least twice.")
+            "A node, as \"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY_PORT SECONDARY_PORT\"."
+                + " Repeat it for each node; a network on a chain requires at least two.")
     private List<NodeEndpoint> nodes = List.of();
 
     @Mixin private LabelOptions labels = new LabelOptions();
@@ -61,9 +62,9 @@ final class OperatorsCommand extends CommandGroup {
   @Command(
       name = "add",
       description = {
-        "Adds an operator, in the lowest free slot; wcn operator onboarding-info of a "
-            + "newcomer prints this command.",
-        "It holds no data before a migration includes it."
+        "Adds an operator in the lowest free slot. The new operator can generate this"
+            + " command with wcn operator onboarding-info.",
+        "The operator holds no data until a migration adds it to the keyspace."
       })
   void add(@Mixin ChangeOptions contract, @Mixin NewOperator options) {
     NodeOperator operator = options.read(contract);
@@ -80,8 +81,8 @@ final class OperatorsCommand extends CommandGroup {
   @Command(
       name = "set",
       description = {
-        "Adds an operator, or writes all of it anew, which clears its clients.",
-        "Repairs an operator whose data cannot be read."
+        "Adds an operator or overwrites its whole entry, which removes its clients.",
+        "Use it to repair an operator whose entry is unreadable."
       })
   void set(@Mixin ChangeOptions contract, @Mixin NewOperator options) {
     NodeOperator operator = options.read(contract);
@@ -107,7 +108,8 @@ final class OperatorsCommand extends CommandGroup {
 
   @Command(
       name = "update",
-      description = "Changes an operator; what is not given stays as it is, clients too.")
+      description =
+          "Changes an operator. Omitted values and the operator's clients stay unchanged.")
   void update(
       @Mixin ChangeOptions contract,
       @Option(
@@ -117,13 +119,16 @@ final class OperatorsCommand extends CommandGroup {
           OperatorRef operator,
       @Option(
               names = {"-n", "--name"},
-              description = "At most 32 bytes of UTF-8.")
+              description = "The operator's name, at most 32 bytes of UTF-8.")
           @Nullable String name,
-      @Option(names = "--node", description = "As of add; replaces all nodes.")
+      @Option(
+              names = "--node",
+              description =
+                  "A node, in the same format as for add. Repeatable. Replaces all existing nodes.")
           @Nullable List<NodeEndpoint> nodes,
       @Mixin LabelOptions labels) {
     if (name == null && nodes == null && !labels.isGiven()) {
-      throw wrongUsage("nothing to change: give --name, --node, --region or --organization");
+      throw wrongUsage("nothing to change: pass --name, --node, --region or --organization");
     }
     contract.change(session -> {
       int slot = session.slot(operator);

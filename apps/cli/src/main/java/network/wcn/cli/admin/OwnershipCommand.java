@@ -18,13 +18,13 @@ final class OwnershipCommand extends CommandGroup {
   @Command(
       name = "transfer",
       description = {
-        "Names the next owner.",
-        "The present one stays in charge until the next one has accepted, and may name another,",
-        "or the zero address to take it back."
+        "Nominates a new owner.",
+        "The current owner stays in control until the nominee accepts. Until then, it"
+            + " can nominate another account, or the zero address to cancel."
       })
   void transfer(
       @Mixin ChangeOptions contract,
-      @Option(names = "--new-owner", required = true, description = "The account that shall own.")
+      @Option(names = "--new-owner", required = true, description = "Account of the new owner.")
           OperatorId newOwner) {
     transferTo(newOwner, contract);
   }
@@ -34,10 +34,12 @@ final class OwnershipCommand extends CommandGroup {
         change(session.view().owner(), newOwner, new ContractCall.TransferOwnership(newOwner)));
     contract
         .output()
-        .printText("The new owner takes over by wcn admin ownership accept, with its own key.");
+        .printText("To take over, the new owner runs wcn admin ownership accept with its own key.");
   }
 
-  @Command(name = "accept", description = "Takes the contract over, as the account that was named.")
+  @Command(
+      name = "accept",
+      description = "Accepts ownership of the contract. Sign with the nominated account.")
   void accept(@Mixin ChangeOptions contract) {
     contract.change(session ->
         change(session.view().owner(), session.account(), new ContractCall.AcceptOwnership()));

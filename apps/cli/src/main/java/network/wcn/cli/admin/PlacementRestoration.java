@@ -84,7 +84,7 @@ final class PlacementRestoration {
         .findFirst()
         .orElseThrow(() ->
             new CommandException(
-                "%d of %d operators tell a placement, and more than half have to tell the same; give --from"
+                "%d of %d operators report a placement, but more than half must report the same one; pass --from"
                     .formatted(bySlot.size(), members.size())));
   }
 

@@ -20,7 +20,8 @@ import network.wcn.port.rpc.LinkException;
 final class PlacementSupport {
   /** What the owner is told before a network leaves strategy 0. */
   static final String WARNING =
-      "nodes and clients of the reference, and of wcn-java up to 0.2.0, know no placement and stop working with it";
+      "nodes and clients of the reference implementation, and of wcn-java up to 0.2.0,"
+          + " do not support placements and will stop working";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -39,7 +40,8 @@ final class PlacementSupport {
     if (!clients.isEmpty()) {
       throw new CommandException(
           WARNING
-              + ". Have the operators confirm that these clients use a later wcn-java, then give --clients-upgraded:\n\t"
+              + ". Have the operators confirm that these clients use a later wcn-java, then pass"
+              + " --clients-upgraded:\n\t"
               + String.join("\n\t", clients));
     }
   }
@@ -57,8 +59,8 @@ final class PlacementSupport {
             (probe, node) -> problem(probe, node.endpoint(), mayBeDown).map(node::describe));
     if (!problems.isEmpty()) {
       throw new CommandException(
-          "not every node is known to run with a placement. Upgrade or remove these; --force passes"
-              + " over those that are not reached:\n\t"
+          "not every node is known to support placements. Upgrade or remove these; --force"
+              + " skips unreachable nodes:\n\t"
               + String.join("\n\t", problems));
     }
   }
@@ -68,9 +70,10 @@ final class PlacementSupport {
     try {
       return probe.features(node, TIMEOUT).contains(ClusterMethod.PLACEMENT_FEATURE)
           ? Optional.empty()
-          : Optional.of("knows no placement: it runs the reference, or an earlier wcn-java");
+          : Optional.of(
+              "does not support placements: it runs the reference, or an earlier wcn-java");
     } catch (LinkException fault) {
-      return mayBeDown ? Optional.empty() : Optional.of("is not reached: " + fault.getMessage());
+      return mayBeDown ? Optional.empty() : Optional.of("is unreachable: " + fault.getMessage());
     }
   }
 

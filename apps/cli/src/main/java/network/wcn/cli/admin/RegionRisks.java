@@ -69,8 +69,8 @@ final class RegionRisks {
         warnings.add(
             String.format(
                 Locale.ROOT,
-                "if region %s is lost, %,d of %,d shards can be neither read nor written; it takes"
-                    + " operators in at least three regions to outlast one",
+                "if region %s is lost, %,d of %,d shards can be neither read nor written;"
+                    + " surviving the loss of a region requires operators in at least three regions",
                 region,
                 outage.shardsWithoutQuorum(),
                 ShardId.COUNT));
@@ -83,7 +83,7 @@ final class RegionRisks {
             warnings.add(
                 "operator["
                     + slot
-                    + "] gets no shard: every replica set is spread better without it");
+                    + "] gets no shard, because the replicas are spread better over regions and organizations without it");
           }
         });
     return warnings;

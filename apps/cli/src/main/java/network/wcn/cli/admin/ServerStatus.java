@@ -48,12 +48,12 @@ record ServerStatus(JsonNode page) {
     }
     JsonNode known = NodePages.operator(page, operator.toString());
     if (!known.at("/database/answers").asBoolean()) {
-      return Optional.of("its database does not answer its nodes");
+      return Optional.of("its database does not respond to its nodes");
     }
     boolean isIsolated =
         known.path("nodes").findValues("reasons").stream()
             .flatMap(JsonNode::valueStream)
             .anyMatch(reason -> reason.asText().equals("isolated"));
-    return isIsolated ? Optional.of("a node of it is isolated") : Optional.empty();
+    return isIsolated ? Optional.of("one of its nodes is isolated") : Optional.empty();
   }
 }

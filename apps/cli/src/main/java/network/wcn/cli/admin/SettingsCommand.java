@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code wcn admin settings}: shows and changes the settings that all nodes share. */
-@Command(name = "settings", description = "What all nodes of the network share.")
+@Command(name = "settings", description = "Shows and changes network-wide settings.")
 final class SettingsCommand extends CommandGroup {
   @Command(name = "show", description = "Prints the settings.")
   void show(@Mixin ContractOptions contract) {
@@ -29,8 +29,9 @@ final class SettingsCommand extends CommandGroup {
       name = "set",
       aliases = "update",
       description = {
-        "Changes settings; what is not given stays as it is.",
-        "Settings that cannot be read are written anew, with defaults for what is not given."
+        "Changes settings. Omitted settings stay unchanged.",
+        "If the stored settings are unreadable, they are overwritten, and omitted"
+            + " settings get their defaults."
       })
   void set(
       @Mixin ChangeOptions contract,
@@ -40,14 +41,17 @@ final class SettingsCommand extends CommandGroup {
               paramLabel = "DAYS|unlimited",
               converter = DurationText.Lifetime.class,
               description =
-                  "Longest lifetime of a record, such as 365d; at least 30d. For more, all servers need 0.5.0 or later.")
+                  "Maximum TTL of a record, such as 365d; at least 30d. More than 30d requires"
+                      + " 0.5.0 or later on all servers.")
           Optional<Duration> maxTtl) {
     contract.change(session -> {
       ContractSettings old = session.view().settings();
       ContractSettings changed =
           contract.output().checked(() -> withMaxTtl(settings.applyTo(old), maxTtl));
       if (changed.equals(old)) {
-        throw contract.output().wrongUsage("nothing to change: the settings are so already");
+        throw contract
+            .output()
+            .wrongUsage("nothing to change: the settings already have these values");
       }
       if (maxTtl.isPresent() && SettingsCodec.decode(changed).allowsLongLifetimes()) {
         LifetimeSupport.require(session, PlacementSupport.occupied(session));
@@ -56,7 +60,8 @@ final class SettingsCommand extends CommandGroup {
         contract
             .output()
             .warn(
-                "verified namespaces do not hold against an operator that runs a voter, as every machine of wcn network does: see docs/use/verified-namespaces.md");
+                "verified namespaces do not protect against an operator that runs a voter, as"
+                    + " every machine of wcn network does: see docs/use/verified-namespaces.md");
       }
       return Change.of(
           "",
@@ -69,7 +74,7 @@ final class SettingsCommand extends CommandGroup {
   @Command(
       name = "restore-placement",
       description = {
-        "Writes the placement back after a tool that knows none has overwritten the settings.",
+        "Restores the placement after a tool without placement support has overwritten the settings.",
         "It is taken from the running nodes, which keep their last valid view."
       })
   void restorePlacement(
@@ -78,7 +83,7 @@ final class SettingsCommand extends CommandGroup {
               names = "--from",
               paramLabel = "FILE",
               description =
-                  "Take it from what wcn admin export wrote since the latest migration began.")
+                  "Read the placement from a file that wcn admin export wrote after the latest migration began.")
           Optional<Path> exported) {
     contract.change(session -> PlacementRestoration.of(session, exported));
   }

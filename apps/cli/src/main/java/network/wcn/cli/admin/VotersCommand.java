@@ -23,13 +23,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code wcn admin voters}: shows and changes the members of a Raft group. */
-@Command(name = "voters", description = "Shows and changes who votes in a Raft group.")
+@Command(name = "voters", description = "Shows and changes the voters of a Raft group.")
 final class VotersCommand extends CommandGroup {
   @Command(
       name = "list",
       description = {
         "Prints the voters with their hosts and health, the leader first.",
-        "Exit status 1 if they have no majority."
+        "Exits with status 1 if they have no majority."
       })
   int list(@Mixin ContractOptions contract) {
     VoterTable voters = VoterTable.askAfterElection(contract.groupAccess().voters());
@@ -50,13 +50,13 @@ final class VotersCommand extends CommandGroup {
   @Command(
       name = "set",
       description = {
-        "Names all who may vote from now on.",
-        "A voter that is left out is removed, one at a time; a new one joins when it is started.",
-        "It is refused unless most of those who stay are healthy."
+        "Sets the complete list of voters.",
+        "Omitted voters are removed; you can remove only one at a time. A new voter joins when it starts.",
+        "The change is refused unless a majority of the remaining voters is healthy."
       })
   void set(
       @Mixin ChangeOptions contract,
-      @Parameters(paramLabel = "PEER_ID", arity = "1..*", description = "Of each voter.")
+      @Parameters(paramLabel = "PEER_ID", arity = "1..*", description = "Peer ID of each voter.")
           List<String> given) {
     List<PeerId> named =
         contract

@@ -29,14 +29,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "client",
     addMethodSubcommands = false,
-    description = "Stores and reads values through any node of a network.",
+    description = "Reads and writes keys and maps.",
     footer = {
       "",
-      "Keys, fields and values are text, hex:<digits> or @<file>; text:<text> for text that begins",
-      "like one of these. Single records and maps are apart, even under the same key.",
-      "Write -- before the first word that begins with -.",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 3 nothing is stored there,",
-      "4 the condition does not hold, 5 it is unknown whether a conditional write is applied."
+      "Keys, fields and values can be plain text, hex:<digits> or @<file>. Use"
+          + " text:<text> for text that starts with one of these prefixes. A single record"
+          + " and a map are independent, even if they have the same key.",
+      "Put -- before the first argument that starts with a hyphen.",
+      "Exit status: 0 success, 1 failure, 2 usage error, 3 key or field not found, 4"
+          + " compare-and-set conflict, 5 compare-and-set outcome unknown."
     })
 public final class ClientCommand extends CommandGroup {
   static class Key {
@@ -58,7 +59,8 @@ public final class ClientCommand extends CommandGroup {
         converter = DurationText.Lifetime.class,
         defaultValue = "1d",
         description =
-            "Time to live: a number and s, m, h or d, from 1s to 30d, or more and unlimited where the network allows it (default ${DEFAULT-VALUE}).")
+            "TTL: a number followed by s, m, h or d, from 1s to 30d. Longer values and"
+                + " \"unlimited\" work if the network allows them (default ${DEFAULT-VALUE}).")
     private Duration ttl = Duration.ofDays(1);
 
     Duration in(Records records, ClientOptions client) {
@@ -159,7 +161,7 @@ public final class ClientCommand extends CommandGroup {
 
   @Command(
       name = "hscan",
-      description = "Prints the fields of a map and their values, all or one page.")
+      description = "Prints a map's fields and values, either all of them or one page.")
   int hscan(
       @Mixin ClientOptions client,
       @Mixin Key at,
@@ -177,7 +179,7 @@ public final class ClientCommand extends CommandGroup {
           @Nullable Bytes cursor,
       @Option(
               names = "--skip-unreadable",
-              description = "Leave out fields that cannot be decrypted, and name them.")
+              description = "Skip fields that cannot be decrypted, with a warning for each.")
           boolean skipsUnreadable) {
     if (count != null) {
       client.requireRange("--count", count, 0, Integer.MAX_VALUE);
@@ -201,7 +203,7 @@ public final class ClientCommand extends CommandGroup {
   @Command(
       name = "keys",
       description =
-          "Prints the keys of the namespace, all or one page. All pages together pass every record of the network.")
+          "Lists the keys in the namespace. Listing all pages is a full scan of every record in the network.")
   int keys(
       @Mixin ClientOptions client,
       @Option(
@@ -209,18 +211,18 @@ public final class ClientCommand extends CommandGroup {
               paramLabel = "PREFIX",
               converter = ValueText.class,
               defaultValue = "",
-              description = "Only keys that begin like this.")
+              description = "List only keys with this prefix.")
           Bytes prefix,
       @Option(
               names = "--count",
               paramLabel = "N",
-              description = "Print one page of about this many keys at most.")
+              description = "Print a single page, limited to about this many keys.")
           Optional<Integer> count,
       @Option(
               names = "--cursor",
               paramLabel = "CURSOR",
               defaultValue = "0",
-              description = "Go on where an earlier page has ended.")
+              description = "Continue from the cursor that the previous page printed.")
           int first) {
     count.ifPresent(given -> client.requireRange("--count", given, 1, Integer.MAX_VALUE));
     client.requireRange("--cursor", first, 0, ShardId.COUNT - 1);
@@ -240,7 +242,7 @@ public final class ClientCommand extends CommandGroup {
                 .put("cursor", cursor)
                 .put("has_next", cursor != 0));
       } else if (cursor != 0) {
-        client.note("More keys may follow: give --cursor " + cursor + ".");
+        client.note("More keys may follow: pass --cursor " + cursor + ".");
       }
       return ExitStatus.DONE;
     });

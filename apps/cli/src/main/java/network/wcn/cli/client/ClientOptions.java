@@ -46,37 +46,37 @@ final class ClientOptions extends Output {
   @Option(
       names = "--config",
       description =
-          "A client.json or devnet.json: nodes, key and namespace. Default: WCN_CONFIG, then the "
-              + "default devnet.")
+          "A client.json or devnet.json file with the nodes, key and namespace (default:"
+              + " WCN_CONFIG, then the default devnet).")
   private @Nullable Path config;
 
   @Option(
       names = "--address",
       paramLabel = "HOST:PORT",
-      description = "Instead of the nodes of --config: a node's address and primary port.")
+      description = "Address and primary port of a node to use instead of the nodes in --config.")
   private @Nullable String address;
 
-  @Option(names = "--peer-id", paramLabel = "ID", description = "That node's peer ID.")
+  @Option(names = "--peer-id", paramLabel = "ID", description = "Peer ID of the node at --address.")
   private @Nullable PeerId peerId;
 
   @Option(
       names = "--secret-key",
       paramLabel = "BASE64",
       description =
-          "The client's secret key; WCN_CLIENT_SECRET_KEY keeps it out of the list of processes.")
+          "The client's secret key. Prefer WCN_CLIENT_SECRET_KEY, which keeps it out of the process list.")
   private @Nullable String secretKey;
 
   @Option(
       names = "--secret-key-file",
       paramLabel = "FILE",
-      description = "A file that holds that key, or what wcn key generate printed.")
+      description = "File with the client's secret key, or with the output of wcn key generate.")
   private @Nullable Path secretKeyFile;
 
   @Option(
       names = "--direct",
       description =
-          "Call the replicas without a coordinator, where they allow it. Needs the network's key of"
-              + " addresses: that of --config, else "
+          "Call the replicas directly instead of through a coordinator, where they allow"
+              + " it. Requires the cluster key, from --config or "
               + CLUSTER_KEY_VARIABLE
               + ".")
   private boolean isDirect;
@@ -90,7 +90,7 @@ final class ClientOptions extends Output {
       converter = DurationText.Timeout.class,
       defaultValue = "10s",
       description =
-          "How long connecting and the operation may each take (default ${DEFAULT-VALUE}).")
+          "Timeout for connecting, and separately for the operation (default ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ofSeconds(10);
 
   /** Connects, runs {@code task} and returns its exit status. */
@@ -119,7 +119,7 @@ final class ClientOptions extends Output {
       boolean _ = client.awaitDirectCalls(timeout);
       int status = task.applyAsInt(opened);
       if (isDirect && !namespace.isVerified() && client.routeCounts().direct() == 0) {
-        note("Note: a coordinator was used, the replicas did not serve this directly");
+        note("Note: a coordinator was used because the replicas did not serve this directly");
       }
       return status;
     } catch (UnreadableValueException e) {
@@ -195,7 +195,7 @@ final class ClientOptions extends Output {
         .orElseThrow(() ->
             wrongUsage(
                 neededBy
-                    + " needs the key of the network's addresses: give "
+                    + " needs the cluster key: provide "
                     + CLUSTER_KEY_VARIABLE
                     + " or a --config with /encryption_key"));
   }
@@ -212,7 +212,7 @@ final class ClientOptions extends Output {
       return Optional.empty();
     }
     if (address == null || peerId == null) {
-      throw wrongUsage("--address and --peer-id go together, one of them is missing");
+      throw wrongUsage("--address and --peer-id must be used together");
     }
     ClientNode node = checked(() -> ClientNode.parse(peerId + "@" + address));
     InetSocketAddress found = node.address();
@@ -229,7 +229,7 @@ final class ClientOptions extends Output {
 
   private SecretKey secretKey(Optional<NetworkFile> file) {
     if (secretKey != null && secretKeyFile != null) {
-      throw wrongUsage("one key only: --secret-key or --secret-key-file");
+      throw wrongUsage("pass only one of --secret-key or --secret-key-file");
     }
     if (secretKeyFile != null) {
       return KeyText.inFile(secretKeyFile);
@@ -241,13 +241,16 @@ final class ClientOptions extends Output {
     String variable = GivenVariables.lookUp(KEY_VARIABLE);
     if (inFile.isPresent()) {
       if (variable != null && !variable.equals(inFile.get().secretText())) {
-        note("Warning: " + KEY_VARIABLE + " has no effect, the network's file has a key");
+        note(
+            "Warning: "
+                + KEY_VARIABLE
+                + " has no effect because the configuration file contains a key");
       }
       return inFile.get();
     }
     if (variable == null) {
       throw wrongUsage(
-          "no key: give --secret-key-file, --secret-key, "
+          "no key: pass --secret-key-file, --secret-key, "
               + KEY_VARIABLE
               + " or a --config with /client/secret_key");
     }

@@ -19,12 +19,16 @@ class ConditionOptions {
   @Option(
       names = "--if-version",
       paramLabel = "VERSION",
-      description = "Only if it still has this version, which --json of a read shows.")
+      description =
+          "Compare-and-set: write only if the record still has this version. A read with"
+              + " --json shows the version.")
   Optional<Long> version = Optional.empty();
 
   /** Those of a write that stores a value. */
   static final class OfSet extends ConditionOptions {
-    @Option(names = "--if-absent", description = "Only if nothing is stored there.")
+    @Option(
+        names = "--if-absent",
+        description = "Compare-and-set: write only if the record does not exist.")
     private boolean ifAbsent;
 
     /** Stores a value, by {@code plain} if there is no condition, and returns the exit status. */
@@ -35,7 +39,7 @@ class ConditionOptions {
         Function<Records, Duration> ttl,
         Consumer<Records> plain) {
       if (ifAbsent && version.isPresent()) {
-        throw client.wrongUsage("give either --if-absent or --if-version");
+        throw client.wrongUsage("pass either --if-absent or --if-version");
       }
       checkVersion(client);
       if (!ifAbsent && version.isEmpty()) {

@@ -18,18 +18,20 @@ final class EncryptionOptions {
       names = "--secret-file",
       paramLabel = "FILE",
       description =
-          "Encrypt values under the secret in this file: 32 bytes in base64, as wcn key generate"
-              + " prints them. Repeat it while the secret changes: the first encrypts, all decrypt.")
+          "Encrypt values with the secret in this file (32 bytes in base64, as printed by"
+              + " wcn key generate). To rotate secrets, repeat the option: the first secret"
+              + " encrypts, and all of them decrypt.")
   private List<Path> secretFiles = List.of();
 
   @Option(
       names = "--encryption-mode",
       paramLabel = "MODE",
       description = {
-        "reference: write format 1, which earlier clients read; the default in an operator's namespace.",
-        "lenient: write format 2, which is bound to its key, and read all of format 1; the default in a private namespace.",
-        "standard: the same, but read no empty value of format 1.",
-        "strict: format 2 only."
+        "reference: write format 1, which older clients can read. The default in an operator's namespace.",
+        "lenient: write format 2, which binds a value to its key, and also read format"
+            + " 1. The default in a private namespace.",
+        "standard: like lenient, but reject empty values in format 1.",
+        "strict: read and write only format 2."
       })
   private Optional<EncryptionMode> mode = Optional.empty();
 

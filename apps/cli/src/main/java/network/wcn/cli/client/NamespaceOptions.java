@@ -31,14 +31,15 @@ final class NamespaceOptions {
   @Option(
       names = "--namespace",
       paramLabel = "NS",
-      description = "<operator address>/<0 to 255>; default: the first one of --config.")
+      description =
+          "Namespace, as <operator address>/<0 to 255> (default: the first one in --config).")
   private @Nullable String namespace;
 
   @Option(
       names = "--private-namespace",
       paramLabel = "KEY_FILE",
       description =
-          "Instead: the private namespace of this key, with encrypted values; or give the key in "
+          "Use the private namespace of this key, and encrypt values. The key can also be set in "
               + ENCRYPTED_VARIABLE
               + ".")
   private @Nullable Path keyFile;
@@ -47,8 +48,8 @@ final class NamespaceOptions {
       names = "--namespace-key",
       paramLabel = "BASE64",
       description =
-          "Instead: the private namespace of this key, with values that operators can read; or "
-              + "give the key in "
+          "Use the private namespace of this key without encryption, so operators can read"
+              + " the values. The key can also be set in "
               + PLAIN_VARIABLE
               + ".")
   private @Nullable String plainKey;
@@ -57,7 +58,8 @@ final class NamespaceOptions {
       names = "--verified-namespace",
       paramLabel = "KEY_FILE",
       description =
-          "Instead: the verified namespace of this key, which holds against a lying operator; or give the key in "
+          "Use the verified namespace of this key, which tolerates one Byzantine operator."
+              + " The key can also be set in "
               + VERIFIED_VARIABLE
               + ".")
   private @Nullable Path verifiedKeyFile;
@@ -67,7 +69,7 @@ final class NamespaceOptions {
     if (Stream.of(namespace, keyFile, plainKey, verifiedKeyFile).filter(Objects::nonNull).count()
         > 1) {
       throw output.wrongUsage(
-          "--namespace, --verified-namespace, --private-namespace and --namespace-key exclude each other");
+          "--namespace, --verified-namespace, --private-namespace and --namespace-key are mutually exclusive");
     }
     if (namespace != null) {
       String text = namespace;
@@ -91,8 +93,7 @@ final class NamespaceOptions {
                 .map(NamespaceOptions::plain))
         .orElseThrow(() ->
             output.wrongUsage(
-                "no namespace: give --namespace, --private-namespace or a --config with"
-                    + " /client/namespaces"));
+                "no namespace: pass --namespace, --private-namespace or a --config with /client/namespaces"));
   }
 
   /** Returns whether the namespace of {@link #opener} has encrypted values without a secret. */

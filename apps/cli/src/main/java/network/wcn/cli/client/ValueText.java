@@ -31,7 +31,7 @@ final class ValueText implements ITypeConverter<Bytes> {
       try {
         return Bytes.fromHex(given.substring(HEX.length()));
       } catch (IllegalArgumentException e) {
-        throw refused("hex: is followed by an even number of hex digits", e);
+        throw refused("hex: must be followed by an even number of hex digits", e);
       }
     }
     if (given.startsWith(FILE)) {
@@ -45,7 +45,10 @@ final class ValueText implements ITypeConverter<Bytes> {
       byte[] bytes = in.readNBytes(RequestLimits.MAX_RECORD_BYTES + 1);
       if (bytes.length > RequestLimits.MAX_RECORD_BYTES) {
         throw new TypeConversionException(
-            file + " is larger than a record may be, " + RequestLimits.MAX_RECORD_BYTES + " bytes");
+            file
+                + " is larger than the maximum record size of "
+                + RequestLimits.MAX_RECORD_BYTES
+                + " bytes");
       }
       return Bytes.wrap(bytes);
     } catch (IOException e) {

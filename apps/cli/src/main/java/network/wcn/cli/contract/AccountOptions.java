@@ -14,29 +14,36 @@ import picocli.CommandLine.Option;
 
 /** Command-line options that name the account that signs. */
 final class AccountOptions {
-  @Option(names = "--as", description = "With --config: sign as its operator number N, from 1 on.")
+  @Option(names = "--as", description = "Sign as operator number N of --config, counting from 1.")
   private @Nullable Integer operatorNumber;
 
   @Option(
       names = "--private-key",
       paramLabel = "HEX",
-      description = "Of the account that signs. The environment keeps it out of process lists.")
+      description =
+          "Private key of the signing account. Prefer a file or the environment variable,"
+              + " which keep it out of the process list.")
   private @Nullable String privateKey;
 
-  @Option(names = "--private-key-file", description = "A file that holds that key.")
+  @Option(
+      names = "--private-key-file",
+      description = "File with the private key of the signing account.")
   private @Nullable Path privateKeyFile;
 
   @Option(
       names = "--signer-url",
       paramLabel = "URL",
-      description = "A service that signs as web3signer does, for keys in hardware.")
+      description =
+          "URL of a remote signer that is compatible with web3signer, for example for hardware keys.")
   private @Nullable String signerUrl;
 
   @Option(
       names = "--kms-key-arn",
       paramLabel = "ARN",
       description =
-          "A key in AWS KMS that signs; for the owner else " + ContractVariables.KMS + ".")
+          "ARN of an AWS KMS key to sign with (default for the owner: "
+              + ContractVariables.KMS
+              + ").")
   private @Nullable String kmsKeyArn;
 
   private boolean isStaking;
@@ -48,7 +55,7 @@ final class AccountOptions {
 
   /** Says how an account can be given. */
   String missingMessage(SigningRole role) {
-    return "no account: give --private-key-file, --private-key, --signer-url, --kms-key-arn, "
+    return "no account: pass --private-key-file, --private-key, --signer-url, --kms-key-arn, "
         + (role == SigningRole.OWNER ? ContractVariables.OWNER : operatorVariable())
         + ", or --as with --config";
   }
@@ -67,7 +74,7 @@ final class AccountOptions {
       throw sources
           .output()
           .wrongUsage(
-              "one account only: --private-key, --private-key-file, --signer-url, --kms-key-arn or --as");
+              "pass only one of --private-key, --private-key-file, --signer-url, --kms-key-arn or --as");
     }
     Optional<KmsKeyArn> kmsKey =
         given == 0
@@ -118,7 +125,7 @@ final class AccountOptions {
       return ChainSigner.of(key);
     } catch (IllegalArgumentException _) {
       // The reason may repeat the key.
-      throw output.wrongUsage("a private key is 64 hex digits, with or without 0x");
+      throw output.wrongUsage("a private key must be 64 hex digits, with or without 0x");
     }
   }
 
@@ -138,7 +145,8 @@ final class AccountOptions {
               .orElseThrow(() ->
                   sources
                       .output()
-                      .wrongUsage("--as is the number of an operator in --config, from 1")));
+                      .wrongUsage(
+                          "--as must be the number of an operator in --config, counting from 1")));
     }
     if (role == SigningRole.OWNER) {
       return sources.find(

@@ -38,7 +38,7 @@ final class AwsKmsKey implements ExternalKey {
     try {
       this.kms = KmsClient.builder().region(Region.of(arn.region())).build();
     } catch (SdkException | IllegalArgumentException e) {
-      throw new ChainException("the settings of AWS cannot be used: " + e.getMessage(), e);
+      throw new ChainException("the AWS configuration is invalid: " + e.getMessage(), e);
     }
   }
 

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
 public final class ChangeOptions extends ContractOptions {
   @Option(
       names = {"-y", "--yes", "--auto-approve"},
-      description = "Do not ask before the change is made.")
+      description = "Do not ask for confirmation.")
   private boolean isApproved;
 
   @Option(
@@ -73,7 +73,7 @@ public final class ChangeOptions extends ContractOptions {
   /** Does the same for a change that needs other calls before it; the user is asked once. */
   public boolean change(ContractSession session, List<ContractCall> preparations, Change change) {
     if (isMade(session, change.call())) {
-      finish(change.json(), "unchanged", "Nothing to change: the contract says that already.");
+      finish(change.json(), "unchanged", "Nothing to change: this is already set.");
       return false;
     }
     List<ContractCall> calls =
@@ -89,7 +89,8 @@ public final class ChangeOptions extends ContractOptions {
     }
     if (!isApproved && session.contract().version().compareTo(session.view().version()) > 0) {
       throw new CommandException(
-          "the contract changed while you were asked, so nothing was sent: look again");
+          "the contract changed while waiting for your confirmation, so nothing was sent;"
+              + " review it and try again");
     }
     sendAll(session, preparations);
     requireSameSettings(session, change.call());
@@ -123,7 +124,7 @@ public final class ChangeOptions extends ContractOptions {
     if (now.version().compareTo(read.version()) > 0
         && !(now.settings().equals(read.settings()) && now.keyspaces().equals(read.keyspaces()))) {
       throw new CommandException(
-          "settings or keyspace changed while this command ran, so nothing was sent: look again");
+          "settings or keyspace changed while this command ran, so nothing was sent; review them and try again");
     }
   }
 
@@ -143,7 +144,9 @@ public final class ChangeOptions extends ContractOptions {
     OperatorId account = session.account();
     if (calls.getLast() instanceof ContractCall.AcceptOwnership) {
       if (chainOfDryRun(session).isEmpty()) {
-        output().note("Only the contract knows the next owner, so this was not tried.");
+        output()
+            .note(
+                "This call was not simulated, because only the contract knows the nominated owner.");
       }
       return;
     }
@@ -226,7 +229,7 @@ public final class ChangeOptions extends ContractOptions {
     } catch (ChainException fault) {
       throw new ChainException(
           fault.getMessage()
-              + "; it may have been sent: look at the account's transactions before you repeat it",
+              + "; it may have been sent: check the account's transactions before you repeat it",
           fault);
     }
   }
@@ -257,8 +260,8 @@ public final class ChangeOptions extends ContractOptions {
     prompt.println();
     if (answer == null && !isCalledAsReference()) {
       throw new CommandException(
-          "nobody answers at standard input, so nothing was changed; give --yes to go ahead without"
-              + " a question, or --dry-run to look only");
+          "cannot ask for confirmation on standard input, so nothing was changed; pass"
+              + " --yes to skip the question, or --dry-run to preview the change");
     }
     return answer != null && (answer.strip().equals("y") || answer.strip().equals("yes"));
   }

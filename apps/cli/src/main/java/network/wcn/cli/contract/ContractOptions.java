@@ -54,25 +54,29 @@ public class ContractOptions {
   @Option(
       names = "--config",
       description =
-          "The devnet.json of a network: contract and keys. Default, if neither options nor "
-              + "environment name a contract: WCN_CONFIG, then the default devnet.")
+          "A network's devnet.json, with its contract and keys. If no option or variable"
+              + " specifies a contract, the default is WCN_CONFIG, then the default devnet.")
   private @Nullable Path config;
 
   @Option(
       names = "--contract-address",
       paramLabel = "ADDRESS",
-      description = "Else " + ContractVariables.ADDRESS + ".")
+      description =
+          "Address of the network's contract (default: " + ContractVariables.ADDRESS + ").")
   private @Nullable String contract;
 
   @Option(
       names = "--encryption-key",
       paramLabel = "HEX",
-      description = "Of the network's node addresses; else " + ContractVariables.ENCRYPTION + ".")
+      description =
+          "The cluster key, which encrypts the nodes' addresses (default: "
+              + ContractVariables.ENCRYPTION
+              + ").")
   private @Nullable String encryptionKey;
 
   @Option(
       names = "--skip-key-check",
-      description = "Use the encryption key although the contract's data does not confirm it.")
+      description = "Use the cluster key even if it cannot be verified against the contract.")
   private boolean skipsKeyCheck;
 
   /** Connects to a contract; tests connect to one in memory. */
@@ -116,7 +120,7 @@ public class ContractOptions {
 
   /** Connects to a chain that has no contract yet, and runs {@code task}. */
   public final void deploy(BiConsumer<ContractDeployment, ClusterKey> task) {
-    output.warnUnused("--contract-address", "where a new contract is made");
+    output.warnUnused("--contract-address", "when deploying a new contract");
     ClusterKey key = clusterKey().orElseThrow(this::noClusterKey);
     ChainSigner signer = signer().orElseThrow(this::noAccount);
     try (ContractDeployment chain = deployment(signer)) {
@@ -181,7 +185,7 @@ public class ContractOptions {
     URI first = providers().getFirst();
     if (ChainProvider.of(first).isPresent()) {
       throw new CommandException(
-          "stake and rewards are contracts on an EVM chain, and this network keeps its view at "
+          "stake and rewards require an EVM chain, but this network keeps its view at "
               + first.getScheme()
               + "://");
     }

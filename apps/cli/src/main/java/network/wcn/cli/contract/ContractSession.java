@@ -93,8 +93,8 @@ public final class ContractSession {
     if (slot.isEmpty()) {
       throw new CommandException(
           account()
-              + " is no operator of this network: is the key the right one, and the contract? The"
-              + " owner adds operators by wcn admin operator add");
+              + " is not an operator of this network; check the key and the contract address."
+              + " The owner adds operators with wcn admin operator add");
     }
     return at(slot.getAsInt()).orElseThrow();
   }
@@ -109,7 +109,8 @@ public final class ContractSession {
       case NodeOperator readable -> readable;
       case CorruptedOperator corrupted ->
           throw new CommandException(
-              "the data of operator %s on chain cannot be read (%s); write all of it anew by wcn operator node set, or, as the owner, by wcn admin operator set"
+              ("the data of operator %s on chain cannot be read (%s); overwrite it with wcn"
+                      + " operator node set, or, as the owner, with wcn admin operator set")
                   .formatted(corrupted.id(), corrupted.reason()));
     };
   }
@@ -160,7 +161,8 @@ public final class ContractSession {
       for (PeerId peer : at(slot).map(ContractSession::peersOf).orElse(List.of())) {
         if (added.contains(peer)) {
           throw new CommandException(
-              "%s is a node of %s, and a node counts for one operator only. Give your node a key of its own: wcn key generate"
+              ("%s is a node of %s, and a node can belong to one operator only. Give your node"
+                      + " a key of its own: wcn key generate")
                   .formatted(peer, label(slot)));
         }
       }
@@ -208,7 +210,7 @@ public final class ContractSession {
       throw new CommandException(
           "the network's settings on chain cannot be read ("
               + e.getMessage()
-              + "); the owner writes them anew by wcn admin settings set",
+              + "); the owner can overwrite them with wcn admin settings set",
           e);
     }
   }
@@ -229,8 +231,8 @@ public final class ContractSession {
   public void requireConfirmedKey() {
     if (!isKeyConfirmed()) {
       throw new CommandException(
-          "nothing was done, as the cluster key may be wrong. If wcn admin view shows the right"
-              + " addresses, give --skip-key-check");
+          "nothing was done, as the cluster key may be wrong. If wcn admin view shows the"
+              + " right addresses, pass --skip-key-check");
     }
   }
 
@@ -240,8 +242,8 @@ public final class ContractSession {
       options
           .output()
           .warn(
-              "no node is asked or checked, as the cluster key may be wrong. If wcn admin view shows"
-                  + " the right addresses, --skip-key-check asks them");
+              "no node was checked, as the cluster key may be wrong. If wcn admin view shows"
+                  + " the right addresses, pass --skip-key-check");
     }
     return isKeyConfirmed();
   }
@@ -275,8 +277,8 @@ public final class ContractSession {
         options
             .output()
             .warn(
-                "nothing in the contract confirms the cluster key (--encryption-key); if it is wrong,"
-                    + " so are all addresses");
+                "the cluster key (--encryption-key) cannot be verified against the contract; if"
+                    + " it is wrong, all node addresses are wrong too");
       }
       keyVerdict = Optional.of(verdict);
     }

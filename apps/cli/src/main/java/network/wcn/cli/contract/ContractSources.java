@@ -49,7 +49,7 @@ record ContractSources(Optional<NetworkFile> file, ContractVariables variables, 
       throw output.wrongUsage(name + ": " + e.getMessage());
     } catch (IllegalArgumentException _) {
       String given = type.secret() ? "" : ", got \"" + text + "\"";
-      throw output.wrongUsage(name + " is " + type.expected() + given);
+      throw output.wrongUsage(name + " must be " + type.expected() + given);
     }
   }
 

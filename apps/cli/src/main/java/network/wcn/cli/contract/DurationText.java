@@ -35,7 +35,7 @@ public final class DurationText {
     public Duration convert(String given) {
       Duration timeout = parse(given);
       if (timeout.isZero() || timeout.compareTo(MAX) > 0) {
-        throw new TypeConversionException("a timeout is 1ms to 365d, got " + given);
+        throw new TypeConversionException("a timeout must be 1ms to 365d, got " + given);
       }
       return timeout;
     }
@@ -53,7 +53,7 @@ public final class DurationText {
     Matcher matcher = FORM.matcher(given);
     if (!matcher.matches()) {
       throw new TypeConversionException(
-          "'" + given + "' is no duration; expected digits and ms, s, m, h or d, like 12h");
+          "'" + given + "' is not a duration; expected digits and ms, s, m, h or d, like 12h");
     }
     long number = Long.parseLong(matcher.group(1));
     return switch (matcher.group(2)) {

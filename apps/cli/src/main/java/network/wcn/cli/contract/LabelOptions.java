@@ -10,13 +10,16 @@ public final class LabelOptions {
   @Option(
       names = "--region",
       paramLabel = "REGION",
-      description = "Where its servers run, like eu or us-east; \"\" for none.")
+      description =
+          "Region in which the operator's servers run, such as eu or us-east; \"\" for none.")
   private Optional<String> region = Optional.empty();
 
   @Option(
       names = "--organization",
       paramLabel = "NAME",
-      description = "Whom it belongs to, the same for all operators of one company; \"\" for none.")
+      description =
+          "Organization that runs the operator. Use the same name for all operators of one"
+              + " company; \"\" for none.")
   private Optional<String> organization = Optional.empty();
 
   public boolean isGiven() {

@@ -19,34 +19,37 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
     name = "maintenance",
-    description = "The permit to take servers down; one operator at a time has it.")
+    description =
+        "Manages the maintenance permit, which lets one operator at a time stop its servers.")
 public final class MaintenanceCommand extends CommandGroup {
-  @Command(name = "start", description = "Takes the permit.")
+  @Command(name = "start", description = "Acquires the maintenance permit.")
   void start(@Mixin ChangeOptions contract) {
     contract.change(session -> {
       requireMember(contract, session);
       if (session.view().migration().isRunning()) {
         // The contract would allow it.
         throw new CommandException(
-            "a migration runs, and operators that pull need each other; wait until it has completed"
-                + " (wcn operator migration status)");
+            "a migration is running, and operators must stay online to copy shards; wait"
+                + " until it has completed (wcn operator migration status)");
       }
       OperatorId account = session.account();
       String text =
           "Starting maintenance of "
               + account
-              + ": nobody else can maintain and no migration can start before it is finished";
+              + ": no other maintenance and no migration can start until it is finished";
       return change(true, account, text);
     });
   }
 
-  @Command(name = "finish", description = "Gives it back; the owner ends anyone's maintenance.")
+  @Command(
+      name = "finish",
+      description = "Releases the maintenance permit. The owner can release it for any operator.")
   void finish(@Mixin ChangeOptions contract) {
     contract.change(session -> {
       requireMember(contract, session);
       Optional<OperatorId> holder = session.view().maintenance();
       if (holder.isEmpty()) {
-        throw new CommandException("nobody maintains: there is nothing to finish");
+        throw new CommandException("no maintenance is in progress, so there is nothing to finish");
       }
       return change(false, holder.get(), "Finishing the maintenance of " + holder.get());
     });
@@ -65,7 +68,9 @@ public final class MaintenanceCommand extends CommandGroup {
         new ContractCall.SetMaintenance(isRunning));
   }
 
-  @Command(name = "status", description = "Prints who has it, and for how long.")
+  @Command(
+      name = "status",
+      description = "Shows who holds the maintenance permit, and for how long.")
   void status(@Mixin ContractOptions contract, @Mixin NodePages nodes) {
     contract.run(session -> {
       Optional<OperatorId> holder = session.view().maintenance();
@@ -92,6 +97,6 @@ public final class MaintenanceCommand extends CommandGroup {
     if (slot.isPresent()) {
       return session.label(slot.getAsInt());
     }
-    return id + (id.equals(session.view().owner()) ? " (the owner)" : " (no operator)");
+    return id + (id.equals(session.view().owner()) ? " (the owner)" : " (not an operator)");
   }
 }

@@ -93,11 +93,11 @@ record MigrationReport(ContractSession session, JsonNode page, Instant now) {
   List<String> lines() {
     String name = "Migration " + Long.toUnsignedString(migration().id());
     return switch (state()) {
-      case NONE -> List.of("There was no migration yet.");
+      case NONE -> List.of("There has been no migration yet.");
       case COMPLETED -> List.of(name + " is complete: every operator has its data.");
       case ABORTED ->
           List.of(
-              "%s was aborted at %s. The operators from before it hold all data."
+              "%s was aborted at %s. The previous replicas still hold all data."
                   .formatted(name, Instant.ofEpochSecond(migration().abortedAt())));
       case RUNNING -> running(name);
     };
@@ -108,7 +108,7 @@ record MigrationReport(ContractSession session, JsonNode page, Instant now) {
     int all = session.view().newestKeyspace().operators().count();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s runs for %s. %d of %d operators have their data.%s"
+        "%s has been running for %s. %d of %d operators have their data.%s"
             .formatted(
                 name,
                 Amounts.time(Duration.between(Instant.ofEpochSecond(migration().startedAt()), now)),
@@ -118,12 +118,12 @@ record MigrationReport(ContractSession session, JsonNode page, Instant now) {
     lines.add(row("operator", "state", "shards", "copied", "speed", "time left"));
     pulling.forEach(slot -> lines.addAll(rows(slot)));
     if (page.isMissingNode()) {
-      lines.add("No node tells more; name one by --metrics-url.");
+      lines.add("For detailed progress, pass the --metrics-url of a node.");
     }
     if (pulling.stream().anyMatch(slot -> isSilent(slot) || details(slot).has("problem"))) {
       lines.add(
-          "An operator that stays behind needs a running database, a node with the signing key"
-              + " (SMART_CONTRACT_SIGNER_*), and money for fees.");
+          "If an operator makes no progress, check that it has a running database, a node"
+              + " with the signing key (SMART_CONTRACT_SIGNER_*), and ether for fees.");
       lines.add("The owner can abort the migration; no data is lost.");
     }
     return lines;

@@ -15,10 +15,9 @@ public final class NodePages {
   @Option(
       names = "--metrics-url",
       paramLabel = "URL",
-      description = {
-        "The metrics port of any node, http://HOST:METRICS_SERVER_PORT. It tells how large databases",
-        "are, whether they answer, and how far operators are in a migration."
-      })
+      description =
+          "Metrics URL of any node, as http://HOST:METRICS_SERVER_PORT. Used to read the"
+              + " size and health of databases, and the progress of migrations.")
   private @Nullable URI url;
 
   private boolean hasAnswered;

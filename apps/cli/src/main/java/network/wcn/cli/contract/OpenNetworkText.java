@@ -69,13 +69,13 @@ record OpenNetworkText(JsonNode network) {
       return isListed
           ? List.of()
           : List.of(
-              "run wcn operator apply; if you have, wait until the node reads the chain again");
+              "run wcn operator apply; if you already have, wait until the node reads the chain again");
     }
     if (!own.get().has("exit")) {
-      return List.of("keep all servers running: a candidate that fails is out");
+      return List.of("keep all servers running: a candidate that fails its probation is rejected");
     }
     List<String> advice = new ArrayList<>();
-    advice.add("the operator has to go: " + own.get().path("exit_reason").asText());
+    advice.add("the operator has to leave: " + own.get().path("exit_reason").asText());
     if (own.get().path("exit").asText().equals("stake")
         && !own.get().path("being_removed").asBoolean()) {
       long graceEnd = own.get().path("grace_end").asLong();
@@ -96,7 +96,7 @@ record OpenNetworkText(JsonNode network) {
     }
     List<String> lines = new ArrayList<>(List.of(""));
     lines.add(
-        "Open network of %d members, at least %d; read %d min ago"
+        "Open network of %d members (minimum %d); updated %d min ago"
             .formatted(
                 network.path("members").asInt(),
                 network.path("min_members").asInt(),
@@ -104,9 +104,9 @@ record OpenNetworkText(JsonNode network) {
     String lead = network.path("step_is_due").asBoolean() ? "Due next: " : "No step is due: ";
     lines.addAll(paragraph("  ", lead + network.path("step").asText()));
     lines.addAll(
-        list("candidates", "Candidates, in their order:", each -> operator(each, "stage")));
+        list("candidates", "Candidates, in order of admission:", each -> operator(each, "stage")));
     lines.addAll(
-        list("leaving", "Members that have to go:", each -> operator(each, "exit_reason")));
+        list("leaving", "Members that have to leave:", each -> operator(each, "exit_reason")));
     lines.addAll(list("proposals", "Open proposals:", OpenNetworkText::proposal));
     if (network.path("candidates").isEmpty()) {
       lines.add("No candidates.");

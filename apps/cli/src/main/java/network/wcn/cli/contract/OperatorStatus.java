@@ -20,8 +20,8 @@ import network.wcn.domain.identity.OperatorId;
  */
 record OperatorStatus(JsonNode operator, JsonNode page) {
   static final String NO_ANSWER =
-      "no node answers. Start one; wcn node doctor says what it lacks. Or name the metrics port of"
-          + " any other by --metrics-url";
+      "no node answers. Start one (wcn node doctor checks its setup), or pass the"
+          + " --metrics-url of another node";
 
   /** Transactions of a migration cost less. */
   private static final double MIN_ETHER = 0.001;
@@ -199,21 +199,21 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
   private String migration() {
     JsonNode pulling = page.at("/migration/pulling_operators");
     if (pulling.isMissingNode()) {
-      return "no migration runs";
+      return "no migration is running";
     }
     for (JsonNode one : pulling) {
       if (one.path("id").equals(operator.path("id"))) {
         int shards = one.path("shards").asInt();
         return shards == 0
-            ? "a migration runs, copying has not begun"
+            ? "a migration is running, copying has not begun"
             : String.format(
                 Locale.ROOT,
-                "a migration runs, %,d of %,d shards are copied",
+                "a migration is running, %,d of %,d shards are copied",
                 one.path("shards_done").asInt(),
                 shards);
       }
     }
-    return "a migration runs, this operator has its data";
+    return "a migration is running, this operator has its data";
   }
 
   /** Returns what the operator should do, the most urgent first. */
@@ -229,7 +229,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     for (int i = 0; i < servers.size(); i++) {
       String name = i == 0 ? "database" : "node " + i;
       if (!servers.get(i).path("answers").asBoolean()) {
-        next.add(name + ": start it, or open its ports; its log says why it ended");
+        next.add(name + ": start it, or open its ports; its log says why it stopped");
       }
       servers.get(i).path("advice").forEach(advice -> next.add(name + ": " + advice.asText()));
       versions.add(servers.get(i).path("version").asText());
@@ -238,17 +238,16 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     boolean isComplete =
         operator.path("nodes").findValues("answers").stream().allMatch(JsonNode::asBoolean);
     if (!hasAccount() && isComplete) {
-      next.add("give the operator's account to one node: SMART_CONTRACT_SIGNER_PRIVATE_KEY");
+      next.add("set SMART_CONTRACT_SIGNER_PRIVATE_KEY to the operator's account key on one node");
     } else if (balance().orElse(MIN_ETHER) < MIN_ETHER) {
       next.add("send some ether to " + operator.path("id").asText() + ": it pays for migrations");
     }
     versions.remove("");
     if (versions.size() > 1) {
-      next.add("upgrade: your servers have the versions " + String.join(" and ", versions));
+      next.add("upgrade: your servers run different versions: " + String.join(" and ", versions));
     }
     if (page.at("/maintenance/id").equals(operator.path("id"))) {
-      next.add(
-          "give the maintenance permit back when you are done: wcn operator maintenance finish");
+      next.add("release the maintenance permit when you are done: wcn operator maintenance finish");
     }
     return next;
   }

@@ -38,7 +38,7 @@ public final class OptionTypes {
     String[] words = line.strip().split("\\s+", -1);
     if (words.length != 5) {
       throw new IllegalArgumentException(
-          "a node is \"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY_PORT SECONDARY_PORT\", got "
+          "a node must be \"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY_PORT SECONDARY_PORT\", got "
               + words.length
               + " words");
     }
@@ -59,7 +59,7 @@ public final class OptionTypes {
     try {
       return Integer.parseInt(text);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("a port is 0 to 65535, got \"" + text + "\"", e);
+      throw new IllegalArgumentException("a port must be 0 to 65535, got \"" + text + "\"", e);
     }
   }
 

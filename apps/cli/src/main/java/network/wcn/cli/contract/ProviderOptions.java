@@ -16,13 +16,19 @@ final class ProviderOptions {
   @Option(
       names = "--rpc-provider-url",
       paramLabel = "URL",
-      description = "ws, wss, http, https or raft; else " + ContractVariables.URL + ".")
+      description =
+          "URL of the chain's RPC provider or of a voter, with the scheme ws, wss, http,"
+              + " https or raft (default: "
+              + ContractVariables.URL
+              + ").")
   private @Nullable String url;
 
   @Option(
       names = "--chain-id",
       description =
-          "Refuse providers of other chains, 10 is OP Mainnet; else " + ContractVariables.CHAIN)
+          "Expected chain ID, such as 10 for OP Mainnet. Providers of other chains are rejected (default: "
+              + ContractVariables.CHAIN
+              + ").")
   private @Nullable String chainId;
 
   boolean hasUrl() {

@@ -32,8 +32,8 @@ public final class RefusalAdvice {
       case ContractRefusal.Named(ContractRefusal.Reason reason) -> of(reason);
       case ContractRefusal.OwnableUnauthorizedAccount(var account) ->
           account
-              + " may not do this: the owner may, and who was named as the next owner may accept."
-              + " Sign with that account's key; wcn admin view names the owner.";
+              + " may not do this: it requires the owner or, to accept ownership, the nominated"
+              + " owner. Sign with that account's key; wcn admin view names the owner.";
       case ContractRefusal.OwnableInvalidOwner(var owner) ->
           owner + " cannot own the contract; name another account.";
     };
@@ -42,25 +42,25 @@ public final class RefusalAdvice {
   private static String of(ContractRefusal.Reason reason) {
     return switch (reason) {
       case CALLER_NOT_OPERATOR ->
-          "The account is no operator of this network; sign with an operator's key.";
+          "The account is not an operator of this network; sign with an operator's key.";
       case INSUFFICIENT_OPERATORS ->
           "Fewer operators would be left than the network's minimum (wcn admin settings show); add"
               + " operators first.";
-      case INVALID_OPERATOR -> "The zero address is no operator; give the account's address.";
+      case INVALID_OPERATOR -> "The zero address is not an operator; give the account's address.";
       case INVALID_OPERATOR_DATA ->
           "The operator's data would be longer than the network's limit (wcn admin settings show);"
               + " remove clients or nodes, or shorten lists of namespaces.";
       case MAINTENANCE_IN_PROGRESS ->
-          "An operator maintains its servers; wait until it has finished (wcn operator maintenance"
-              + " status says who). If it is gone, the owner can finish it: wcn admin maintenance"
-              + " finish. If it takes the permit again, start the migration with --despite-maintenance.";
+          "An operator is in maintenance; wait until it has finished (wcn operator"
+              + " maintenance status says who). If it is gone, the owner can finish it: wcn"
+              + " admin maintenance finish. If it takes the permit again, start the migration"
+              + " with --despite-maintenance.";
       case MIGRATION_IN_PROGRESS ->
-          "A migration runs; wait until it has completed (wcn operator migration status), or abort"
-              + " it.";
+          "A migration is running; wait until it has completed (wcn operator migration status), or abort it.";
       case NO_MIGRATION_IN_PROGRESS ->
-          "No migration runs: it completed or was aborted meanwhile. There is nothing to do.";
+          "No migration is running: it completed or was aborted meanwhile. There is nothing to do.";
       case OPERATOR_EXISTS ->
-          "The operator is a member already; change it by wcn admin operator update.";
+          "The operator is a member already; change it with wcn admin operator update.";
       case OPERATOR_IN_KEYSPACE ->
           "The operator still holds data; migrate away from it first: wcn admin migration start"
               + " --remove, and wait until that has completed.";
@@ -72,10 +72,10 @@ public final class RefusalAdvice {
           "The keyspace has exactly these operators already; name others to add or to remove.";
       case TOO_MANY_OPERATORS -> "All 256 slots are in use; remove an operator first.";
       case UNAUTHORIZED ->
-          "The account may not do this: an operator changes its own data and ends its own"
-              + " maintenance only, the owner everyone's.";
+          "The account may not do this: only the owner can change another operator's data"
+              + " or end its maintenance.";
       case WRONG_MIGRATION_ID ->
-          "Another migration runs by now; look at it (wcn operator migration status) and try again.";
+          "Another migration has started meanwhile; check it (wcn operator migration status) and try again.";
     };
   }
 }

@@ -14,12 +14,13 @@ public final class SettingsOptions {
 
   @Option(
       names = "--max-operator-data-bytes",
-      description = "Longest data of an operator; longer data that is there already stays.")
+      description =
+          "Maximum size of an operator's contract entry. Existing larger entries are kept.")
   private Optional<Integer> maxOperatorDataBytes = Optional.empty();
 
   @Option(
       names = "--min-operators",
-      description = "Fewest operators of the network and of a keyspace.")
+      description = "Minimum number of operators in the network and in a keyspace.")
   private Optional<Integer> minOperators = Optional.empty();
 
   @Option(
@@ -34,7 +35,7 @@ public final class SettingsOptions {
 
   @Option(
       names = "--migration-concurrency",
-      description = "Shards that an operator copies at once; 0: no limit.")
+      description = "Number of shards that an operator copies concurrently; 0 for no limit.")
   private Optional<Integer> migrationConcurrency = Optional.empty();
 
   @Option(
@@ -52,7 +53,9 @@ public final class SettingsOptions {
       arity = "1",
       paramLabel = "true|false",
       description =
-          "Whether clients may use verified namespaces. All operators need 0.4.0 or later. They do not hold against an operator that runs a voter, as every machine of wcn network does.")
+          "Whether clients may use verified namespaces. All operators need 0.4.0 or later."
+              + " Verified namespaces do not protect against an operator that runs a voter, as"
+              + " every machine of wcn network does.")
   private Optional<Boolean> allowsVerifiedNamespaces = Optional.empty();
 
   /** Returns {@code old} with what is given; defaults replace what cannot be read. */
@@ -85,7 +88,7 @@ public final class SettingsOptions {
 
   private static Duration millis(String option, long value) {
     if (value < 0 || value > MAX_MILLIS) {
-      throw new IllegalArgumentException(option + " is 0 to " + MAX_MILLIS + ", got " + value);
+      throw new IllegalArgumentException(option + " must be 0 to " + MAX_MILLIS + ", got " + value);
     }
     return Duration.ofMillis(value);
   }

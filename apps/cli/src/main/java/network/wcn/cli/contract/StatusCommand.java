@@ -16,16 +16,16 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows an operator's nodes and database, its account, the voters if there are any, and what to do next.",
-      "In an open network it also shows candidates, members that have to go, and open proposals.",
-      "The operator is that of the key, else that of the node which is asked."
+      "Shows the health of an operator's servers, its account and any voters, and suggests what to do next.",
+      "In an open network it also shows candidates, members that have to leave, and open proposals.",
+      "Shows the operator whose key you pass or, without a key, the operator of the queried node."
     },
     mixinStandardHelpOptions = true)
 public final class StatusCommand implements Runnable {
   @Mixin private ContractOptions contract = new ContractOptions();
   @Mixin private NodePages nodes = new NodePages();
 
-  @Option(names = "--watch", description = "Go on until Ctrl-C.")
+  @Option(names = "--watch", description = "Keep refreshing until Ctrl-C.")
   private boolean isWatched;
 
   @Override

@@ -84,7 +84,8 @@ public record VoterTable(List<VoterHealth> voters, Optional<VoterStatus> group) 
   public void requireNetwork(OperatorId expected) {
     Optional<OperatorId> kept = group.flatMap(VoterStatus::network);
     if (kept.isPresent() && !kept.get().equals(expected)) {
-      throw new CommandException("the voters keep the network " + kept.get() + ", not " + expected);
+      throw new CommandException(
+          "the voters serve the network " + kept.get() + ", not " + expected);
     }
   }
 

@@ -84,7 +84,7 @@ public final class NetworkFile {
       throw new CommandException(
           "there is no network at "
               + file
-              + "; start one with wcn devnet, or name one by --config");
+              + "; start one with wcn devnet, or name one with --config");
     }
     return file;
   }

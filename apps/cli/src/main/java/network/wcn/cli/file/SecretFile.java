@@ -24,7 +24,7 @@ public final class SecretFile {
       throw new CommandException(file + " is a directory; name a file");
     }
     if (!mayReplace && Files.exists(file)) {
-      throw new CommandException(file + " exists already; --force replaces it");
+      throw new CommandException(file + " already exists; --force replaces it");
     }
   }
 

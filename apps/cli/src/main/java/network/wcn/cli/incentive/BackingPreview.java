@@ -48,7 +48,7 @@ final class BackingPreview {
     }
     if (owner.isZero()) {
       lines.add(
-          "Ends the backing of %s %s. Your parts of earlier epochs stay yours."
+          "Ends the backing of %s %s. Your rewards from earlier epochs stay yours."
               .formatted(name(before.orElseThrow()), DelegationText.from(from)));
     } else {
       describeBacking(owner);
@@ -60,7 +60,7 @@ final class BackingPreview {
     if (owner.equals(holder)) {
       throw new CommandException(
           "you cannot back yourself: your weight counts for you unless you back another."
-              + " wcn operator delegation end takes it back");
+              + " wcn operator delegation end returns it to you");
     }
     DelegationSummary backed = DelegationSummary.read(network, owner, roster.now());
     Transactions.check(backed.next().refusal(owner, holder, weight));
@@ -85,7 +85,7 @@ final class BackingPreview {
     whyNothingIsEarned(owner).ifPresent(lines::add);
     displaced.ifPresent(lightest ->
         lines.add(
-            "You take the place of %s, the lightest of its %d backers."
+            "You take the place of %s, which has the lowest weight of its %d backers."
                 .formatted(lightest.account(), Backing.MAX_BACKERS)));
     json.put("owner", owner)
         .put("full_score_part_wei", part.toString())
@@ -95,11 +95,11 @@ final class BackingPreview {
   private Optional<String> whyNothingIsEarned(OperatorId owner) {
     Optional<Standing> member = ownedBy(owner).filter(operator -> !operator.isCandidate());
     return member.isEmpty()
-        ? Optional.of("It is no member: it earns only from the epoch after it has become one.")
+        ? Optional.of("It is not a member: it earns only from the epoch after it has become one.")
         : member
             .map(operator -> OpenNetworkSummary.exit(roster, operator))
             .filter(exit -> exit != Exit.NONE)
-            .map(exit -> "WARNING: It has to go, since " + exit.reason() + ".");
+            .map(exit -> "WARNING: It has to leave, since " + exit.reason() + ".");
   }
 
   private void describeLoss(Standing loser) {
@@ -110,7 +110,7 @@ final class BackingPreview {
             .formatted(whose, loser.address(), Tokens.rounded(left)));
     boolean isEnough = parameters.isEnoughStake(left);
     if (!isEnough) {
-      lines.add("WARNING: That is below " + minimum() + ": it earns nothing, and has to go.");
+      lines.add("WARNING: That is below " + minimum() + ": it earns nothing, and has to leave.");
     }
     json.put(
         "loses_weight",

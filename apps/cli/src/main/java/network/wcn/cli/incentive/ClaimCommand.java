@@ -39,7 +39,7 @@ public final class ClaimCommand implements Runnable {
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-  @Option(names = "--epoch", description = "Only the performance reward of this epoch.")
+  @Option(names = "--epoch", description = "Claim only the performance reward for this epoch.")
   private @Nullable Integer epoch;
 
   @Override
@@ -81,7 +81,7 @@ public final class ClaimCommand implements Runnable {
     if (!summary.account().equals(account)) {
       throw new CommandException(
           account
-              + " is the node's account; rewards are claimed by its staking account "
+              + " is the node's account; claim rewards with its staking account "
               + summary.account());
     }
     summary.problems().forEach(change.output()::note);
@@ -133,7 +133,8 @@ public final class ClaimCommand implements Runnable {
             + (count == 1 ? "." : ". That takes " + count + " claims, since one covers 52 weeks."));
     if (summary.unpaidWeeks().isLastWeekUnfunded(summary.now())) {
       lines.add(
-          "Nothing was paid in for last week. If that happens after your claim, you may get no part of it.");
+          "Last week's staking rewards have not been funded. If they are funded after your"
+              + " claim, you may miss your share.");
     }
     return lines;
   }

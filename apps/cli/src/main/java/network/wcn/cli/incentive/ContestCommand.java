@@ -22,14 +22,16 @@ public final class ContestCommand implements Runnable {
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-  @Option(names = "--epoch", description = "Default: that of the newest report.")
+  @Option(
+      names = "--epoch",
+      description = "Epoch of the penalty (default: the epoch of the latest report).")
   private @Nullable Integer number;
 
   @Option(
       names = "--reason",
       required = true,
       paramLabel = "TEXT",
-      description = "Becomes public on the chain; may be a link.")
+      description = "Why you contest the penalty, or a link. It is published on the chain.")
   private String reason = "";
 
   @Override

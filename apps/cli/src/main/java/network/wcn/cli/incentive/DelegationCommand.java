@@ -28,21 +28,25 @@ import picocli.CommandLine.Parameters;
 /** {@code wcn operator delegation}: puts stake weight behind an operator of an open network. */
 @Command(
     name = "delegation",
-    description = "Backs an operator of an open network with stake weight, or takes backers.",
+    description =
+        "Delegates stake weight to an operator of an open network, or accepts delegations from backers.",
     footer = {
       "",
-      "The staking account signs: --private-key-file, --signer-url,",
-      "WCN_STAKING_PRIVATE_KEY, or --as N of a devnet. No tokens move."
+      "Sign with the staking account, using --private-key-file, --signer-url,"
+          + " WCN_STAKING_PRIVATE_KEY, or --as N in a devnet. No tokens are transferred."
     })
 public final class DelegationCommand extends CommandGroup {
-  @Command(name = "commission", description = "Lets others back you, or changes what you keep.")
+  @Command(
+      name = "commission",
+      description = "Sets your commission. Others can back you once it is set.")
   void commission(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--bps",
               required = true,
-              description = "Of the backers' part of a reward, in basis points: 1000 is 10 %%.")
+              description =
+                  "Commission on the backers' share of a reward, in basis points: 1000 is 10 %%.")
           int bps) {
     change.output().requireRange("--bps", bps, 0, Scores.MAX_BPS);
     incentives.run(
@@ -78,14 +82,14 @@ public final class DelegationCommand extends CommandGroup {
 
   @Command(
       name = "back",
-      description = "Gives all your stake weight to an operator, from the next epoch on.")
+      description = "Delegates all your stake weight to an operator, from the next epoch on.")
   void back(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Parameters(
               paramLabel = "ADDRESS",
               description =
-                  "The operator's in the cluster, or the staking account of one that wants to apply.")
+                  "The operator's address in the cluster, or the staking account of a future applicant.")
           OperatorId address) {
     IncentiveSession.requireUsable(change.output(), Stream.of(address));
     incentives.run(change, session -> send(session, change, stakingAccount(session, address)));

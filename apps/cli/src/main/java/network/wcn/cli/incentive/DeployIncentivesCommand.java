@@ -49,28 +49,33 @@ final class DeployIncentivesCommand implements Runnable {
       names = "--oracle",
       required = true,
       paramLabel = "ADDRESS",
-      description = "The account that may send reports.")
+      description = "Account that is allowed to submit reports.")
   private OperatorId oracle = OperatorId.ZERO;
 
   @Option(
       names = "--admin",
       paramLabel = "ADDRESS",
-      description = "May be a timelock. Who deploys is the admin until this one runs accept-admin.")
+      description =
+          "Admin account, which may be a timelock. The deployer remains admin until this"
+              + " account runs accept-admin.")
   private @Nullable OperatorId admin;
 
   @Option(
       names = "--guardian",
       paramLabel = "ADDRESS",
-      description = "May void a report in review.")
+      description = "Account that can void a report during its review period.")
   private List<OperatorId> guardians = List.of();
 
-  @Option(names = "--pauser", paramLabel = "ADDRESS", description = "May pause, but not resume.")
+  @Option(
+      names = "--pauser",
+      paramLabel = "ADDRESS",
+      description = "Account that can pause the contracts, but not resume them.")
   private List<OperatorId> pausers = List.of();
 
   @Option(
       names = "--registry-manager",
       paramLabel = "ADDRESS",
-      description = "May register and remove operators.")
+      description = "Account that can register and remove operators.")
   private List<OperatorId> registryManagers = List.of();
 
   @Option(
@@ -89,7 +94,7 @@ final class DeployIncentivesCommand implements Runnable {
   public void run() {
     RewardParameters parameters = parameterOptions.initial(change.output());
     if (hasTestToken && distributor != null) {
-      throw change.output().wrongUsage("one only: --test-token or --distributor-address");
+      throw change.output().wrongUsage("pass only one of --test-token or --distributor-address");
     }
     IncentiveSession.requireUsable(
         change.output(),
@@ -114,9 +119,9 @@ final class DeployIncentivesCommand implements Runnable {
                         change
                             .output()
                             .wrongUsage(
-                                "no stake is known on chain "
+                                "no staking contracts are known on chain "
                                     + chain.chainId()
-                                    + ": give --distributor-address or --test-token")));
+                                    + ": pass --distributor-address or --test-token")));
     String stake =
         existing
             .map(address ->
@@ -252,7 +257,7 @@ final class DeployIncentivesCommand implements Runnable {
       List<CallReceipt> _ =
           change
               .output()
-              .during("Giving the roles", () -> calls.stream().map(contracts::submit).toList());
+              .during("Granting the roles", () -> calls.stream().map(contracts::submit).toList());
     } catch (ChainException e) {
       throw new CommandException(
           "the contracts are deployed at %s, but roles are missing (%s). Do not deploy again: give them with wcn admin incentives role and transfer-admin"

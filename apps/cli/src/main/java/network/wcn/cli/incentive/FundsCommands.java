@@ -25,14 +25,14 @@ import picocli.CommandLine.Option;
 
 /** The commands by which the admin pays by hand, and takes funds out. */
 final class FundsCommands {
-  private static final String FINAL_EPOCH = "One that can be claimed.";
+  private static final String FINAL_EPOCH = "An epoch whose rewards are claimable.";
 
   private FundsCommands() {}
 
   /** {@code wcn admin incentives payments}. */
   @Command(
       name = "payments",
-      description = "Prints an epoch's unclaimed rewards as CSV, to pay them by hand.")
+      description = "Prints an epoch's unclaimed rewards as CSV, to pay them manually.")
   static final class Payments implements Runnable {
     @Mixin private ContractOptions options = new ContractOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
@@ -64,8 +64,8 @@ final class FundsCommands {
   @Command(
       name = "record-payment",
       description = {
-        "Tells the contract that you pay rewards by hand, so that it does not pay them again.",
-        "Record first, then pay what this command lists. It cannot be undone."
+        "Tells the contract that you pay rewards manually, so that it does not pay them again.",
+        "Record the payment first, then pay the amounts that this command lists. This cannot be undone."
       })
   static final class RecordPayment implements Runnable {
     /** Keeps a call far below the gas limit of a transaction. */
@@ -81,16 +81,16 @@ final class FundsCommands {
         names = "--operator",
         paramLabel = "ADDRESS",
         converter = NamedAddress.class,
-        description = "An operator's address in the cluster; repeat it.")
+        description = "An operator's address in the cluster. Repeatable.")
     private List<OperatorId> operators = List.of();
 
-    @Option(names = "--all", description = "All operators that are owed something.")
+    @Option(names = "--all", description = "Select all operators with unpaid rewards.")
     private boolean isForAll;
 
     @Override
     public void run() {
       if (isForAll != operators.isEmpty()) {
-        throw change.output().wrongUsage("give either --operator or --all");
+        throw change.output().wrongUsage("pass either --operator or --all");
       }
       Epoch epoch = change.output().checked(() -> new Epoch(number));
       incentives.run(change, session -> record(session, epoch));
@@ -153,16 +153,20 @@ final class FundsCommands {
         names = "--tokens",
         required = true,
         converter = TokenAmount.class,
-        description = "Like 50000.")
+        description = "Amount of WCT, such as 50000.")
     private BigInteger amount = BigInteger.ZERO;
 
-    @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "Gets them.")
+    @Option(
+        names = "--to",
+        required = true,
+        paramLabel = "ADDRESS",
+        description = "Account that receives the tokens.")
     private OperatorId recipient = OperatorId.ZERO;
 
     @Override
     public void run() {
       if (amount.signum() == 0) {
-        throw change.output().wrongUsage("--tokens is more than 0");
+        throw change.output().wrongUsage("--tokens must be more than 0");
       }
       incentives.run(change, this::withdraw);
     }

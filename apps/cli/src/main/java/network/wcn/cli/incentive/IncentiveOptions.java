@@ -27,31 +27,34 @@ public final class IncentiveOptions {
       names = "--rewards-address",
       paramLabel = "ADDRESS",
       description =
-          "Of NodePerformanceRewards, which names all other contracts; else "
+          "Address of the NodePerformanceRewards contract, through which all other"
+              + " contracts are found (default: "
               + REWARDS_VARIABLE
-              + ".")
+              + ").")
   private @Nullable String rewards;
 
   @Option(
       names = "--distributor-address",
       paramLabel = "ADDRESS",
       description =
-          "For staking without performance rewards; else "
+          "Address of the staking distributor, for staking without performance rewards (default: "
               + DISTRIBUTOR_VARIABLE
-              + ", or the one of OP Mainnet.")
+              + ", then the distributor on OP Mainnet).")
   private @Nullable String distributor;
 
   @Option(
       names = "--account",
       paramLabel = "ADDRESS",
       converter = NamedAddress.class,
-      description = "Look, or make a --dry-run, as this account, without its key.")
+      description = "Account to use for read-only commands and --dry-run. Needs no key.")
   private @Nullable OperatorId account;
 
   /** Connects to the contracts and runs {@code task}. */
   public void run(ContractOptions options, Consumer<IncentiveSession> task) {
     if (rewards != null && distributor != null) {
-      throw options.output().wrongUsage("one only: --rewards-address or --distributor-address");
+      throw options
+          .output()
+          .wrongUsage("pass only one of --rewards-address or --distributor-address");
     }
     ChainAccess access = options.stakingAccess();
     Optional<OperatorId> signer = access.signer().map(ChainSigner::account);
@@ -62,7 +65,7 @@ public final class IncentiveOptions {
         && !change.isDryRun()) {
       throw options
           .output()
-          .wrongUsage("the key is that of " + signer.get() + ", not of " + account);
+          .wrongUsage("the key belongs to " + signer.get() + ", not to " + account);
     }
     try (EvmConnection chain = access.connect()) {
       task.accept(
@@ -92,9 +95,9 @@ public final class IncentiveOptions {
                 options
                     .output()
                     .wrongUsage(
-                        "no contracts of stake are known on chain "
+                        "no staking contracts are known on chain "
                             + chain.chainId()
-                            + ": give --rewards-address or --distributor-address; a devnet has them with --incentives")));
+                            + ": pass --rewards-address or --distributor-address; a devnet has them with --incentives")));
   }
 
   /** Returns the distributor that is named, or the published one if the chain is OP Mainnet. */

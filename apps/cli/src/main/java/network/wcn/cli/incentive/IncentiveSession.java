@@ -62,7 +62,7 @@ public final class IncentiveSession {
     return new CommandException(
         "the contract "
             + contract.label()
-            + " is of an earlier release, which cannot do this: run wcn admin incentives upgrade");
+            + " is from an earlier release, which cannot do this: run wcn admin incentives upgrade");
   }
 
   public IncentiveContracts contracts() {
@@ -80,7 +80,7 @@ public final class IncentiveSession {
             options
                 .output()
                 .wrongUsage(
-                    "this needs a network with performance rewards: give --rewards-address or REWARDS_CONTRACT_ADDRESS"));
+                    "this needs a network with performance rewards: pass --rewards-address or REWARDS_CONTRACT_ADDRESS"));
   }
 
   PenaltyReader penalties() {
@@ -99,7 +99,7 @@ public final class IncentiveSession {
         .open()
         .orElseThrow(() ->
             new CommandException(
-                "this network is not open: its owner admits operators and decides"));
+                "this network is not open: its owner admits operators and makes all decisions"));
   }
 
   /** Returns the account that the command is about: in a proposal, the timelock. */
@@ -116,7 +116,8 @@ public final class IncentiveSession {
     return account.orElseThrow(() ->
         options
             .output()
-            .wrongUsage(options.noAccount().getMessage() + "; to look only, --account is enough"));
+            .wrongUsage(
+                options.noAccount().getMessage() + "; for read-only use, --account is enough"));
   }
 
   /**
@@ -165,13 +166,13 @@ public final class IncentiveSession {
     if (contracts.addresses().containsValue(recipient)) {
       throw options
           .output()
-          .wrongUsage(recipient + " is a contract of stake and rewards, and no wallet");
+          .wrongUsage(recipient + " is a staking or rewards contract, not a wallet");
     }
     boolean isCluster =
         (options.hasAddress() && options.address().equals(recipient))
             || contracts.open().filter(network -> network.cluster().equals(recipient)).isPresent();
     if (isCluster) {
-      throw options.output().wrongUsage(recipient + " is the cluster's contract, and no wallet");
+      throw options.output().wrongUsage(recipient + " is the cluster's contract, not a wallet");
     }
   }
 
@@ -183,9 +184,9 @@ public final class IncentiveSession {
           case NON_EXISTENT_LOCK -> "; make one with wcn operator stake lock";
           case EXPIRED_LOCK ->
               "; take the tokens with wcn operator stake withdraw, then lock them again";
-          case NOT_PERMANENT -> ", so its time runs down already";
+          case NOT_PERMANENT -> ", so its countdown is already running";
           case LOCK_STILL_ACTIVE ->
-              "; a permanent lock runs down only after wcn operator stake unlock";
+              "; a permanent lock starts its countdown only after wcn operator stake unlock";
           case KEY_RETIRED -> "; make a new one with wcn key generate";
           default -> "";
         };

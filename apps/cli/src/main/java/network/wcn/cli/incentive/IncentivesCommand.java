@@ -49,8 +49,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "If the admin is a timelock or a multi-signature wallet, --account ADDRESS",
-      "--dry-run --json checks a change and prints the calls to propose there."
+      "If the admin is a timelock or a multi-signature wallet, use --account ADDRESS"
+          + " --dry-run --json to check a change and print the calls to propose there."
     })
 public final class IncentivesCommand extends CommandGroup {
   public static final String OPERATOR = "The operator's address in the cluster.";
@@ -121,7 +121,9 @@ public final class IncentivesCommand extends CommandGroup {
         });
   }
 
-  @Command(name = "fund", description = "Pays tokens in for performance rewards, or for stakers.")
+  @Command(
+      name = "fund",
+      description = "Deposits tokens for performance rewards or staking rewards.")
   void fund(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -129,12 +131,14 @@ public final class IncentivesCommand extends CommandGroup {
               names = "--tokens",
               required = true,
               converter = TokenAmount.class,
-              description = "Like 50000.")
+              description = "Amount of WCT, such as 50000.")
           BigInteger amount,
-      @Option(names = "--staking", description = "For stakers, who share it for this week.")
+      @Option(
+              names = "--staking",
+              description = "Fund this week's staking rewards instead of performance rewards.")
           boolean isForStakers) {
     if (amount.signum() == 0) {
-      throw change.output().wrongUsage("--tokens is more than 0");
+      throw change.output().wrongUsage("--tokens must be more than 0");
     }
     incentives.run(
         change,
@@ -170,7 +174,10 @@ public final class IncentivesCommand extends CommandGroup {
         });
   }
 
-  @Command(name = "remove", description = "Takes an operator out; it loses the running epoch.")
+  @Command(
+      name = "remove",
+      description =
+          "Removes an operator from the registry. It forfeits the reward for the current epoch.")
   void remove(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -192,17 +199,18 @@ public final class IncentivesCommand extends CommandGroup {
                       + id
                       + " ("
                       + operator
-                      + "). It loses the running epoch and keeps earlier ones.",
+                      + "). It loses the current epoch and keeps earlier ones.",
                   new JsonObject().put("id", id));
         });
   }
 
-  @Command(name = "oracle", description = "Lets an account send reports, or no longer.")
+  @Command(name = "oracle", description = "Grants or revokes an account's right to submit reports.")
   static void oracle(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Parameters(paramLabel = "ADDRESS", description = "The oracle's account.") OperatorId account,
-      @Option(names = "--revoke", description = "Take the role away.") boolean isRevoked) {
+      @Option(names = "--revoke", description = "Revoke the role instead of granting it.")
+          boolean isRevoked) {
     if (!isRevoked) {
       IncentiveSession.requireUsable(change.output(), Stream.of(account));
     }
@@ -214,7 +222,9 @@ public final class IncentivesCommand extends CommandGroup {
           // The contract accepts any address, so a wrong one would pass for a stolen key's.
           if (isRevoked && !isOracle) {
             change.finish(
-                new JsonObject(), "unchanged", "Nothing to change: " + account + " is no oracle.");
+                new JsonObject(),
+                "unchanged",
+                "Nothing to change: " + account + " is not an oracle.");
             return;
           }
           new Transactions(session, change)
@@ -228,7 +238,7 @@ public final class IncentivesCommand extends CommandGroup {
         });
   }
 
-  @Command(name = "pause", description = "Stops the calls of one contract, or lets them go on.")
+  @Command(name = "pause", description = "Pauses or resumes one contract.")
   static void pause(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -239,7 +249,7 @@ public final class IncentivesCommand extends CommandGroup {
             .filter(each -> Role.PAUSER.existsIn(each) && each.label().equals(name))
             .findFirst()
             .orElseThrow(
-                () -> change.output().wrongUsage("\"" + name + "\" is none of " + CONTRACT));
+                () -> change.output().wrongUsage("\"" + name + "\" is not one of " + CONTRACT));
     send(
         change,
         incentives,
@@ -249,27 +259,33 @@ public final class IncentivesCommand extends CommandGroup {
 
   @Command(
       name = "close-epoch",
-      description = "Gives up on an epoch's report, so that later ones can follow.")
+      description = "Closes an epoch without a report, so that later epochs can be reported.")
   static void closeEpoch(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--epoch",
               required = true,
-              description = "The first without a report, or a voided one.")
+              description =
+                  "The first epoch without a report, or an epoch whose report was voided.")
           int number) {
     send(
         change,
         incentives,
         new IncentiveCall.CloseEpochWithoutReport(change.output().checked(() -> new Epoch(number))),
-        "Closes epoch " + number + " for good. Nobody is paid for it.");
+        "Closes epoch " + number + " permanently. Nobody is paid for it.");
   }
 
-  @Command(name = "void", description = "Stops a wrong report before it can be claimed.")
+  @Command(
+      name = "void",
+      description = "Voids an incorrect report before its rewards can be claimed.")
   void voidReport(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--epoch", required = true, description = "One that status lists in review.")
+      @Option(
+              names = "--epoch",
+              required = true,
+              description = "An epoch that wcn admin incentives status lists as in review.")
           int number) {
     Epoch epoch = change.output().checked(() -> new Epoch(number));
     incentives.run(

@@ -91,7 +91,7 @@ final class IncentivesStatus {
     BigInteger rewards = staking.weeklyRewards(running);
     BigInteger emission = StakingRewards.weeklyEmission(weight);
     lines.add(
-        "Stakers weigh "
+        "Stakers have a total weight of "
             + Tokens.rounded(weight)
             + " and share "
             + Tokens.rounded(rewards)

@@ -18,38 +18,39 @@ final class ParameterOptions {
       names = "--max-reward",
       paramLabel = "TOKENS",
       converter = TokenAmount.class,
-      description = "What one operator gets for a week with the full score.")
+      description = "Weekly reward for an operator with a perfect score.")
   private @Nullable BigInteger maxReward;
 
   @Option(
       names = "--min-stake-weight",
       paramLabel = "WEIGHT",
       converter = TokenAmount.class,
-      description = "Needed at an epoch's start; at first 100000.")
+      description = "Stake weight required at the start of an epoch (initially 100000).")
   private @Nullable BigInteger minStakeWeight;
 
   @Option(
       names = "--latency-weight-bps",
       paramLabel = "BPS",
-      description = "The share of latency in the score, 0 to 10000; at first 0.")
+      description = "The share of latency in the score, 0 to 10000 (initially 0).")
   private @Nullable Integer latencyWeightBps;
 
   @Option(
       names = "--min-latency-ms",
       paramLabel = "MS",
-      description = "Gets the full score; at first 20.")
+      description = "Latency that earns the full latency score (initially 20).")
   private @Nullable Integer minLatencyMillis;
 
   @Option(
       names = "--max-latency-ms",
       paramLabel = "MS",
-      description = "Gets no score; at first 500.")
+      description = "Latency that earns a latency score of zero (initially 500).")
   private @Nullable Integer maxLatencyMillis;
 
   /** Returns the parameters of a new network. */
   RewardParameters initial(Output output) {
     if (maxReward == null) {
-      throw output.wrongUsage("give --max-reward, what one operator gets for a perfect week");
+      throw output.wrongUsage(
+          "pass --max-reward, the weekly reward for an operator with a perfect score");
     }
     return applyTo(RewardParameters.paying(maxReward), output);
   }

@@ -27,7 +27,9 @@ final class PenaltyCommands {
   /** {@code wcn admin incentives penalties}. */
   @Command(
       name = "penalties",
-      description = "Changes what failed audits cost, from the next epoch on. 0 turns a step off.")
+      description =
+          "Changes the penalties for failed audits, starting with the next epoch. A value"
+              + " of 0 disables that penalty.")
   static final class SetRules implements Runnable {
     @Mixin private ChangeOptions change = new ChangeOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
@@ -41,13 +43,15 @@ final class PenaltyCommands {
     @Option(
         names = "--withhold-at-bps",
         paramLabel = "BPS",
-        description = "From this share of failed audits on, an epoch pays nothing; 500 is 5%%.")
+        description =
+            "Share of failed audits at which an epoch's reward is withheld, in basis points: 500 is 5%%.")
     private @Nullable Integer withholdAtBps;
 
     @Option(
         names = "--suspend-after",
         paramLabel = "EPOCHS",
-        description = "So many withheld epochs in a row suspend an operator; at most 12.")
+        description =
+            "Number of consecutive withheld epochs after which an operator is suspended; at most 12.")
     private @Nullable Integer suspendAfter;
 
     @Override
@@ -98,7 +102,10 @@ final class PenaltyCommands {
         description = IncentivesCommand.OPERATOR)
     private OperatorId operator = OperatorId.ZERO;
 
-    @Option(names = "--epoch", required = true, description = "One that status lists in review.")
+    @Option(
+        names = "--epoch",
+        required = true,
+        description = "An epoch that wcn admin incentives status lists as in review.")
     private int number;
 
     @Override
@@ -121,7 +128,8 @@ final class PenaltyCommands {
   /** {@code wcn admin incentives suspend}. */
   @Command(
       name = "suspend",
-      description = "Records a suspension that is due, as an oracle does by itself. Anybody may.")
+      description =
+          "Records a suspension that is due. Oracles do this automatically, but any account can.")
   static final class Suspend implements Runnable {
     @Mixin private ChangeOptions change = new ChangeOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
@@ -196,7 +204,7 @@ final class PenaltyCommands {
     @Mixin private ChangeOptions change = new ChangeOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-    @Parameters(paramLabel = "N", description = "1 to 16; at first 1.")
+    @Parameters(paramLabel = "N", description = "Number of oracles, 1 to 16 (initially 1).")
     private int required;
 
     @Override
@@ -208,8 +216,7 @@ final class PenaltyCommands {
             int before = session.penalties().quorum().required();
             JsonObject json = new JsonObject().put("required_oracles", required);
             if (before == required) {
-              change.finish(
-                  json, "unchanged", "Nothing to change: the contracts say that already.");
+              change.finish(json, "unchanged", "Nothing to change: this is already set.");
               return;
             }
             new Transactions(session, change)

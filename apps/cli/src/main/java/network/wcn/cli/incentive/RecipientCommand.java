@@ -19,7 +19,8 @@ public final class RecipientCommand implements Runnable {
 
   @Parameters(
       paramLabel = "ADDRESS",
-      description = "Gets the rewards. Your own staking account ends the redirection.")
+      description =
+          "Account that receives the rewards. Pass your own staking account to stop redirecting them.")
   private OperatorId recipient = OperatorId.ZERO;
 
   @Override

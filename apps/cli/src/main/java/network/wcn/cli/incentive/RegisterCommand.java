@@ -17,7 +17,9 @@ import picocli.CommandLine.Option;
 /** {@code wcn admin incentives register}. */
 @Command(
     name = "register",
-    description = "Registers an operator, as wcn operator registration printed it.")
+    description =
+        "Registers an operator for rewards. The operator generates this command with wcn"
+            + " operator registration.")
 final class RegisterCommand implements Runnable {
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private IncentiveOptions incentives = new IncentiveOptions();
@@ -42,10 +44,12 @@ final class RegisterCommand implements Runnable {
       names = "--network-key",
       required = true,
       paramLabel = "PEER_ID",
-      description = "The key that signed.")
+      description = "Peer ID of the network key that signed the request.")
   private @Nullable PeerId peer;
 
-  @Option(names = "--force", description = "Also if the cluster does not list the operator yet.")
+  @Option(
+      names = "--force",
+      description = "Register the operator even if the cluster does not list it yet.")
   private boolean isForced;
 
   @Override
@@ -56,7 +60,9 @@ final class RegisterCommand implements Runnable {
             Objects.requireNonNull(peer)
                 .publicKey()
                 .orElseThrow(() ->
-                    change.output().wrongUsage("--network-key is the peer ID of an Ed25519 key")));
+                    change
+                        .output()
+                        .wrongUsage("--network-key must be the peer ID of an Ed25519 key")));
     var call =
         new IncentiveCall.Register(
             operator,
@@ -89,7 +95,8 @@ final class RegisterCommand implements Runnable {
       if (cluster.view().slotOf(operator).isEmpty()) {
         throw new CommandException(
             operator
-                + " is no operator of the cluster, so the oracle cannot measure it: see wcn admin view, or give --force if it joins later");
+                + " is not an operator of the cluster, so the oracle cannot measure it: see wcn"
+                + " admin view, or pass --force if it joins later");
       }
     });
   }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 /** The commands by which an operator enters the registry, and changes its key or owner there. */
 public final class RegistryCommands {
   private static final String KEY_FILE =
-      "Holds the operator's network key: a node's SECRET_KEY, or a separate one.";
+      "File with the operator's network key: a node's SECRET_KEY, or a separate one.";
   private static final String OPERATOR = "The operator's address in the cluster.";
 
   private RegistryCommands() {}
@@ -56,7 +56,7 @@ public final class RegistryCommands {
     output.note(
         "Nothing was sent. Give this to "
             + to
-            + "; it holds no secret, and is good until "
+            + "; it holds no secret, and is valid until "
             + UtcTime.text(deadline)
             + ":");
     output.answer(
@@ -130,7 +130,7 @@ public final class RegistryCommands {
     @Option(
         names = "--new-secret-key-file",
         required = true,
-        description = "Holds the new key, from wcn key generate.")
+        description = "File with the new key, from wcn key generate.")
     private Path newKeyFile = Path.of("");
 
     @Override
@@ -171,7 +171,7 @@ public final class RegistryCommands {
   /** {@code wcn operator accept-transfer}. */
   @Command(
       name = "accept-transfer",
-      description = "Signs your consent to become the owner of an operator's rewards.")
+      description = "Signs your consent to take over an operator's rewards.")
   public static final class AcceptTransfer implements Runnable {
     @Mixin private ValidityOptions validity = new ValidityOptions();
     @Mixin private ContractOptions options = new ContractOptions();

@@ -94,7 +94,8 @@ final class RewardText {
                     ? ", the next one)."
                     : ", in " + (epoch.number() - running.number()) + " weeks).")
                 + (delegation.isPresent()
-                    ? " An operator has to go as soon as it is, which can be up to a week earlier."
+                    ? " An operator must leave as soon as its weight falls below the minimum, which"
+                        + " can be up to a week earlier."
                     : ""))
         .orElse(weight + " stays at or above " + limit + ".");
   }
@@ -127,7 +128,7 @@ final class RewardText {
     lines.add(
         "  Staking earns "
             + Tokens.rounded(summary.unpaidWeeks().running(summary.now()))
-            + " WCT, by what was paid in for it so far.");
+            + " WCT, based on the funding so far.");
     lines.add("");
     lines.add("Stake: " + lock(summary.lock(), summary.vesting()) + ".");
     lines.add("  Its weight is " + Tokens.rounded(summary.lock().weightAt(summary.now())) + ".");
@@ -164,7 +165,8 @@ final class RewardText {
   private static List<String> week(RewardSummary summary, RunningEpoch week) {
     List<String> lines = new ArrayList<>();
     if (week.isNewcomer()) {
-      lines.add("  It is not paid: the operator was no member under this account when it began.");
+      lines.add(
+          "  It is not paid: the operator was not a member under this account when it began.");
     } else if (!week.isRegistered()) {
       lines.add("  It is not paid: the operator was registered after it began.");
     } else if (!week.hasEnoughStake()) {

@@ -23,7 +23,7 @@ public final class RewardsCommand implements Runnable {
   @Option(
       names = "--oracle-url",
       paramLabel = "URL",
-      description = "Knows this week's uptime; else " + ORACLE_VARIABLE + ".")
+      description = "URL of an oracle, for this week's uptime (default: " + ORACLE_VARIABLE + ").")
   private @Nullable String oracleUrl;
 
   @Override
@@ -52,7 +52,7 @@ public final class RewardsCommand implements Runnable {
           if (oracle.isEmpty() && summary.week().isPresent()) {
             options
                 .output()
-                .note("For this week's score give --oracle-url or " + ORACLE_VARIABLE + ".");
+                .note("For this week's score pass --oracle-url or " + ORACLE_VARIABLE + ".");
           }
         });
   }

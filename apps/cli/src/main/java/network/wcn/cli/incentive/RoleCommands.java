@@ -41,7 +41,7 @@ final class RoleCommands {
   }
 
   /** {@code wcn admin incentives role}. */
-  @Command(name = "role", description = "Gives an account a role, or takes it away.")
+  @Command(name = "role", description = "Grants or revokes a role.")
   static final class SetRole implements Runnable {
     @Mixin private ChangeOptions change = new ChangeOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
@@ -52,7 +52,7 @@ final class RoleCommands {
     @Parameters(index = "1", paramLabel = "ADDRESS", description = "The account.")
     private OperatorId account = OperatorId.ZERO;
 
-    @Option(names = "--revoke", description = "Take the role away.")
+    @Option(names = "--revoke", description = "Revoke the role instead of granting it.")
     private boolean isRevoked;
 
     @Override
@@ -62,11 +62,11 @@ final class RoleCommands {
               .filter(each -> each.label().equals(name.replace('-', '_')))
               .findFirst()
               .orElseThrow(
-                  () -> change.output().wrongUsage("\"" + name + "\" is none of " + ROLES));
+                  () -> change.output().wrongUsage("\"" + name + "\" is not one of " + ROLES));
       if (role == Role.ADMIN) {
         throw change
             .output()
-            .wrongUsage("the admin changes by wcn admin incentives transfer-admin");
+            .wrongUsage("to change the admin, use wcn admin incentives transfer-admin");
       }
       IncentiveSession.requireUsable(change.output(), Stream.of(account));
       incentives.run(change, session -> set(session, role));
@@ -137,7 +137,7 @@ final class RoleCommands {
 
     @Parameters(
         paramLabel = "ADDRESS",
-        description = "The next admin. Your own takes an offer back.")
+        description = "Account of the new admin. Pass your own account to withdraw an offer.")
     private OperatorId successor = OperatorId.ZERO;
 
     @Override

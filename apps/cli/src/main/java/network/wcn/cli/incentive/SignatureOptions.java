@@ -10,14 +10,14 @@ final class SignatureOptions {
       names = "--signature",
       required = true,
       paramLabel = "HEX",
-      description = "As its signer printed it.")
+      description = "The signature, exactly as the signer's command printed it.")
   private String signature = "";
 
   @Option(
       names = "--deadline",
       required = true,
       paramLabel = "UNIX_SECONDS",
-      description = "Until when the signature holds.")
+      description = "Time at which the signature expires.")
   private long deadline;
 
   /** Returns these options as their signer passes them on. */
@@ -27,7 +27,7 @@ final class SignatureOptions {
 
   Bytes signature(Output output) {
     if (!signature.matches("(0x)?(\\p{XDigit}{2})*+")) {
-      throw output.wrongUsage("--signature is pairs of hex digits");
+      throw output.wrongUsage("--signature must be pairs of hex digits");
     }
     return Bytes.fromHex(signature.replaceFirst("^0x", ""));
   }

@@ -23,21 +23,24 @@ import picocli.CommandLine.Option;
 /** {@code wcn operator stake}: locks tokens for stake weight, and takes them back. */
 @Command(
     name = "stake",
-    description = "Locks WCT for the stake weight that rewards need.",
+    description = "Locks WCT to get the stake weight that is required for rewards.",
     subcommands = StakeEstimateCommand.class,
     footer = {
       "",
-      "The staking account is not the node's. Its key: --private-key-file,",
-      "--signer-url, WCN_STAKING_PRIVATE_KEY, or --as N of a devnet."
+      "The staking account is separate from the node's account. Its key comes from"
+          + " --private-key-file, --signer-url, WCN_STAKING_PRIVATE_KEY, or --as N in a devnet."
     })
 public final class StakeCommand extends CommandGroup {
   static final int MAX_WEEKS = 209;
-  static final String TOKENS = "Like 250000 or 0.5.";
-  static final String WEEKS = "From now; a lock ends on the last Thursday within them.";
+  static final String TOKENS = "Amount of WCT, such as 250000 or 0.5.";
+  static final String WEEKS = "Lock duration in weeks from now, rounded down to a Thursday.";
   static final String PERMANENT =
-      "Keep the weight of --weeks (4, 8, 12, 26, 52, 78 or 104) until stake unlock.";
+      "Make the lock permanent: it keeps the weight of --weeks (4, 8, 12, 26, 52, 78"
+          + " or 104) until you run wcn operator stake unlock.";
 
-  @Command(name = "lock", description = "Locks tokens; they cannot be taken back before the end.")
+  @Command(
+      name = "lock",
+      description = "Locks tokens. They cannot be withdrawn until the lock ends.")
   void lock(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -63,14 +66,17 @@ public final class StakeCommand extends CommandGroup {
   void extend(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--tokens", converter = TokenAmount.class, description = "To add. " + TOKENS)
+      @Option(
+              names = "--tokens",
+              converter = TokenAmount.class,
+              description = "Tokens to add to the lock. " + TOKENS)
           @Nullable BigInteger amount,
       @Option(names = "--weeks", description = WEEKS) @Nullable Integer weeks,
       @Option(names = "--permanent", description = PERMANENT) boolean isPermanent) {
     if (weeks != null) {
       change.output().requireRange("--weeks", weeks, 1, MAX_WEEKS);
     } else if (amount == null) {
-      throw change.output().wrongUsage("give --tokens, --weeks or both");
+      throw change.output().wrongUsage("pass --tokens, --weeks or both");
     }
     BigInteger added = Objects.requireNonNullElse(amount, BigInteger.ZERO);
     send(
@@ -103,7 +109,7 @@ public final class StakeCommand extends CommandGroup {
     send(change, incentives, (_, _) -> new IncentiveCall.TriggerUnlock());
   }
 
-  @Command(name = "withdraw", description = "Takes back the tokens of a lock that has ended.")
+  @Command(name = "withdraw", description = "Withdraws the tokens of an expired lock.")
   void withdraw(@Mixin ChangeOptions change, @Mixin IncentiveOptions incentives) {
     send(change, incentives, (_, _) -> new IncentiveCall.WithdrawAll());
   }

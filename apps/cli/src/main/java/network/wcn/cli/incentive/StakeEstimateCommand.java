@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "estimate",
-    description = "Computes for which epochs a lock is enough, or what it takes; needs no chain.")
+    description =
+        "Estimates how long a lock qualifies for rewards, or how much you need to lock. Works offline.")
 final class StakeEstimateCommand implements Runnable {
   private static final int DEFAULT_WEEKS = 104;
 
@@ -49,20 +50,21 @@ final class StakeEstimateCommand implements Runnable {
   @Option(
       names = "--until",
       paramLabel = "DATE",
-      description = "Tell what keeps an operator eligible up to this day (UTC), like 2027-06-30.")
+      description =
+          "Show the stake needed to stay eligible until this day (UTC), such as 2027-06-30.")
   private @Nullable String until;
 
   @Option(
       names = "--from",
       paramLabel = "DATE",
-      description = "The day of the lock; default today.")
+      description = "Day on which the lock starts (default: today).")
   private @Nullable String from;
 
   @Option(
       names = "--min-stake-weight",
       paramLabel = "WEIGHT",
       converter = TokenAmount.class,
-      description = "The network's minimum; default 100000.")
+      description = "The network's minimum stake weight (default 100000).")
   private BigInteger minimum = RewardParameters.DEFAULT_MIN_STAKE_WEIGHT;
 
   private final List<String> lines = new ArrayList<>();
@@ -73,10 +75,13 @@ final class StakeEstimateCommand implements Runnable {
     output.requireRange("--weeks", weeks, 1, StakeCommand.MAX_WEEKS);
     if (isPermanent && !StakeLock.PERMANENT_WEEKS.contains(weeks)) {
       throw output.wrongUsage(
-          "with --permanent, --weeks is one of " + StakeLock.PERMANENT_WEEKS + ", got " + weeks);
+          "with --permanent, --weeks must be one of "
+              + StakeLock.PERMANENT_WEEKS
+              + ", got "
+              + weeks);
     }
     if (amount == null && until == null) {
-      throw output.wrongUsage("give --tokens, --until or both");
+      throw output.wrongUsage("pass --tokens, --until or both");
     }
     Epoch running = from == null ? Epoch.at(Instant.now().getEpochSecond()) : epoch("--from", from);
     Epoch first = running.plus(1);
@@ -97,7 +102,7 @@ final class StakeEstimateCommand implements Runnable {
     }
     output.answer(String.join("\n", lines), json);
     if (weeks > INITIAL_MAX_WEEKS) {
-      output.note("--weeks is at most 105, unless the contract's admin has allowed more.");
+      output.note("--weeks must be at most 105, unless the contract's admin has allowed more.");
     }
   }
 
@@ -105,7 +110,7 @@ final class StakeEstimateCommand implements Runnable {
     try {
       return Epoch.at(LocalDate.parse(date).atStartOfDay(ZoneOffset.UTC).toEpochSecond());
     } catch (DateTimeParseException | IllegalArgumentException _) {
-      throw output.wrongUsage(option + " is a day like 2027-06-30, got \"" + date + "\"");
+      throw output.wrongUsage(option + " must be a day like 2027-06-30, got \"" + date + "\"");
     }
   }
 
@@ -126,8 +131,8 @@ final class StakeEstimateCommand implements Runnable {
     if (!isEnough) {
       lines.add(
           needed
-              .map(wei -> "That is enough for no epoch: the first needs " + atLeast(wei) + ".")
-              .orElse("That is enough for no epoch: the lock has ended by then."));
+              .map(wei -> "That is not enough for any epoch: the first needs " + atLeast(wei) + ".")
+              .orElse("That is not enough for any epoch: the lock has ended by then."));
     } else if (below.isEmpty()) {
       lines.add("That is enough until you unlock.");
     } else {

@@ -111,7 +111,7 @@ public final class Transactions {
       JsonObject json) {
     json.put("contracts", contracts.stream().map(IncentiveContract::label).toList());
     if (contracts.isEmpty()) {
-      options.finish(json, "unchanged", "Nothing to change: the contracts say that already.");
+      options.finish(json, "unchanged", "Nothing to change: this is already set.");
       return;
     }
     Transactions transactions = new Transactions(session, options);

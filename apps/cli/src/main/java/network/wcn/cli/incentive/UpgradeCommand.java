@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 /** {@code wcn admin incentives upgrade}. After a failure it goes on with the contracts left. */
 @Command(
     name = "upgrade",
-    description = "Gives deployed contracts the code of this release. Addresses and state stay.")
+    description =
+        "Upgrades the deployed contracts to this release. Addresses and state are preserved.")
 final class UpgradeCommand implements Runnable {
   /** Points a proxy to its new code. */
   private static final long UPGRADE_GAS = 50_000;

@@ -12,7 +12,8 @@ public final class ValidityOptions {
       names = "--valid-days",
       paramLabel = "DAYS",
       description =
-          "How long the signature holds, 1 to 365; default 30. It must outlast a timelock.")
+          "Days for which the signature is valid, 1 to 365 (default 30). Must be longer"
+              + " than any timelock delay.")
   private int days = 30;
 
   public long deadline(Output output, long now) {

@@ -98,7 +98,8 @@ final class EncryptedKey {
   private static EncryptedPrivateKeyInfo parse(String text) {
     Matcher block = BLOCK.matcher(text);
     if (!block.find()) {
-      throw new IllegalArgumentException("is no exported key: it has no block \"" + BEGIN + "\"");
+      throw new IllegalArgumentException(
+          "is not an exported key: it has no block \"" + BEGIN + "\"");
     }
     try {
       return new EncryptedPrivateKeyInfo(Base64.getMimeDecoder().decode(block.group(1)));
@@ -149,7 +150,7 @@ final class EncryptedKey {
       return new SecretKey(Bytes.wrap(key.getBytes().orElseThrow()));
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
-          "is not opened by this passphrase, is damaged, or holds no Ed25519 key", e);
+          "cannot be decrypted with this passphrase, is damaged, or holds no Ed25519 key", e);
     }
   }
 }

@@ -24,10 +24,10 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "key",
-    description = "Keys of nodes, databases and clients.",
+    description = "Generates, inspects, exports and imports keys for servers and clients.",
     footer = {
       "",
-      "A key is 32 bytes in base64, as SECRET_KEY of nodes and databases takes it.",
+      "A key is 32 bytes in base64, the format of the SECRET_KEY setting.",
       "An exported key is encrypted PKCS #8 in PEM; openssl pkey reads it, too."
     })
 public final class KeyCommand extends CommandGroup {
@@ -55,7 +55,7 @@ public final class KeyCommand extends CommandGroup {
 
   @Command(
       name = "generate",
-      description = "Makes a new key and prints it with its peer ID, or writes it to a file.")
+      description = "Generates a new key and prints it with its peer ID, or writes it to a file.")
   void generate(@Mixin KeyFileOptions target, @Mixin Output output) {
     Optional<Path> file = target.file();
     deliver(SecretKey.random(), target, file, output);
@@ -74,17 +74,17 @@ public final class KeyCommand extends CommandGroup {
       @Option(
               names = "--public-key",
               paramLabel = "BASE64",
-              description = "Instead of a secret key: the 32 bytes of a public one.")
+              description = "A 32-byte public key to use instead of a secret key.")
           @Nullable String publicKey,
       @Option(
               names = {"-i", "--peer-id"},
               paramLabel = "ID",
-              description = "Instead of a key: a peer ID, whose public key is printed.")
+              description = "A peer ID whose public key to print.")
           @Nullable PeerId peerId,
       @Mixin Output output) {
     boolean isPublic = publicKey != null || peerId != null;
     if ((isPublic && source.isNamed()) || (publicKey != null && peerId != null)) {
-      throw wrongUsage("one key only: a secret one, --public-key or --peer-id");
+      throw wrongUsage("pass only one of a secret key, --public-key or --peer-id");
     }
     PeerId subject =
         publicKey != null
@@ -97,7 +97,7 @@ public final class KeyCommand extends CommandGroup {
     try {
       return PeerId.ofEd25519(Bytes.wrap(Base64.getDecoder().decode(text)));
     } catch (IllegalArgumentException e) {
-      throw wrongUsage("a public key is 32 bytes in base64: " + e.getMessage());
+      throw wrongUsage("a public key must be 32 bytes in base64: " + e.getMessage());
     }
   }
 
@@ -106,7 +106,7 @@ public final class KeyCommand extends CommandGroup {
         peerId
             .publicKey()
             .orElseThrow(() ->
-                new CommandException(peerId + " names another key than an Ed25519 public key"));
+                new CommandException(peerId + " is not the peer ID of an Ed25519 public key"));
     return Base64.getEncoder().encodeToString(key.unsafeArray());
   }
 
@@ -119,17 +119,23 @@ public final class KeyCommand extends CommandGroup {
       @Mixin KeyFileOptions target,
       @Mixin Output output) {
     SecretKey key = source.read(output);
-    Path file = target.file().orElseThrow(() -> wrongUsage("where to? --out FILE is missing"));
+    Path file =
+        target
+            .file()
+            .orElseThrow(() -> wrongUsage("missing --out FILE, the file to export the key to"));
     char[] typed = passphrase.chosen();
     target.write(file, EncryptedKey.write(key, typed, new SecureRandom()));
     // A backup that cannot be opened is found out too late.
     if (!open(file, typed).equals(key)) {
-      throw new CommandException(file + " does not hold what was written; is the disk sound?");
+      throw new CommandException(
+          file + " does not hold what was written; check the disk for errors");
     }
-    printFile("Exported to " + file + ", and read it back.", key, file, output);
+    printFile("Exported to " + file + " and verified.", key, file, output);
   }
 
-  @Command(name = "import", description = "Takes a secret key out of a file that export wrote.")
+  @Command(
+      name = "import",
+      description = "Decrypts a secret key that was written by wcn key export.")
   void importKey(
       @Mixin ExportedKey exported,
       @Mixin KeyFileOptions target,
@@ -138,20 +144,20 @@ public final class KeyCommand extends CommandGroup {
       @Mixin Output output) {
     Optional<Path> file = target.file();
     if (file.isPresent() == print) {
-      throw wrongUsage("where to? --out FILE writes the secret key to a file, --print prints it");
+      throw wrongUsage("pass --out FILE to write the secret key to a file, or --print to print it");
     }
     deliver(exported.open(), target, file, output);
   }
 
   @Command(
       name = "verify",
-      description = "Checks that a passphrase opens an exported key, and whose key that is.")
+      description = "Checks that a passphrase decrypts an exported key, and prints its peer ID.")
   void verify(
       @Mixin ExportedKey exported,
       @Option(
               names = {"-i", "--peer-id"},
               paramLabel = "ID",
-              description = "The peer ID whose key it must be.")
+              description = "Fail unless the key has this peer ID.")
           @Nullable PeerId expected,
       @Mixin Output output) {
     SecretKey key = exported.open();
@@ -160,7 +166,7 @@ public final class KeyCommand extends CommandGroup {
       throw new CommandException(
           file + " holds the key of " + key.peerId() + ", not of " + expected);
     }
-    printFile("OK. " + file + " is opened by this passphrase.", key, file, output);
+    printFile("OK. " + file + " can be decrypted with this passphrase.", key, file, output);
   }
 
   private static SecretKey open(Path file, char[] passphrase) {

@@ -17,13 +17,14 @@ final class KeySource {
   @Option(
       names = {"-s", "--secret-key"},
       paramLabel = "BASE64",
-      description = "The secret key. A file or SECRET_KEY keep it out of the list of processes.")
+      description =
+          "The secret key. Prefer a file or SECRET_KEY, which keep it out of the process list.")
   private @Nullable String secretKey;
 
   @Option(
       names = "--secret-key-file",
       description =
-          "A file that holds it, or what key generate printed; without either, SECRET_KEY.")
+          "File with the secret key, or with the output of wcn key generate (default: the key in SECRET_KEY).")
   private @Nullable Path file;
 
   KeySource() {
@@ -40,14 +41,14 @@ final class KeySource {
 
   SecretKey read(Output output) {
     if (secretKey != null && file != null) {
-      throw output.wrongUsage("one key only: --secret-key or --secret-key-file");
+      throw output.wrongUsage("pass only one of --secret-key or --secret-key-file");
     }
     if (file != null) {
       return KeyText.inFile(file);
     }
     String text = secretKey != null ? secretKey : environment.apply(VARIABLE);
     if (text == null || text.isEmpty()) {
-      throw output.wrongUsage("no key: give --secret-key-file, --secret-key or " + VARIABLE);
+      throw output.wrongUsage("no key: pass --secret-key-file, --secret-key or " + VARIABLE);
     }
     return KeyText.parse(secretKey != null ? "--secret-key" : VARIABLE, text, output);
   }

@@ -20,7 +20,7 @@ final class PassphraseSource {
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
-      description = "A file that holds the passphrase; without it, the terminal is asked.")
+      description = "File with the passphrase (default: prompt on the terminal).")
   private @Nullable Path file;
 
   /** Asks the user for a secret; empty without a terminal. */
@@ -55,7 +55,10 @@ final class PassphraseSource {
     char[] passphrase = known();
     if (passphrase.length < MIN_CHARACTERS) {
       throw new CommandException(
-          "a passphrase has at least " + MIN_CHARACTERS + " characters, got " + passphrase.length);
+          "a passphrase must have at least "
+              + MIN_CHARACTERS
+              + " characters, got "
+              + passphrase.length);
     }
     if (file == null && !Arrays.equals(passphrase, ask("The same passphrase again: "))) {
       throw new CommandException("the passphrases differ; nothing was written");
@@ -80,6 +83,6 @@ final class PassphraseSource {
         .ask(prompt)
         .orElseThrow(() ->
             new CommandException(
-                "no terminal to ask for the passphrase: give a file by --passphrase-file"));
+                "no terminal to ask for the passphrase: give a file with --passphrase-file"));
   }
 }

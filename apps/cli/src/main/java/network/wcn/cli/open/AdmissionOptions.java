@@ -14,23 +14,29 @@ final class AdmissionOptions {
       names = "--probation",
       paramLabel = "TIME",
       converter = DurationText.Period.class,
-      description = "How long the oracles watch a candidate; at first 3d.")
+      description =
+          "Length of the probation, during which oracles monitor a candidate (initially 3d).")
   private @Nullable Duration probation;
 
   @Option(
       names = "--deadline",
       paramLabel = "TIME",
       converter = DurationText.Period.class,
-      description = "How long a migration may take; at first 3d.")
+      description = "How long a migration may take (initially 3d).")
   private @Nullable Duration deadline;
 
-  @Option(names = "--newcomers-per-epoch", paramLabel = "N", description = "At first 1.")
+  @Option(
+      names = "--newcomers-per-epoch",
+      paramLabel = "N",
+      description = "Maximum number of new operators admitted per epoch (initially 1).")
   private @Nullable Integer newcomers;
 
   @Option(
       names = "--min-score-bps",
       paramLabel = "BPS",
-      description = "A member below it in two epochs in a row has to go; at first 5000.")
+      description =
+          "Minimum score in basis points. A member that scores less in two consecutive"
+              + " epochs must leave (initially 5000).")
   private @Nullable Integer minScoreBps;
 
   AdmissionRules applyTo(AdmissionRules old, Output output) {

@@ -19,8 +19,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "advance",
     description = {
-      "Takes the next step of an open network: records who has to go, or starts, aborts or settles a migration.",
-      "Any account may."
+      "Performs the next membership step in an open network: records who must leave,"
+          + " or starts, aborts or settles a migration.",
+      "Any account can run this command."
     })
 public final class AdvanceCommand implements Runnable {
   @Mixin private ChangeOptions change = new ChangeOptions();
@@ -51,7 +52,8 @@ public final class AdvanceCommand implements Runnable {
       }
     }
     transactions.send(
-        ("With this:\n  " + String.join("\n  ", effects) + "\n" + note).strip(),
+        ("This step will have these effects:\n  " + String.join("\n  ", effects) + "\n" + note)
+            .strip(),
         new JsonObject().put("effects", effects));
   }
 }

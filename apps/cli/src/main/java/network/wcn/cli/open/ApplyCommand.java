@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
     name = "apply",
     description = {
       "Applies to join an open network. The staking account signs.",
-      "The nodes must run already; they are not ready before they are admitted."
+      "The nodes must already be running. They report not ready until they are admitted."
     })
 public final class ApplyCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -63,27 +63,29 @@ public final class ApplyCommand implements Runnable {
   @Option(
       names = {"-n", "--name"},
       required = true,
-      description = "At most 32 bytes of UTF-8.")
+      description = "The operator's name, at most 32 bytes of UTF-8.")
   private String name = "";
 
   @Option(
       names = "--node",
       required = true,
-      description = "\"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY SECONDARY\"; at least twice.")
+      description =
+          "A node, as \"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY_PORT SECONDARY_PORT\"."
+              + " Repeat it for each node; at least two are required.")
   private List<NodeEndpoint> nodes = List.of();
 
   @Option(
       names = "--operator-key-file",
       required = true,
       paramLabel = "FILE",
-      description = "Holds the key of the operator's account, which one of its nodes has too.")
+      description = "File with the key of the operator's account, which one of its nodes has too.")
   private Path accountFile = Path.of("");
 
   @Option(
       names = "--secret-key-file",
       required = true,
       paramLabel = "FILE",
-      description = "Holds the operator's network key: best the nodes' SECRET_KEY.")
+      description = "File with the operator's network key, preferably the nodes' SECRET_KEY.")
   private Path keyFile = Path.of("");
 
   @Override
@@ -145,7 +147,7 @@ public final class ApplyCommand implements Runnable {
       throw FeeCheck.tooLittleEther(
           "the operator's account "
               + operator.id()
-              + " has no ether, with which its node reports the end of its copy");
+              + " has no ether; its node needs some to report that it has copied its shards");
     }
     long probationEnd = roster.now() + roster.rules().probation().toSeconds();
     transactions.send(
@@ -178,12 +180,12 @@ public final class ApplyCommand implements Runnable {
           }
         } catch (LinkException fault) {
           throw new CommandException(
-              which + " does not prove its key: " + fault.getMessage(), fault);
+              which + " could not be authenticated: " + fault.getMessage(), fault);
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandException("interrupted while the nodes were asked", e);
+      throw new CommandException("interrupted while querying the nodes", e);
     }
   }
 
@@ -192,7 +194,7 @@ public final class ApplyCommand implements Runnable {
     Applies for this operator:
     %s
     Its probation lasts until %s. Candidates before it: %d.
-    Once admitted it has %s to copy its shards, or it is out. No tokens move.
+    Once admitted it has %s to copy its shards, or it is removed. No tokens move.
     %s\
     """
         .formatted(

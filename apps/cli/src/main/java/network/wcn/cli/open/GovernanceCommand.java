@@ -36,15 +36,16 @@ import picocli.CommandLine.Parameters;
 /** {@code wcn governance}: how the stakers of an open network decide. */
 @Command(
     name = "governance",
-    description = "Proposes, shows, votes on and executes the changes of an open network.",
+    description = "Proposes, votes on and executes changes to an open network.",
     footer = {
       "",
-      "The staking account signs: --private-key-file, --private-key, --signer-url,",
-      "WCN_STAKING_PRIVATE_KEY, or --as N of a devnet. Looking needs no key.",
-      "Exit status: 0 done, 1 failed, refused or declined, 2 wrong usage."
+      "Sign with the staking account, using --private-key-file, --private-key,"
+          + " --signer-url, WCN_STAKING_PRIVATE_KEY, or --as N in a devnet. Read-only commands need no key.",
+      "Exit status: 0 success, 1 failed, refused or not confirmed, 2 usage error."
     })
 public final class GovernanceCommand extends ContractCommandGroup {
-  private static final String WHICH = "Its ID as list prints it, or more of its digits.";
+  private static final String WHICH =
+      "The proposal's ID as printed by wcn governance list, or a longer prefix of it.";
   private static final Pattern ID = Pattern.compile("(?:0x)?([0-9a-f]{8,64})");
 
   /** Returns the group with all of its commands. */
@@ -62,7 +63,8 @@ public final class GovernanceCommand extends ContractCommandGroup {
   void list(
       @Mixin ContractOptions options,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--all", description = "Also those that have ended.") boolean showsAll) {
+      @Option(names = "--all", description = "Include proposals that have ended.")
+          boolean showsAll) {
     incentives.run(
         options,
         session -> {
@@ -87,7 +89,8 @@ public final class GovernanceCommand extends ContractCommandGroup {
 
   @Command(
       name = "vote",
-      description = "Votes with the weight that you had when the vote began. That is final.")
+      description =
+          "Votes with the weight that you had when the vote began. A vote cannot be changed.")
   void vote(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -120,7 +123,8 @@ public final class GovernanceCommand extends ContractCommandGroup {
   @Command(
       name = "execute",
       description =
-          "Queues an accepted proposal in the timelock; after its delay, executes it. Any account may.")
+          "Queues an accepted proposal in the timelock, or executes it once the delay has"
+              + " passed. Any account can run this command.")
   void execute(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -145,7 +149,9 @@ public final class GovernanceCommand extends ContractCommandGroup {
         });
   }
 
-  @Command(name = "cancel", description = "Takes an open proposal of yours back. That is final.")
+  @Command(
+      name = "cancel",
+      description = "Cancels one of your open proposals. This cannot be undone.")
   void cancel(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -177,7 +183,7 @@ public final class GovernanceCommand extends ContractCommandGroup {
   private static String digits(String id, Output output) {
     Matcher typed = ID.matcher(id.toLowerCase(Locale.ROOT));
     if (!typed.matches()) {
-      throw output.wrongUsage("a proposal's ID is 8 to 64 hex digits, got \"" + id + "\"");
+      throw output.wrongUsage("a proposal's ID must be 8 to 64 hex digits, got \"" + id + "\"");
     }
     return typed.group(1);
   }

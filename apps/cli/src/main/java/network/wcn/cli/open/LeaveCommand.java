@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "leave",
     description =
-        "Gives up an application, or asks an open network to take over your shards. The staking account signs.")
+        "Withdraws an application, or asks an open network to take over your shards. The"
+            + " staking account signs.")
 public final class LeaveCommand implements Runnable {
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private IncentiveOptions incentives = new IncentiveOptions();
@@ -39,7 +40,7 @@ public final class LeaveCommand implements Runnable {
           "unchanged",
           "Nothing to change: "
               + operator
-              + " has to go already, since "
+              + " is already due to leave, since "
               + exit.get().reason()
               + ".");
       return;
@@ -51,15 +52,15 @@ public final class LeaveCommand implements Runnable {
 
   private static String preview(Roster roster, OperatorId operator) {
     if (roster.cluster().slotOf(operator).isEmpty()) {
-      return "Gives up the application of " + operator + ". A new one needs another network key.";
+      return "Withdraws the application of " + operator + ". A new one needs another network key.";
     }
     long staying = roster.members().stream().filter(member -> member.exit() == Exit.NONE).count();
     return "Asks the network to take over the shards of %s. Only a vote can undo that.\n"
             .formatted(operator)
         + (staying > roster.minimum()
             ? ""
-            : "The network is at its minimum, so this waits for a candidate.\n")
-        + "Keep its servers running until wcn status no longer lists it. It then loses the running epoch's reward,"
-        + " and its clients lose their namespaces.";
+            : "The network is at its minimum size, so this waits for a candidate.\n")
+        + "Keep its servers running until wcn status no longer lists it. It then loses the"
+        + " current epoch's reward, and its clients lose their namespaces.";
   }
 }

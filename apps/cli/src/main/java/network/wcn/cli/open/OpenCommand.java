@@ -45,7 +45,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "open",
     description = {
-      "Gives the network away: anybody with stake can then join, and stakers decide by vote.",
+      "Turns the network into an open network without an owner: anybody with stake can"
+          + " join, and stakers decide by vote.",
       "The key must own the cluster and be the admin of the rewards."
     })
 public final class OpenCommand implements Runnable {
@@ -63,7 +64,8 @@ public final class OpenCommand implements Runnable {
       names = "--guardian",
       required = true,
       paramLabel = "ADDRESS",
-      description = "An account that can pause the contracts, void a report in review, and pardon.")
+      description =
+          "An account that can pause the contracts, void a report in review, and lift penalties.")
   private OperatorId guardian = OperatorId.ZERO;
 
   @Override
@@ -125,7 +127,7 @@ public final class OpenCommand implements Runnable {
       output.note("Step " + (i + 1) + " of " + calls.size() + " of the handover is done.");
     }
     contracts.addresses().forEach((contract, at) -> json.put(contract.label() + "_address", at));
-    change.finish(json, "done", "The network is open. Your key has no say in it any more.");
+    change.finish(json, "done", "The network is open. Your key no longer controls it.");
   }
 
   private List<IncentiveCall> remainingCalls(IncentiveSession session) {
@@ -140,7 +142,7 @@ public final class OpenCommand implements Runnable {
       change.finish(
           json,
           "unchanged",
-          "Nothing to change: the network is open, and this key has no say in it.");
+          "Nothing to change: the network is open, and this key does not control it.");
       return;
     }
     if (calls.contains(new OpenCall.TakeOver())) {
@@ -199,7 +201,8 @@ public final class OpenCommand implements Runnable {
     Epoch next = Epoch.at(now).plus(1);
     if (session.performance().penalties().filter(each -> each.rules(next).isOn()).isEmpty()) {
       lines.add(
-          "Warning: penalties are off, so a newcomer that fails every audit is paid, and counts as proven.");
+          "Warning: penalties are off, so a newcomer that fails every audit is paid, and"
+              + " counts as holding its data.");
     }
     for (IncentiveContract contract : session.governance().paused()) {
       lines.add("Warning: " + contract.label() + " is paused, and only a vote can resume it then.");
@@ -209,7 +212,7 @@ public final class OpenCommand implements Runnable {
         lines.add(
             "Warning: operator "
                 + operator.clusterAddress()
-                + " has too little stake, and will have to go.");
+                + " has too little stake, and will have to leave.");
       }
     }
     return String.join("\n", lines);

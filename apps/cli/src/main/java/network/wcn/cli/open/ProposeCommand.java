@@ -47,7 +47,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
       names = "--description",
       scope = ScopeType.INHERIT,
       paramLabel = "TEXT",
-      description = "Why; required. It becomes public on the chain, and may be a link.")
+      description = "Reason for the proposal, or a link (required). It is published on the chain.")
   private String description = "";
 
   static CommandLine group(IFactory factory) {
@@ -60,12 +60,14 @@ final class ProposeCommand extends CommandGroup implements Proposing {
   @Override
   public String description(Output output) {
     if (description.isBlank()) {
-      throw output.wrongUsage("give --description, which says why the stakers should agree");
+      throw output.wrongUsage("pass --description, which says why the stakers should agree");
     }
     return description.strip();
   }
 
-  @Command(name = "admission", description = "Changes how operators are let in and out.")
+  @Command(
+      name = "admission",
+      description = "Proposes new rules for admitting and removing operators.")
   void admission(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -80,7 +82,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
         });
   }
 
-  @Command(name = "settings", description = "Changes what all nodes of the network share.")
+  @Command(name = "settings", description = "Proposes new network-wide settings.")
   void settings(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -95,7 +97,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
         });
   }
 
-  @Command(name = "voting", description = "Changes how the stakers decide.")
+  @Command(name = "voting", description = "Proposes new voting rules.")
   void voting(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -129,7 +131,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
         new OpenCall.SetProposalThreshold(rules.threshold()));
   }
 
-  @Command(name = "expel", description = "Has operators removed, or lets them stay.")
+  @Command(name = "expel", description = "Proposes to expel operators, or to let them stay.")
   void expel(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -140,7 +142,9 @@ final class ProposeCommand extends CommandGroup implements Proposing {
               converter = NamedAddress.class,
               description = IncentivesCommand.OPERATOR)
           List<OperatorId> operators,
-      @Option(names = "--revoke", description = "Let it stay, whatever was recorded.")
+      @Option(
+              names = "--revoke",
+              description = "Let the operator stay, whatever reason for removal was recorded.")
           boolean isRevoked) {
     propose(
         change,
@@ -177,7 +181,9 @@ final class ProposeCommand extends CommandGroup implements Proposing {
     propose(change, incentives, _ -> List.of(new OpenCall.TransferCluster(owner)));
   }
 
-  @Command(name = "call", description = "Makes any calls, all or none.")
+  @Command(
+      name = "call",
+      description = "Proposes arbitrary contract calls, which are executed atomically.")
   void call(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
@@ -194,7 +200,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
         session -> {
           for (OpenCall.Other call : calls) {
             if (session.chain().code(call.to()).isEmpty()) {
-              change.output().warn(call.to() + " is no contract, so its call would do nothing");
+              change.output().warn(call.to() + " is not a contract, so its call would do nothing");
             }
           }
           return calls.stream().map(session.open()::decode).toList();
@@ -205,7 +211,7 @@ final class ProposeCommand extends CommandGroup implements Proposing {
     String[] parts = typed.split(":(0x)?", -1);
     if (parts.length != 2) {
       throw new IllegalArgumentException(
-          "a call is like 0x1234...:0xabcd..., got \"" + typed + "\"");
+          "a call must look like 0x1234...:0xabcd..., got \"" + typed + "\"");
     }
     return new OpenCall.Other(
         TypedAddress.parseRecipient(parts[0]), BigInteger.ZERO, Bytes.fromHex(parts[1]));

@@ -40,7 +40,7 @@ final class ProposeUpgradeCommand implements Runnable {
       names = "--guardian",
       required = true,
       paramLabel = "ADDRESS",
-      description = "An account that can void a report in review, and pardon.")
+      description = "An account that can void a report in review, and lift penalties.")
   private OperatorId guardian = OperatorId.ZERO;
 
   @Override

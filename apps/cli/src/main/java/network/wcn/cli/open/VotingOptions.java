@@ -16,35 +16,35 @@ final class VotingOptions {
       names = "--voting-delay",
       paramLabel = "TIME",
       converter = DurationText.Period.class,
-      description = "From a proposal to its vote; at first 1d.")
+      description = "Time between a proposal and the start of its vote (initially 1d).")
   private @Nullable Duration delay;
 
   @Option(
       names = "--voting-period",
       paramLabel = "TIME",
       converter = DurationText.Period.class,
-      description = "How long a vote lasts; at first 5d.")
+      description = "How long a vote lasts (initially 5d).")
   private @Nullable Duration period;
 
   @Option(
       names = "--timelock-delay",
       paramLabel = "TIME",
       converter = DurationText.Period.class,
-      description = "How long an accepted proposal waits; at first 2d.")
+      description = "How long an accepted proposal waits (initially 2d).")
   private @Nullable Duration timelockDelay;
 
   @Option(
       names = "--quorum-bps",
       paramLabel = "BPS",
       description =
-          "The share of all stake weight that must vote for it or abstain; at first 2000.")
+          "Share of all stake weight that must vote in favor or abstain, in basis points (initially 2000).")
   private @Nullable Integer quorumBps;
 
   @Option(
       names = "--proposal-threshold",
       paramLabel = "WEIGHT",
       converter = TokenAmount.class,
-      description = "The stake weight that it takes to propose; at first 100000.")
+      description = "Stake weight required to make a proposal (initially 100000).")
   private @Nullable BigInteger threshold;
 
   VotingRules applyTo(VotingRules old, BigInteger totalWeight, Output output) {

@@ -21,21 +21,24 @@ import picocli.CommandLine.Option;
 /**
  * {@code wcn operator client}: shows and changes which clients may use the operator's namespaces.
  */
-@Command(name = "client", description = "The clients that may use the operator's namespaces.")
+@Command(
+    name = "client",
+    description = "Manages the clients that may use the operator's namespaces.")
 final class ClientAccessCommand extends CommandGroup {
   /** A client and its namespaces. */
   static final class ClientOptions {
     @Option(
         names = {"-i", "--peer-id"},
         paramLabel = "ID",
-        required = true)
+        required = true,
+        description = "The client's peer ID.")
     private Optional<PeerId> peerId = Optional.empty();
 
     @Option(
         names = {"-n", "--namespace"},
         paramLabel = "N",
         required = true,
-        description = "0 to 255; repeat it.")
+        description = "Namespace index, 0 to 255. Repeatable.")
     private List<Integer> namespaces = List.of();
 
     AuthorizedClient read(ContractOptions contract) {
@@ -84,7 +87,8 @@ final class ClientAccessCommand extends CommandGroup {
       @Option(
               names = {"-i", "--peer-id"},
               paramLabel = "ID",
-              required = true)
+              required = true,
+              description = "The client's peer ID.")
           PeerId peerId) {
     contract.change(session -> {
       NodeOperator old = session.readableSelf();
@@ -101,7 +105,9 @@ final class ClientAccessCommand extends CommandGroup {
     NodeOperator old = session.readableSelf();
     if (find(old, client.peerId()).isPresent()) {
       throw new CommandException(
-          "the operator has a client " + client.peerId() + " already; change it by client update");
+          "the operator has a client "
+              + client.peerId()
+              + " already; change it with client update");
     }
     List<AuthorizedClient> clients = new ArrayList<>(old.clients());
     clients.add(client);

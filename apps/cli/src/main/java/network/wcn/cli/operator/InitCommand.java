@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
     name = "init",
     description = {
       "Writes the keys and settings of a new operator: a database and two nodes on this machine.",
-      "It prints what the network's owner needs to add it, and replaces no file."
+      "Prints what the network's owner needs to add the operator. Existing files are never overwritten."
     })
 final class InitCommand implements Runnable {
   private static final String PROVIDER_VARIABLE = "RPC_PROVIDER_URL";
@@ -52,14 +52,14 @@ final class InitCommand implements Runnable {
   @Option(
       names = {"-n", "--name"},
       required = true,
-      description = "At most 32 bytes of UTF-8.")
+      description = "The operator's name, at most 32 bytes of UTF-8.")
   private String name = "";
 
   @Option(
       names = "--address",
       required = true,
       paramLabel = "IPV4",
-      description = "At which the others reach this machine.")
+      description = "Address at which other operators reach this machine.")
   private Ipv4Address address = new Ipv4Address(0);
 
   @Option(
@@ -67,29 +67,30 @@ final class InitCommand implements Runnable {
       required = true,
       paramLabel = "ADDRESS",
       converter = NamedAddress.class,
-      description = "The network's contract.")
+      description = "Address of the network's contract.")
   private OperatorId contract = OperatorId.ZERO;
 
   @Option(
       names = "--rpc-provider-url",
       paramLabel = "URL",
       description =
-          "A provider of its chain; else "
+          "URL of the chain's RPC provider (default: "
               + PROVIDER_VARIABLE
-              + ", which keeps it out of process lists.")
+              + ", which keeps it out of the process list).")
   private Optional<String> provider = Optional.empty();
 
   @Option(
       names = "--encryption-key",
       paramLabel = "HEX",
-      description = "Of the network's node addresses; else " + KEY_VARIABLE + ".")
+      description =
+          "The cluster key, which encrypts the nodes' addresses (default: " + KEY_VARIABLE + ").")
   private Optional<String> clusterKey = Optional.empty();
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
       defaultValue = "/etc/wcn",
-      description = "Where to write (default ${DEFAULT-VALUE}).")
+      description = "Output directory (default ${DEFAULT-VALUE}).")
   private Path out = Path.of("");
 
   @Override
@@ -111,7 +112,10 @@ final class InitCommand implements Runnable {
     files.put("node-2.env", new SettingsText().ports(SECOND_NODE).secretText());
     files.put("onboarding.txt", text + "\n");
     write(files);
-    output.note("Wrote keys and settings to " + out + ". Keep a secret copy of its folder keys.");
+    output.note(
+        "Wrote keys and settings to "
+            + out
+            + ". Back up the keys/ directory in it, and keep it secret.");
     output.answer(text, onboarding.json());
   }
 
@@ -155,7 +159,8 @@ final class InitCommand implements Runnable {
     try {
       return type.parser().apply(text.strip());
     } catch (IllegalArgumentException _) {
-      throw output.wrongUsage((given.isPresent() ? option : variable) + " is " + type.expected());
+      throw output.wrongUsage(
+          (given.isPresent() ? option : variable) + " must be " + type.expected());
     }
   }
 

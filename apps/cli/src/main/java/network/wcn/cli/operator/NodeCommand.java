@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code wcn operator node}: shows and changes the operator's nodes in the smart contract. */
-@Command(name = "node", description = "The operator's nodes.")
+@Command(name = "node", description = "Manages the operator's nodes.")
 final class NodeCommand extends CommandGroup {
   /** Where a node is reached; what is not given stays as it is. */
   static final class AddressOptions {
@@ -38,17 +38,17 @@ final class NodeCommand extends CommandGroup {
     @Option(
         names = "--private-ip-address",
         paramLabel = "IP",
-        description = "Address inside one's own network, or None.")
+        description = "Address on the operator's private network, or None.")
     private @Nullable String privateAddress;
 
     @Option(
         names = {"-p", "--primary-port"},
-        description = "UDP port of operations.")
+        description = "UDP port for reads and writes.")
     private @Nullable Integer primaryPort;
 
     @Option(
         names = {"-s", "--secondary-port"},
-        description = "UDP port of bulk data and metrics.")
+        description = "UDP port for bulk data and metrics.")
     private @Nullable Integer secondaryPort;
 
     private NodeEndpoint applyTo(NodeEndpoint old) {
@@ -69,7 +69,7 @@ final class NodeCommand extends CommandGroup {
         names = {"-i", "--index"},
         paramLabel = "N",
         required = true,
-        description = "Which one, as view numbers them.")
+        description = "Index of the node, as shown by wcn operator view.")
     private int index;
 
     private NodeEndpoint of(List<NodeEndpoint> nodes) {
@@ -92,14 +92,16 @@ final class NodeCommand extends CommandGroup {
     });
   }
 
-  @Command(name = "add", description = "Adds a node; all but its private address is needed.")
+  @Command(
+      name = "add",
+      description = "Adds a node. Its peer ID, address and both ports are required.")
   void add(
       @Mixin ChangeOptions contract,
       @Option(
               names = {"-i", "--peer-id"},
               paramLabel = "ID",
               required = true,
-              description = "The peer ID that the node proves.")
+              description = "The node's peer ID.")
           PeerId peerId,
       @Mixin AddressOptions options) {
     if (options.address == null || options.primaryPort == null || options.secondaryPort == null) {
@@ -111,18 +113,19 @@ final class NodeCommand extends CommandGroup {
       List<NodeEndpoint> nodes = new ArrayList<>(session.readableSelf().nodes());
       if (nodes.stream().anyMatch(known -> known.peerId().equals(peerId))) {
         throw new CommandException(
-            "the operator has a node " + peerId + " already; change it by node update");
+            "the operator has a node " + peerId + " already; change it with node update");
       }
       nodes.add(node);
       return Change.of("Adding Node:\n", "new", ContractText.json(node), withNodes(session, nodes));
     });
   }
 
-  @Command(name = "update", description = "Changes a node; what is not given stays as it is.")
+  @Command(name = "update", description = "Changes a node. Omitted values stay unchanged.")
   void update(
       @Mixin ChangeOptions contract,
       @Mixin NodeNumber number,
-      @Option(names = "--peer-id", paramLabel = "ID") @Nullable PeerId peerId,
+      @Option(names = "--peer-id", paramLabel = "ID", description = "The node's new peer ID.")
+          @Nullable PeerId peerId,
       @Mixin AddressOptions options) {
     contract.change(session -> {
       List<NodeEndpoint> nodes = new ArrayList<>(session.readableSelf().nodes());
@@ -145,7 +148,9 @@ final class NodeCommand extends CommandGroup {
         peerId, node.address(), node.privateAddress(), node.primaryPort(), node.secondaryPort());
   }
 
-  @Command(name = "remove", description = "Removes a node; one has to remain, on a chain two.")
+  @Command(
+      name = "remove",
+      description = "Removes a node. At least one must remain, or two in a network on a chain.")
   void remove(@Mixin ChangeOptions contract, @Mixin NodeNumber number) {
     contract.change(session -> {
       List<NodeEndpoint> nodes = new ArrayList<>(session.readableSelf().nodes());
@@ -153,7 +158,7 @@ final class NodeCommand extends CommandGroup {
       int fewest = contract.isOnChain() ? NodeOperator.MIN_NODES : 1;
       if (nodes.size() <= fewest) {
         throw new CommandException(
-            "an operator runs at least %s: add its replacement first, or update it"
+            "an operator must run at least %s: add its replacement first, or update it"
                 .formatted(fewest == 1 ? "1 node" : fewest + " nodes"));
       }
       nodes.remove(number.index);
@@ -173,9 +178,9 @@ final class NodeCommand extends CommandGroup {
   @Command(
       name = "set",
       description = {
-        "Writes all nodes anew.",
-        "Repairs an operator whose data cannot be read; its name is then needed, and its",
-        "clients are gone."
+        "Replaces all nodes.",
+        "Also repairs an operator whose entry is unreadable. In that case --name is"
+            + " required, and the list of clients is lost."
       })
   void set(
       @Mixin ChangeOptions contract,
@@ -184,12 +189,13 @@ final class NodeCommand extends CommandGroup {
               paramLabel = "NODE",
               required = true,
               description =
-                  "\"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY SECONDARY\"; repeat it.")
+                  "A node, as \"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY_PORT SECONDARY_PORT\"."
+                      + " Repeat it for each node.")
           List<NodeEndpoint> nodes,
       @Option(
               names = {"-n", "--name"},
               paramLabel = "NAME",
-              description = "Default: as it is.")
+              description = "The operator's name (default: unchanged).")
           @Nullable String name) {
     contract.change(session -> replaceAll(session, nodes, name));
   }
@@ -213,7 +219,7 @@ final class NodeCommand extends CommandGroup {
       case NodeOperator readable -> readable.name();
       case CorruptedOperator corrupted ->
           throw new CommandException(
-              "the operator's name on chain cannot be read (%s): give --name"
+              "the operator's name on chain cannot be read (%s): pass --name"
                   .formatted(corrupted.reason()));
     };
   }

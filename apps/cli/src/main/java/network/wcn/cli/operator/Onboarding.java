@@ -27,7 +27,7 @@ record Onboarding(NodeOperator operator) {
         operator.nodes().stream()
             .map(node -> " --node " + ShellWords.quoted(ContractText.line(node)))
             .collect(Collectors.joining());
-    return "%s\nThe owner adds it by:\nwcn admin operator add --id %s --name %s%s%s"
+    return "%s\nThe owner adds it with:\nwcn admin operator add --id %s --name %s%s%s"
         .formatted(
             json(), operator.id(), ShellWords.quoted(operator.name()), labelOptions, nodeOptions);
   }

@@ -45,16 +45,16 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "operator",
-    description = "Shows and changes what the contract holds about one's own operator.",
+    description = "Manages your own operator: its nodes, clients, maintenance, stake and rewards.",
     addMethodSubcommands = false,
     footer = {
       "",
-      "The operator is that of the key: --private-key-file, --private-key,",
-      "--signer-url, WCN_NODE_OPERATOR_PRIVATE_KEY, or --as N of a devnet.",
-      "Exit status: 0 done, 1 failed, refused or declined, 2 wrong usage."
+      "The operator is identified by its key, which comes from --private-key-file,"
+          + " --private-key, --signer-url, WCN_NODE_OPERATOR_PRIVATE_KEY, or --as N in a devnet.",
+      "Exit status: 0 success, 1 failed, refused or not confirmed, 2 usage error."
     })
 public final class OperatorCommand extends ContractCommandGroup {
-  private static final String NAME = "At most 32 bytes of UTF-8.";
+  private static final String NAME = "The operator's name, at most 32 bytes of UTF-8.";
 
   /** Returns the group with all of its commands, or only with that {@code called}. */
   public static CommandLine group(IFactory factory, String called) {
@@ -127,8 +127,8 @@ public final class OperatorCommand extends ContractCommandGroup {
       name = "label",
       description = {
         "Changes the operator's region and organization.",
-        "Without an option it takes the node's REGION and ORGANIZATION. No shard moves until the",
-        "owner starts a migration with them."
+        "Without options, it uses the REGION and ORGANIZATION variables. No shard moves"
+            + " until the owner starts a migration with the new labels."
       })
   void label(@Mixin ChangeOptions contract, @Mixin LabelOptions given) {
     contract.change(session -> {
@@ -138,7 +138,7 @@ public final class OperatorCommand extends ContractCommandGroup {
               ? given.applyTo(old.labels(), contract)
               : LabelOptions.ofNode(contract, old.labels());
       if (!given.isGiven() && labels.equals(Labels.NONE)) {
-        throw wrongUsage("nothing to change: give --region, --organization or both");
+        throw wrongUsage("nothing to change: pass --region, --organization or both");
       }
       return Change.of(
           "",
@@ -151,9 +151,10 @@ public final class OperatorCommand extends ContractCommandGroup {
   @Command(
       name = "onboarding-info",
       description = {
-        "Prints what the network's owner needs to add this operator; no secrets.",
-        "A member's is read from the contract, a newcomer's from --name and --node, and its labels",
-        "from --region and --organization, or else from REGION and ORGANIZATION."
+        "Prints what the network's owner needs to add this operator. The output contains no secrets.",
+        "For an existing member, the details are read from the contract. A new operator"
+            + " passes --name and --node; its labels come from --region and --organization, or"
+            + " else from REGION and ORGANIZATION."
       })
   void onboardingInfo(
       @Mixin ContractOptions contract,
@@ -166,7 +167,8 @@ public final class OperatorCommand extends ContractCommandGroup {
               names = "--node",
               paramLabel = "NODE",
               description =
-                  "\"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY SECONDARY\"; repeat it.")
+                  "A node, as \"PEER_ID ADDRESS PRIVATE_ADDRESS|None PRIMARY_PORT SECONDARY_PORT\"."
+                      + " Repeat it for each node.")
           @Nullable List<NodeEndpoint> nodes,
       @Mixin LabelOptions labels) {
     if (nodes != null && name == null) {
@@ -198,9 +200,9 @@ public final class OperatorCommand extends ContractCommandGroup {
   }
 
   /** {@code wcn operator name}. */
-  @Command(name = "name", description = "The operator's name.")
+  @Command(name = "name", description = "Manages the operator's name.")
   static final class NameCommand extends CommandGroup {
-    @Command(name = "set", description = "Changes it.")
+    @Command(name = "set", description = "Changes the operator's name.")
     void set(
         @Mixin ChangeOptions contract,
         @Parameters(paramLabel = "NAME", description = NAME) String name) {
@@ -209,19 +211,21 @@ public final class OperatorCommand extends ContractCommandGroup {
   }
 
   /** {@code wcn operator migration}: shows how far the network's latest migration is. */
-  @Command(name = "migration", description = "How the network's latest migration stands.")
+  @Command(name = "migration", description = "Shows the state of the network's latest migration.")
   static final class MigrationCommand extends CommandGroup {
     @Command(
         name = "status",
         aliases = "explain",
         description =
-            "Prints how far every operator is, how long it will take, and who is waited for.")
+            "Shows each operator's progress, the estimated time left, and which operators"
+                + " the migration is waiting for.")
     void status(
         @Mixin ContractOptions contract,
         @Mixin NodePages nodes,
         @Option(
                 names = "--watch",
-                description = "Go on until the migration ends; exit status 1 if it was aborted.")
+                description =
+                    "Keep refreshing until the migration ends. Exits with status 1 if it was aborted.")
             boolean isWatched) {
       contract.run(session -> {
         MigrationDisplay watch = new MigrationDisplay(contract, session, nodes);

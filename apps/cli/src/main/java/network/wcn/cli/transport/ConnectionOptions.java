@@ -13,12 +13,12 @@ final class ConnectionOptions {
   @Option(
       names = {"-r", "--max-concurrent-rpcs"},
       description =
-          "Calls at once, of a server or of each connection of a client (default ${DEFAULT-VALUE}).")
+          "Maximum concurrent calls, per server or per client connection (default ${DEFAULT-VALUE}).")
   private int maxConcurrentRpcs = 10_000;
 
   @Option(
       names = "--max-idle-connection-timeout-ms",
-      description = "Silence after which a connection is closed (default ${DEFAULT-VALUE}).")
+      description = "Idle time after which a connection is closed (default ${DEFAULT-VALUE}).")
   private long idleTimeout = 500;
 
   ConnectionOptions(Duration timeout) {

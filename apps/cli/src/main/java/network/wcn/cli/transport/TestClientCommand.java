@@ -21,13 +21,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "test-client",
     description = {
-      "Loads a test server over many connections.",
-      "Each deletes keys that do not exist, one after another, until all are sent, the time is",
-      "over or a signal comes. Prints the totals then."
+      "Generates load on a test server over many connections.",
+      "Each connection deletes nonexistent keys, one at a time, until all calls are"
+          + " sent, the time is up, or a signal arrives. The command then prints the totals."
     },
     footer = {
       "",
-      "Exit status: 0 done or ended by a signal, 1 no connection in ten attempts, 2 wrong usage."
+      "Exit status: 0 finished or stopped by a signal, 1 no connection in ten attempts, 2 usage error."
     })
 public final class TestClientCommand implements Runnable {
   @Mixin private Output output = new Output();
@@ -41,24 +41,25 @@ public final class TestClientCommand implements Runnable {
 
   @Option(
       names = "--peer-id",
-      description = "Of the server, which prints it (default: that of wcn's own test server).")
+      description =
+          "Peer ID that the server printed (default: the ID of wcn operator test-server).")
   private @Nullable PeerId peerId;
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions(Duration.ofSeconds(10));
 
   @Option(
       names = {"-n", "--num-concurrent-connections"},
-      description = "Connections at once (default ${DEFAULT-VALUE}).")
+      description = "Maximum concurrent connections (default ${DEFAULT-VALUE}).")
   private int connections = 100;
 
   @Option(
       names = {"-N", "--num-messages-per-connection"},
-      description = "Calls of one connection (default ${DEFAULT-VALUE}).")
+      description = "Calls per connection (default ${DEFAULT-VALUE}).")
   private long calls = 4_294_967_295L;
 
   @Option(
       names = {"-d", "--duration-secs"},
-      description = "Seconds after which all ends (default ${DEFAULT-VALUE}).")
+      description = "Duration of the test in seconds (default ${DEFAULT-VALUE}).")
   private long duration = 86_400;
 
   @Option(
@@ -95,7 +96,7 @@ public final class TestClientCommand implements Runnable {
     try {
       return ClientNode.parse(peer + "@" + address);
     } catch (IllegalArgumentException _) {
-      throw output.wrongUsage("--server-address is IP:PORT, got " + address);
+      throw output.wrongUsage("--server-address must be IP:PORT, got " + address);
     }
   }
 }

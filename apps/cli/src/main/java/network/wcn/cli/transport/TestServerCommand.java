@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "test-server",
     description = {
-      "Serves the database API to anyone and stores nothing.",
-      "Writes succeed, reads fail, until a signal comes. Its key is known to everybody; do not leave",
-      "it running. wcn operator test-client loads it from another machine."
+      "Runs a test server that accepts database calls from anyone and stores nothing.",
+      "Writes succeed and reads fail. Its key is public, so do not leave it running."
+          + " Run wcn operator test-client on another machine to generate load."
     })
 public final class TestServerCommand implements Runnable {
   /** The key of every test server; everybody knows it, so it proves nothing. */
@@ -47,12 +47,12 @@ public final class TestServerCommand implements Runnable {
 
   @Option(
       names = {"-m", "--max-connections"},
-      description = "Connections at once (default ${DEFAULT-VALUE}).")
+      description = "Maximum concurrent connections (default ${DEFAULT-VALUE}).")
   private int maxConnections = 2000;
 
   @Option(
       names = {"-M", "--max-connections-per-ip"},
-      description = "Connections at once from one address (default ${DEFAULT-VALUE}).")
+      description = "Maximum concurrent connections from one address (default ${DEFAULT-VALUE}).")
   private int maxConnectionsPerIp = 1000;
 
   @Option(

@@ -192,7 +192,7 @@ class AdminCommandTest extends WithContract {
   @Test
   void theOwnerEndsAnybodysMaintenance() {
     assertEquals(ExitStatus.FAILED, network.as(OWNER, "admin", "maintenance", "finish"));
-    assertTrue(network.err().contains("nobody maintains"), network.err());
+    assertTrue(network.err().contains("no maintenance is in progress"), network.err());
     network.submit(3, new ContractCall.SetMaintenance(true));
     assertRefused("MaintenanceInProgress", "admin", "maintenance", "start", "--json");
     assertDone("admin", "maintenance", "finish", "--yes");
@@ -246,7 +246,7 @@ class AdminCommandTest extends WithContract {
     assertEquals(
         ExitStatus.WRONG_USAGE,
         network.as(OWNER, "admin", "settings", "set", "--clock-skew-ms", "4294967296"));
-    assertTrue(network.err().contains("--clock-skew-ms is 0 to 4294967295"), network.err());
+    assertTrue(network.err().contains("--clock-skew-ms must be 0 to 4294967295"), network.err());
     assertEquals(
         ExitStatus.WRONG_USAGE,
         network.as(OWNER, "admin", "settings", "set", "--min-operators", "256"));
@@ -283,7 +283,7 @@ class AdminCommandTest extends WithContract {
     assertDone("admin", "transfer-ownership", "--new-owner", account(6), "--yes");
     assertEquals(network.account(OWNER), network.view().owner());
     assertEquals(ExitStatus.DONE, network.as(6, "admin", "ownership", "accept", "--dry-run"));
-    assertTrue(network.err().contains("not tried"), network.err());
+    assertTrue(network.err().contains("not simulated"), network.err());
     assertEquals(network.account(OWNER), network.view().owner());
     assertEquals(ExitStatus.DONE, network.as(6, "admin", "ownership", "accept", "--yes"));
     assertEquals(

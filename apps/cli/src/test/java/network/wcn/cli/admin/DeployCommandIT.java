@@ -127,7 +127,7 @@ class DeployCommandIT {
     assertTrue(declined.err().contains("Declined"), declined.err());
     CommandRun unanswered = run("", OWNER, deploy());
     assertEquals(ExitStatus.FAILED, unanswered.status());
-    assertTrue(unanswered.err().contains("give --yes"), unanswered.err());
+    assertTrue(unanswered.err().contains("pass --yes"), unanswered.err());
 
     String contract = address(run("y\n", OWNER, deploy("--min-operators", "5")));
     CommandRun view = run("", OWNER, "admin", "view", "--contract-address", contract, "--json");
@@ -229,11 +229,13 @@ class DeployCommandIT {
     CommandRun unpaid = run("", BEGGAR, deploy("--dry-run", "--json"));
     assertEquals(ExitStatus.FAILED, unpaid.status());
     assertEquals("InsufficientEther", unpaid.json().get("kind").asText());
-    assertTrue(unpaid.out().contains("has 0 ether, this takes about 0.0"), unpaid.out());
+    assertTrue(
+        unpaid.out().contains("has 0 ether, but the deployment costs about 0.0"), unpaid.out());
 
     CommandRun refused = run("", BEGGAR, deploy("--yes"));
     assertEquals(ExitStatus.FAILED, refused.status());
-    assertTrue(refused.err().contains("has 0 ether, this takes about 0.0"), refused.err());
+    assertTrue(
+        refused.err().contains("has 0 ether, but the deployment costs about 0.0"), refused.err());
   }
 
   @Test
@@ -273,11 +275,11 @@ class DeployCommandIT {
   void whatTheNetworkCouldNotUseIsRefused() {
     CommandRun few = run("", OWNER, "admin", "deploy", "-o", OWNER.id().toString());
     assertEquals(ExitStatus.WRONG_USAGE, few.status());
-    assertTrue(few.err().contains("begins with 5 to 256 operators"), few.err());
+    assertTrue(few.err().contains("needs 5 to 256 operators"), few.err());
 
     CommandRun twice = run("", OWNER, deploy("-o", OPERATORS.getFirst().id().toString()));
     assertEquals(ExitStatus.WRONG_USAGE, twice.status());
-    assertTrue(twice.err().contains("is named twice"), twice.err());
+    assertTrue(twice.err().contains("is listed twice"), twice.err());
 
     CommandRun more = run("", OWNER, deploy("--min-operators", "6", "--json"));
     assertEquals(ExitStatus.FAILED, more.status());

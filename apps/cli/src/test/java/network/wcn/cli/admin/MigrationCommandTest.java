@@ -129,7 +129,7 @@ class MigrationCommandTest extends WithContract {
   void aMigrationIsStartedAndAborted() {
     assertDone("admin", "migration", "start", "--add", "5", "--force", "--yes");
     assertTrue(network.out().contains("\nmoving_shards: "), network.out());
-    assertTrue(network.out().contains("\nMigration 1 runs for "), network.out());
+    assertTrue(network.out().contains("\nMigration 1 has been running for "), network.out());
     assertEquals(List.of(0, 1, 2, 3, 4, 5), network.view().migration().pulling().slots());
     assertEquals(
         ExitStatus.FAILED,
@@ -148,7 +148,7 @@ class MigrationCommandTest extends WithContract {
 
     assertDone("admin", "migration", "start", "--add", "5", "--force", "--yes");
 
-    assertTrue(network.out().contains("\nMigration 1 runs for "), network.out());
+    assertTrue(network.out().contains("\nMigration 1 has been running for "), network.out());
   }
 
   @Test
@@ -187,7 +187,7 @@ class MigrationCommandTest extends WithContract {
                     + ContractFixture.peer(10)
                     + " at 127.0.0.1:"
                     + port
-                    + " is not reached"),
+                    + " is unreachable"),
         network.err());
     assertTrue(network.err().contains("--force"), network.err());
   }

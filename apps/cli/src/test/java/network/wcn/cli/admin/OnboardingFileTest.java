@@ -60,7 +60,7 @@ class OnboardingFileTest {
     assertRefused("3021", "\"3021 udp\"", "line 3: /nodes/1/secondary_port is \"3021 udp\"");
     assertRefused("3021", "0", "line 3: /nodes/1/secondary_port is \"0\"");
     assertRefused("3021", "3.021", "line 3: /nodes/1/secondary_port is \"3.021\"");
-    assertRefused("3021", "1, \"secondary_port\": 2", "line 3: is no valid JSON: Duplicate field");
+    assertRefused("3021", "1, \"secondary_port\": 2", "line 3: is not valid JSON: Duplicate field");
   }
 
   @Test

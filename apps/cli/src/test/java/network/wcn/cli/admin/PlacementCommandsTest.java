@@ -146,7 +146,7 @@ class PlacementCommandsTest {
     assertEquals(65_536, before.get("shards_without_spare").asInt());
     JsonNode after = network.json().at("/after/if_a_region_is_lost");
     assertEquals(List.of("0", "0", "0"), after.findValuesAsText("shards_without_quorum"));
-    assertTrue(network.json().get("warnings").toString().contains("know no placement"));
+    assertTrue(network.json().get("warnings").toString().contains("do not support placements"));
   }
 
   @Test
@@ -162,7 +162,7 @@ class PlacementCommandsTest {
       network.update(network.readable(6).withNodes(List.of(node.endpoint(), reference.endpoint())));
 
       assertRefused(
-          reference.endpoint().primaryPort() + " knows no placement",
+          reference.endpoint().primaryPort() + " does not support placements",
           "admin migration start --replicas 3 --clients-upgraded --force --yes");
     }
   }
@@ -296,12 +296,13 @@ class PlacementCommandsTest {
 
   @Test
   void whatCannotBePlacedIsRefusedBeforeAnythingIsSent() {
-    assertRefused("--replicas is 3 or 5, got 4", "admin migration plan --replicas 4");
+    assertRefused("--replicas must be 3 or 5, got 4", "admin migration plan --replicas 4");
     assertRefused(
-        "uniform has five replicas", "admin migration plan --strategy uniform --replicas 3");
-    assertRefused("a weight is 1 to 1000, got 0", "admin migration plan --weight 1=0");
+        "uniform always uses five replicas",
+        "admin migration plan --strategy uniform --replicas 3");
+    assertRefused("a weight must be 1 to 1000, got 0", "admin migration plan --weight 1=0");
     assertRefused("which will hold no data", "admin migration plan --weight 5=100");
-    assertRefused("give --metrics-url", "admin migration plan --weights-by capacity");
+    assertRefused("pass the --metrics-url", "admin migration plan --weights-by capacity");
     assertRefused("lower-case letters", "admin operator update --id 1 --region e_u --yes");
     assertRefused("InsufficientOperators", "admin migration start --replicas 3 --remove 4 --yes");
 

@@ -40,8 +40,8 @@ class ServerStatusTest {
   @Test
   void whatIsCutOffCannotTakePart() throws JsonProcessingException {
     assertEquals(Optional.empty(), page().problem(FIRST));
-    assertEquals(Optional.of("a node of it is isolated"), page().problem(SECOND));
-    assertEquals(Optional.of("its database does not answer its nodes"), page().problem(THIRD));
+    assertEquals(Optional.of("one of its nodes is isolated"), page().problem(SECOND));
+    assertEquals(Optional.of("its database does not respond to its nodes"), page().problem(THIRD));
   }
 
   @Test

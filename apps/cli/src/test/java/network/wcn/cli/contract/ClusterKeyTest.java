@@ -55,13 +55,13 @@ class ClusterKeyTest extends WithContract {
     }
 
     assertEquals(ExitStatus.DONE, network.as(1, "operator", "label", "--region", "eu", "--yes"));
-    assertTrue(network.err().contains("nothing in the contract confirms"), network::err);
+    assertTrue(network.err().contains("cannot be verified against the contract"), network::err);
     assertEquals(
         ExitStatus.DONE,
         network.as(1, "operator", "label", "--region", "us", "--yes", "--skip-key-check"));
 
     assertEquals(ExitStatus.DONE, network.as(2, "operator", "label", "--region", "eu", "--yes"));
-    assertFalse(network.err().contains("confirms"), network::err);
+    assertFalse(network.err().contains("cannot be verified"), network::err);
   }
 
   /** Lists addresses for documentation and tests, which say nothing of the key. */
@@ -89,7 +89,7 @@ class ClusterKeyTest extends WithContract {
     int status = network.as(0, "admin", "migration", "start", "--add", "5", "--yes");
 
     assertEquals(ExitStatus.DONE, status, network::err);
-    assertTrue(network.err().contains("no node is asked"), network::err);
+    assertTrue(network.err().contains("no node was checked"), network::err);
   }
 
   @Test
@@ -99,7 +99,7 @@ class ClusterKeyTest extends WithContract {
 
     assertEquals(ExitStatus.DONE, network.as(1, "admin", "view"), network::err);
 
-    assertFalse(network.err().contains("confirms"), network::err);
+    assertFalse(network.err().contains("cannot be verified"), network::err);
   }
 
   private static NodeEndpoint scattered(int number) {

@@ -79,7 +79,7 @@ class ContractOptionsTest extends WithContract {
             "operator rewards --account %s")) {
       int _ = runWithoutProvider(words.replace("%s", MISTYPED));
 
-      assertTrue(network.err().contains("does not fit its checksum"), words + network.err());
+      assertTrue(network.err().contains("does not match its checksum"), words + network.err());
       assertFalse(network.err().contains("wrong checksum"), words + network.err());
     }
   }
@@ -143,7 +143,7 @@ class ContractOptionsTest extends WithContract {
         network.run("", "admin", "view", "--config", file, "--kms-key-arn", network.privateKey(0));
 
     assertEquals(ExitStatus.WRONG_USAGE, status);
-    assertTrue(network.err().contains("--kms-key-arn is arn:aws:kms:REGION:"), network.err());
+    assertTrue(network.err().contains("--kms-key-arn must be arn:aws:kms:REGION:"), network.err());
     assertFalse(network.err().contains(network.privateKey(0)), network.err());
   }
 
@@ -207,7 +207,7 @@ class ContractOptionsTest extends WithContract {
     String file = config(network.providerUrl(), network.contract(), "00".repeat(32));
     assertEquals(
         ExitStatus.WRONG_USAGE, network.as(2, "operator", "view", "--config", file, "--as", "1"));
-    assertTrue(network.err().contains("one account only"), network.err());
+    assertTrue(network.err().contains("pass only one of --private-key"), network.err());
   }
 
   @Test
@@ -246,7 +246,7 @@ class ContractOptionsTest extends WithContract {
         network
             .err()
             .startsWith(
-                "Error: --contract-address is an address: 0x and 40 hex digits, got \"0x1234\""),
+                "Error: --contract-address must be an address: 0x and 40 hex digits, got \"0x1234\""),
         network.err());
     String file = config(network.providerUrl(), "nowhere", OTHER_KEY);
     assertEquals(ExitStatus.WRONG_USAGE, network.run("", "admin", "view", "--config", file));

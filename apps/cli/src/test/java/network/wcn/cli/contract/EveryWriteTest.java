@@ -132,7 +132,7 @@ class EveryWriteTest extends WithContract {
       ContractView before = network.view();
 
       assertEquals(ExitStatus.FAILED, network.as(write.account(), write.with()), name);
-      assertTrue(network.err().contains("give --yes"), network.err());
+      assertTrue(network.err().contains("pass --yes"), network.err());
       assertTrue(network.out().endsWith("\nProceed? (y/yes): \n"), network.out());
 
       assertEquals(

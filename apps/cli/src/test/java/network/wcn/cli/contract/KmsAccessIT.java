@@ -149,6 +149,6 @@ class KmsAccessIT {
   void aMalformedProxyIsNamed() throws Exception {
     String printed = readKey("plain", "https://kms.invalid", Map.of("HTTPS_PROXY", "socks5://x"));
 
-    assertTrue(printed.contains("HTTPS_PROXY is http://"), printed);
+    assertTrue(printed.contains("HTTPS_PROXY must be http://"), printed);
   }
 }

@@ -31,7 +31,7 @@ class OperatorStatusTest {
           "nodes": [{"answers": false},
                     {"answers": true, "version": "1.0.0", "signer_balance_ether": 0.0001}],
           "database": {"answers": true, "version": "1.1.0", "reasons": ["disk_full"],
-                       "advice": ["make room on the disk"]}}]}
+                       "advice": ["free up disk space"]}}]}
       """;
 
   private static OperatorStatus status(Optional<OperatorId> account) {
@@ -57,11 +57,11 @@ class OperatorStatusTest {
     assertEquals(
         List.of(
             "Next:",
-            "  database: make room on the disk",
-            "  node 1: start it, or open its ports; its log says why it ended",
+            "  database: free up disk space",
+            "  node 1: start it, or open its ports; its log says why it stopped",
             "  send some ether to " + SECOND + ": it pays for migrations",
-            "  upgrade: your servers have the versions 1.0.0 and 1.1.0",
-            "  give the maintenance permit back when you are done: wcn operator maintenance finish"),
+            "  upgrade: your servers run different versions: 1.0.0 and 1.1.0",
+            "  release the maintenance permit when you are done: wcn operator maintenance finish"),
         lines.subList(lines.indexOf("Next:"), lines.size()));
   }
 
@@ -106,7 +106,7 @@ class OperatorStatusTest {
 
     List<String> lines = inOpenNetwork(leaving.formatted(SECOND), Optional.of(SECOND));
 
-    assertEquals("  the operator has to go: why", lines.get(lines.indexOf("Next:") + 1));
+    assertEquals("  the operator has to leave: why", lines.get(lines.indexOf("Next:") + 1));
     assertEquals(
         "Nothing to do.", inOpenNetwork(leaving.formatted(SECOND), Optional.empty()).getLast());
   }

@@ -115,7 +115,8 @@ class DelegationCommandsIT {
   }
 
   private void bobBacksAlice() {
-    assertThat(chain.refused(BOB, BACK + RewardNetwork.OPERATOR)).contains("takes no backers");
+    assertThat(chain.refused(BOB, BACK + RewardNetwork.OPERATOR))
+        .contains("does not accept backers");
     assertThat(chain.refused(ALICE, "operator delegation commission --bps 10001"))
         .contains("10000");
     assertThat(chain.refused(11, "operator delegation commission --bps 1"))
@@ -175,7 +176,7 @@ class DelegationCommandsIT {
   private void weightThatIsGivenAwayDoesNotCount() {
     chain.done(ORACLE, "operator delegation commission --bps 0");
     assertThat(chain.done(ALICE, BACK + address(ORACLE)).out())
-        .contains("It is no member", "Your own operator", "keeps 124,401.91")
+        .contains("It is not a member", "Your own operator", "keeps 124,401.91")
         .doesNotContain("WARNING");
     assertThat(firstEpochBelowMinimum().isMissingNode()).as("Bob's weight is enough").isTrue();
 
@@ -202,7 +203,7 @@ class DelegationCommandsIT {
     chain.moveTo(FIRST.plus(3).start() + 60);
 
     assertThat(chain.done(ORACLE, "operator rewards").out())
-        .contains("It is not paid: the operator was no member");
+        .contains("It is not paid: the operator was not a member");
     assertThat(
             chain
                 .done(ORACLE, "operator rewards --json")
@@ -253,7 +254,7 @@ class DelegationCommandsIT {
 
       assertThat(status)
           .startsWith("new [2J comer " + shown(CANDIDATE) + " is candidate 1 of 1")
-          .contains("Members that have to go:", "its stake weight is below the minimum")
+          .contains("Members that have to leave:", "its stake weight is below the minimum")
           .contains("the vote begins on", "From the next epoch on, pays", "    > Less Next:\n");
       assertThat(status.replaceAll("\\s+", " "))
           .contains("must pass by", "have vouched: 0, needed: 1");

@@ -40,7 +40,7 @@ class OpenCommandsIT {
   void anOwnerOpensItsNetworkAndTheStakersDecide() throws IOException {
     try (RewardNetwork network = new RewardNetwork(chain, RewardNetwork.deploy(chain, ""), keys)) {
       OperatorId cluster = network.deployCluster();
-      assertThat(chain.refused(ALICE, "operator recipient " + cluster)).contains("no wallet");
+      assertThat(chain.refused(ALICE, "operator recipient " + cluster)).contains("not a wallet");
       assertThat(chain.refused(ALICE, "governance list")).contains("this network is not open");
       assertThat(chain.refused(ADMIN, OPEN)).contains("is not registered for rewards");
       network.registerFounders();
@@ -99,7 +99,7 @@ class OpenCommandsIT {
 
   private void changeTheMinimumStake(RewardNetwork network) {
     String propose = "governance propose parameters --min-stake-weight 120000";
-    assertThat(chain.refused(ALICE, propose)).contains("give --description");
+    assertThat(chain.refused(ALICE, propose)).contains("pass --description");
     assertThat(chain.refused(BOB, propose + " --description Why"))
         .contains("a proposal takes 100,000.00");
     String id =
@@ -166,17 +166,17 @@ class OpenCommandsIT {
     assertThat(
             chain.refused(
                 ALICE, "governance propose settings --max-operator-data-bytes 9 --description Why"))
-        .contains("1024 bytes of operator data or more");
+        .contains("at least 1024 bytes of operator data");
     String dryRun = " --description Why --dry-run";
     assertThat(chain.done(ALICE, "governance propose call " + address(BOB) + ":12" + dryRun).told())
-        .contains("is no contract");
+        .contains("is not a contract");
   }
 
   private void leave(RewardNetwork network) {
     String rotate = "operator rotate-key --new-secret-key-file " + keys.resolve("second");
     assertThat(chain.refused(ALICE, rotate + network.key("first"))).contains("paused: registry");
     assertThat(chain.done(BOB, "operator advance").out())
-        .contains("has to go: its stake weight is below");
+        .contains("has to leave: its stake weight is below");
     assertThat(chain.refused(BOB, "operator advance")).contains("no candidate has passed");
     assertThat(chain.done(ALICE, "operator leave").out()).contains("waits for a candidate");
     assertThat(chain.done(ALICE, "operator leave").told()).contains("Nothing to change");

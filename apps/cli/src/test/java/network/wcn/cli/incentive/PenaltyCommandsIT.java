@@ -32,7 +32,7 @@ class PenaltyCommandsIT {
             chain, RewardNetwork.deploy(chain, " --guardian " + address(BOB)), keys)) {
       chain.done(ADMIN, "admin incentives fund --tokens 5000");
       assertThat(chain.refused(ADMIN, "admin incentives penalties --suspend-after 1"))
-          .contains("needs a share that withholds");
+          .contains("the threshold for withholding must be set too");
       chain.done(
           ADMIN,
           "admin incentives penalties --score-factor 10 --withhold-at-bps 500 --suspend-after 1");

@@ -148,7 +148,7 @@ class RewardCommandsIT {
         .contains("keeps 53,000 WCT and owes 53,730 WCT. Some claims will fail");
     assertThat(network.balance(ORACLE)).isEqualTo(Tokens.wei(7_000));
     OperatorId token = network.contracts.addresses().get(IncentiveContract.TOKEN);
-    assertThat(chain.refused(ALICE, "operator recipient " + token)).contains("no wallet");
+    assertThat(chain.refused(ALICE, "operator recipient " + token)).contains("not a wallet");
     chain.done(ALICE, "operator recipient " + address(BOB));
 
     assertThat(chain.done(ALICE, "operator claim").told())
@@ -165,7 +165,8 @@ class RewardCommandsIT {
     String cluster = " " + cluster("a");
     String stranger = network.registration(address(99), BOB, network.key("second"));
 
-    assertThat(chain.refused(ADMIN, stranger + cluster)).contains("is no operator of the cluster");
+    assertThat(chain.refused(ADMIN, stranger + cluster))
+        .contains("is not an operator of the cluster");
     assertThat(chain.done(ADMIN, stranger + " --dry-run").err()).contains("is not checked");
     chain.done(ADMIN, stranger + cluster + " --force --dry-run");
     chain.done(ADMIN, network.registration(address(12), BOB, network.key("second")) + cluster);
@@ -212,7 +213,7 @@ class RewardCommandsIT {
         .contains("separate");
 
     assertThat(chain.done(ADMIN, "admin incentives oracle --revoke " + address(BOB)).told())
-        .contains("Nothing to change", "is no oracle");
+        .contains("Nothing to change", "is not an oracle");
     assertThat(chain.refused(ADMIN, "admin incentives oracle " + OperatorId.ZERO))
         .contains("zero address");
     chain.done(ADMIN, "admin incentives oracle --revoke " + address(ORACLE));

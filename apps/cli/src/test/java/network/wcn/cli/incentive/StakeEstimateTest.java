@@ -29,7 +29,7 @@ class StakeEstimateTest {
   @Test
   void peopleLearnHowMuchWouldBeEnough() {
     assertThat(estimate("--tokens 200962 --weeks 104").out())
-        .contains("Thu 2025-01-02", "enough for no epoch", "at least 202,913 WCT");
+        .contains("Thu 2025-01-02", "not enough for any epoch", "at least 202,913 WCT");
     assertThat(estimate("--tokens 202913 --weeks 104").out()).contains("enough for 1 epoch,");
     assertThat(estimate("--tokens 200962 --weeks 104 --permanent").out())
         .contains("until you unlock");

@@ -76,7 +76,9 @@ class EncryptedKeyTest {
 
   @Test
   void anotherPassphraseDoesNotOpenIt() {
-    assertTrue(refusal(BY_OPENSSL, "correct horse".toCharArray()).contains("by this passphrase"));
+    assertTrue(
+        refusal(BY_OPENSSL, "correct horse".toCharArray())
+            .contains("cannot be decrypted with this passphrase"));
   }
 
   @Test
@@ -88,8 +90,8 @@ class EncryptedKeyTest {
 
   @Test
   void otherTextIsNoExportedKey() {
-    assertTrue(refusal("", PASSPHRASE).contains("is no exported key"));
-    assertTrue(refusal(KEY.secretText(), PASSPHRASE).contains("is no exported key"));
+    assertTrue(refusal("", PASSPHRASE).contains("is not an exported key"));
+    assertTrue(refusal(KEY.secretText(), PASSPHRASE).contains("is not an exported key"));
     assertTrue(refusal(BY_OPENSSL.replace("MIGb", "MIG"), PASSPHRASE).contains("is damaged"));
     assertTrue(refusal(UNDER_SCRYPT, PASSPHRASE).contains("not encrypted by PBES2"));
   }

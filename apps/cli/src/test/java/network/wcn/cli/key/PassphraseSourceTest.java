@@ -43,7 +43,8 @@ class PassphraseSourceTest {
   @Test
   void aNewPassphraseIsNotShort() {
     assertEquals(
-        "a passphrase has at least 8 characters, got 7", refusal(typing("seven c", "seven c")));
+        "a passphrase must have at least 8 characters, got 7",
+        refusal(typing("seven c", "seven c")));
   }
 
   @Test

@@ -39,7 +39,9 @@ class MaintenanceAndMigrationTest extends WithContract {
   void thePermitIsTakenAndGivenBack() {
     assertDone("operator", "maintenance", "start", "--yes");
     assertTrue(
-        network.out().startsWith("Starting maintenance of " + network.shown(2) + ": nobody"),
+        network
+            .out()
+            .startsWith("Starting maintenance of " + network.shown(2) + ": no other maintenance"),
         network.out());
     assertEquals(Optional.of(network.account(2)), network.view().maintenance());
     assertDone("operator", "maintenance", "status");
@@ -70,21 +72,21 @@ class MaintenanceAndMigrationTest extends WithContract {
   @Test
   void nothingIsFinishedTwice() {
     assertEquals(ExitStatus.FAILED, network.as(2, "operator", "maintenance", "finish"));
-    assertTrue(network.err().contains("nobody maintains"), network.err());
+    assertTrue(network.err().contains("no maintenance is in progress"), network.err());
   }
 
   @Test
   void aMigrationIsNotDisturbedByMaintenance() {
     startMigration();
     assertEquals(ExitStatus.FAILED, network.as(2, "operator", "maintenance", "start"));
-    assertTrue(network.err().contains("a migration runs"), network.err());
+    assertTrue(network.err().contains("a migration is running"), network.err());
     assertEquals(Optional.empty(), network.view().maintenance());
   }
 
   @Test
   void aMigrationTellsWhoHasPulled() {
     assertDone("operator", "migration", "status");
-    assertEquals("There was no migration yet.\n", network.out());
+    assertEquals("There has been no migration yet.\n", network.out());
     startMigration();
     network.submit(2, new ContractCall.CompleteMigration(1));
 

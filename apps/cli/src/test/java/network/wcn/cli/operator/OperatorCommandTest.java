@@ -137,7 +137,8 @@ class OperatorCommandTest extends WithContract {
         network.answering("yes\n", 2, "operator", "node", "update", "-i", "0", "-a", "10.0.0.9");
 
     assertEquals(ExitStatus.FAILED, status);
-    assertTrue(network.err().contains("changed while you were asked"), network.err());
+    assertTrue(
+        network.err().contains("changed while waiting for your confirmation"), network.err());
     assertEquals("fresh", network.readable(2).name());
   }
 

@@ -89,7 +89,9 @@ public sealed interface Action {
             OVERLOADED,
             CLOSED,
             THROTTLED ->
-            "TRYAGAIN " + failure.getMessage() + (writes() ? "; the write may take effect" : "");
+            "TRYAGAIN "
+                + failure.getMessage()
+                + (writes() ? "; the write may still take effect" : "");
       };
     }
   }

@@ -113,7 +113,9 @@ final class ExactEnds {
         record.expire(end.version);
       }
     } catch (OperationException e) {
-      log.atDebug().setCause(e).log("A record ends at the next whole second");
+      log.atDebug()
+          .setCause(e)
+          .log("Could not apply a sub-second expiry; the record expires at the next whole second");
     } finally {
       latest.remove(record.key(), end);
       timers.release();

@@ -32,7 +32,7 @@ record ExpiryCondition(Set<String> flags) {
   void requireDecidable(Store store) {
     if ((flags.contains("nx") || flags.contains("xx")) && store.defaultEnd() != Value.NEVER) {
       throw new ErrorReplyException(
-          "ERR NX or XX of a lifetime is not supported: every record has one here; use LT or GT");
+          "ERR NX or XX on a TTL is not supported: every record in this network has a TTL; use LT or GT");
     }
   }
 

@@ -12,7 +12,7 @@ record Glob(Bytes pattern) {
 
   Glob {
     if (pattern.size() > MAX_BYTES) {
-      throw new ErrorReplyException("ERR a pattern has at most " + MAX_BYTES + " bytes");
+      throw new ErrorReplyException("ERR a pattern can have at most " + MAX_BYTES + " bytes");
     }
   }
 

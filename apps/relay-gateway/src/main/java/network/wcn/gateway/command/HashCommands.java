@@ -150,7 +150,7 @@ final class HashCommands {
     Optional<Bytes> field = store.cursors().find(arguments.key(), cursor);
     if (cursor != 0 && field.isEmpty()) {
       throw new ErrorReplyException(
-          "ERR invalid cursor: it is too old, or of another hash or gateway; begin again with 0");
+          "ERR invalid cursor: it is too old, or belongs to another hash or gateway; begin again with 0");
     }
     return field;
   }

@@ -114,7 +114,7 @@ final class SessionCommands {
 
   private static Bytes plain(Bytes name, String subject) {
     if (name.size() > MAX_NAME_BYTES) {
-      throw new ErrorReplyException("ERR a name has at most " + MAX_NAME_BYTES + " bytes");
+      throw new ErrorReplyException("ERR a name can have at most " + MAX_NAME_BYTES + " bytes");
     }
     if (!name.toUtf8().chars().allMatch(character -> character >= '!' && character <= '~')) {
       throw new ErrorReplyException(

@@ -217,7 +217,8 @@ public final class Store {
     // A record ends at a whole second, so what PTTL shows may be a little more than the limit.
     if (wantedUnixMillis >= latest + 1000 && !shared.options.shortensLifetimes) {
       throw new ErrorReplyException(
-          "ERR this lifetime is not supported: a record lives for at most %s here; GATEWAY_SHORTEN_TTL=true shortens it instead"
+          ("ERR this TTL is not supported: the network's maximum is %s; set"
+                  + " GATEWAY_SHORTEN_TTL=true to cap longer TTLs")
               .formatted(TimeToLive.describe(max)));
     }
     return Math.min(wantedUnixMillis, latest);
@@ -228,7 +229,8 @@ public final class Store {
     if (!shared.options.allowsNonAtomic) {
       throw new ErrorReplyException(
           subject
-              + " is not supported: the network changes only one record in a step; GATEWAY_ALLOW_NON_ATOMIC=true runs it step by step");
+              + " is not supported: the network can change only one record atomically; set"
+              + " GATEWAY_ALLOW_NON_ATOMIC=true to run it non-atomically");
     }
   }
 

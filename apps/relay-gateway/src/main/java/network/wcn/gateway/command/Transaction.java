@@ -73,7 +73,7 @@ final class Transaction {
     long more =
         arguments.words().stream().mapToLong(word -> word.size() + WORD_OVERHEAD_BYTES).sum();
     if (sizeBytes + more > MAX_BYTES) {
-      throw new ErrorReplyException("ERR a transaction has at most " + MAX_BYTES + " bytes");
+      throw new ErrorReplyException("ERR a transaction can have at most " + MAX_BYTES + " bytes");
     }
     sizeBytes += more;
   }

@@ -10,16 +10,18 @@ import java.util.stream.Collectors;
 /** What the gateway refuses, with the reason and the commands that need it. */
 enum Unsupported {
   CONDITION(
-      "a condition holds for one record only, so two clients could both succeed",
+      "compare-and-set covers only one record, so two clients could both succeed",
       "MSETNX RENAMENX COPY MOVE"),
   SCRIPT(
-      "the gateway runs no scripts", "EVALSHA EVAL_RO EVALSHA_RO SCRIPT FCALL FCALL_RO FUNCTION"),
+      "the gateway does not run Lua scripts",
+      "EVALSHA EVAL_RO EVALSHA_RO SCRIPT FCALL FCALL_RO FUNCTION"),
   TYPE(
       "the network stores only strings and hashes",
       "LPUSH RPUSH LPOP RPOP BLPOP BRPOP LRANGE LLEN SADD SREM SPOP SMEMBERS SISMEMBER SCARD ZADD"
           + " ZREM ZRANGE ZSCORE ZCARD XADD XREAD XRANGE PFADD GEOADD"),
   NOTIFICATION(
-      "the network does not notify clients", "PUBLISH SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR");
+      "the network has no pub/sub or other notifications",
+      "PUBLISH SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR");
 
   private static final Map<String, Unsupported> BY_COMMAND =
       Arrays.stream(values())

@@ -81,8 +81,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
     evictions.increment();
     log.atWarn()
         .addKeyValue("client", channel.remoteAddress())
-        .log(
-            "GATEWAY_MAX_BUFFER_BYTES is used up: a connection that neither reads nor goes on is closed");
+        .log("GATEWAY_MAX_BUFFER_BYTES is exhausted; closing a stalled connection");
     // Past TLS, which would wait until its last message is sent.
     ChannelHandlerContext first = channel.pipeline().firstContext();
     if (first != null) {

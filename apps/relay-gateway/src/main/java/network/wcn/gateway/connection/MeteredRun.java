@@ -40,7 +40,7 @@ final class MeteredRun {
       }
       return work.writes()
           ? failure(
-              "ERR GATEWAY_MAX_BUFFER_BYTES has no room for the reply; the write may take effect")
+              "ERR GATEWAY_MAX_BUFFER_BYTES has no room for the reply; the write may still take effect")
           : Optional.empty();
     } catch (RuntimeException e) {
       log.atError().addKeyValue("command", work.command()).setCause(e).log("A command failed");

@@ -137,7 +137,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
     long max = maxRequestBytes.getAsLong();
     if (sizeBytes + needed > max) {
       throw new CorruptedFrameException(
-          "a request of this connection has at most " + max + " bytes");
+          "a request on this connection must not exceed " + max + " bytes");
     }
     sizeBytes += needed;
     reserve.accept(WORD_OVERHEAD_BYTES);
@@ -159,7 +159,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
       return;
     }
     if (in.readByte() != '\r' || in.readByte() != '\n') {
-      throw new CorruptedFrameException("a word is longer than its length says");
+      throw new CorruptedFrameException("a bulk string is longer than its declared length");
     }
     words.add(Bytes.wrap(target));
     word = null;

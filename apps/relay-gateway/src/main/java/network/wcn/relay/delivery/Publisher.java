@@ -84,7 +84,9 @@ final class Publisher {
             if (!fits.getAsBoolean()) {
               throw new RefusedException(
                   Refusal.MAILBOX_LIMIT,
-                  "the mailbox of this topic is full: " + max + " of your messages may wait");
+                  "the mailbox of this topic is full: the limit is "
+                      + max
+                      + " undelivered messages per client");
             }
             return true;
           });

@@ -67,7 +67,7 @@ final class Subscriptions {
     if (isNew && session.topics().size() >= max) {
       return CompletableFuture.failedFuture(
           new RefusedException(
-              Refusal.SUBSCRIBER_LIMIT, "a connection has at most " + max + " subscriptions"));
+              Refusal.SUBSCRIBER_LIMIT, "a connection can have at most " + max + " subscriptions"));
     }
     if (!session.isOpen()) {
       return completedFuture(false);

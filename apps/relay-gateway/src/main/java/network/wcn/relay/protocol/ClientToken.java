@@ -29,7 +29,7 @@ record ClientToken(
   static ClientToken verify(String jwt) {
     String[] parts = jwt.split("\\.", -1);
     if (parts.length != 3) {
-      throw invalid("it is no JWT");
+      throw invalid("it is not a JWT");
     }
     if (!json(parts[0]).path("alg").asText().equals("EdDSA")) {
       throw invalid("alg must be EdDSA");

@@ -83,7 +83,7 @@ public final class InboundParser {
       throw new RefusedException(Refusal.SERIALIZATION, "the frame is not JSON");
     }
     if (!root.isObject()) {
-      throw new RefusedException(Refusal.SERIALIZATION, "a frame holds one JSON object");
+      throw new RefusedException(Refusal.SERIALIZATION, "a frame must contain one JSON object");
     }
     return root;
   }

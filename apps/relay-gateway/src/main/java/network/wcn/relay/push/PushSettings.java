@@ -24,15 +24,15 @@ public record PushSettings(URI url, SecretKey key, Set<Long> tags) {
         in.optional(
             urlName,
             SettingType.url(List.of("http", "https")),
-            "turns push notifications on: the push server");
+            "URL of the push server; enables push notifications");
     Optional<SecretKey> key =
-        in.optional(keyName, SettingType.SECRET_KEY, "signs the requests to it");
+        in.optional(keyName, SettingType.SECRET_KEY, "key that signs requests to the push server");
     List<Integer> tags =
         in.optional(
             "RELAY_PUSH_TAGS",
             SettingType.listOf(SettingType.integer(0, Integer.MAX_VALUE)),
             "1100,1108,1116",
-            "the messages that wake a client: proposals, requests and sign-ins");
+            "message tags that trigger a push notification; by default proposals, requests and sign-ins");
     if (url.isPresent() != key.isPresent()) {
       in.problem(
           url.isEmpty() ? urlName : keyName,
@@ -41,7 +41,7 @@ public record PushSettings(URI url, SecretKey key, Set<Long> tags) {
     }
     if (url.filter(base -> base.getRawQuery() != null || base.getRawFragment() != null)
         .isPresent()) {
-      in.problem(urlName, "has a query or fragment", "the URL below which /clients lies");
+      in.problem(urlName, "has a query or fragment", "the base URL, without /clients");
     }
     return url.flatMap(base ->
         key.map(signer ->

@@ -68,7 +68,7 @@ public final class Budgets {
       if (!account.rate.tryTake(count, nowNanos)) {
         throw new RefusedException(
             Refusal.TOO_MANY_REQUESTS,
-            "this %s may make %d requests a second"
+            "this %s is limited to %d requests per second"
                 .formatted(account.scope.label(), account.allowance.requestsPerSecond));
       }
     }
@@ -136,7 +136,8 @@ public final class Budgets {
       Account account, long bytes, long max, Refusal refusal, String condition) {
     if (bytes > max) {
       throw new RefusedException(
-          refusal, "this %s may store %d bytes%s".formatted(account.scope.label(), max, condition));
+          refusal,
+          "this %s may store at most %d bytes%s".formatted(account.scope.label(), max, condition));
     }
   }
 

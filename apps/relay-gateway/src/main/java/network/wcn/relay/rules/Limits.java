@@ -30,13 +30,13 @@ public record Limits(
     if (size > maxMessageBytes) {
       throw new RefusedException(
           Refusal.PAYLOAD_SIZE,
-          "a message has at most %d bytes, got %d".formatted(maxMessageBytes, size));
+          "a message can have at most %d bytes, got %d".formatted(maxMessageBytes, size));
     }
     long ttl = publication.ttlSeconds();
     if (ttl < MIN_TTL_SECONDS || ttl > maxTtlSeconds) {
       throw new RefusedException(
           ttl < MIN_TTL_SECONDS ? Refusal.TTL_TOO_SHORT : Refusal.TTL_TOO_LONG,
-          "ttl is %d to %d seconds, got %d".formatted(MIN_TTL_SECONDS, maxTtlSeconds, ttl));
+          "ttl must be %d to %d seconds, got %d".formatted(MIN_TTL_SECONDS, maxTtlSeconds, ttl));
     }
   }
 }

@@ -17,7 +17,7 @@ public record Topic(String hex) {
    */
   public Topic {
     if (!FORM.matcher(hex).matches()) {
-      throw new RefusedException(Refusal.INVALID_TOPIC, "a topic has 64 hex digits");
+      throw new RefusedException(Refusal.INVALID_TOPIC, "a topic must have 64 hex digits");
     }
   }
 }

@@ -124,7 +124,7 @@ public final class TopicState {
     if (!subscribers.containsKey(client) && subscribers.size() >= limits.maxSubscribers()) {
       throw new RefusedException(
           Refusal.SUBSCRIBER_LIMIT,
-          "a topic has at most " + limits.maxSubscribers() + " subscribers");
+          "a topic can have at most " + limits.maxSubscribers() + " subscribers");
     }
   }
 

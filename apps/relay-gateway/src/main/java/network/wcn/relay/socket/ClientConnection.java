@@ -168,7 +168,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
       shared.relayThread.execute(() -> run(next));
     }
     if (isDraining && requests.isEmpty()) {
-      closing.begin(Closing.GOING_AWAY, "this relay is ending; connect again");
+      closing.begin(Closing.GOING_AWAY, "this relay is shutting down; connect again");
     }
     channel.config().setAutoRead(channel.isWritable() && waitingBytes < MAX_WAITING_BYTES);
   }
@@ -273,7 +273,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
       isDraining = true;
       proceed();
     } else if (event == Buffers.Event.DROPPED) {
-      shared.refusals.add(caller.address(), caller.project(), "the memory for frames is used up");
+      shared.refusals.add(caller.address(), caller.project(), "the relay is out of buffer memory");
     }
   }
 
@@ -293,7 +293,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
           default -> 0;
         };
     if (code == Closing.TOO_LARGE) {
-      closing.begin(code, "a message has at most " + shared.limits.maxMessageBytes() + " bytes");
+      closing.begin(
+          code, "a message can have at most " + shared.limits.maxMessageBytes() + " bytes");
     } else if (code != 0) {
       closing.begin(code, String.valueOf(cause.getMessage()));
     } else {

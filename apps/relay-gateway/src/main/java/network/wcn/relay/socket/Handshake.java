@@ -146,7 +146,8 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
       log.atWarn()
           .addKeyValue("proxy", sender.getHostAddress())
           .addKeyValue("header", shared.proxies.header())
-          .log("A trusted proxy names no address, so the limits of addresses do not apply");
+          .log(
+              "A trusted proxy did not report the client's address, so the per-address limits do not apply");
     }
     return shared.proxies.client(sender, values);
   }

@@ -241,7 +241,8 @@ class SessionTest {
   @Test
   void aClientsNameIsPrintableAsciiOfAtMost1024Bytes() {
     assertEquals("+OK", call("CLIENT SETNAME " + "x".repeat(1_024)));
-    assertEquals("-ERR a name has at most 1024 bytes", call("CLIENT SETNAME " + "x".repeat(1_025)));
+    assertEquals(
+        "-ERR a name can have at most 1024 bytes", call("CLIENT SETNAME " + "x".repeat(1_025)));
     expect(
         """
         CLIENT SETNAME !~ => +OK
@@ -347,7 +348,7 @@ class SessionTest {
         EXPIRE k -9223372036854776 => -ERR invalid expire time ...
         EXPIRE k -9223372036854775 => :0
         EXPIREAT k 9223372036854776 => -ERR invalid expire time ...
-        EXPIREAT k 9223372036854775 => -ERR this lifetime is not supported...
+        EXPIREAT k 9223372036854775 => -ERR this TTL is not supported...
         SET k v EX 0 => -ERR invalid expire time ...
         SET k v EX 09 => -ERR value is not an integer ...
         """);
@@ -371,7 +372,7 @@ class SessionTest {
   void aScanChecksItsCursorAndOptions() {
     assertEquals("*2 0 *0", call("HSCAN h 0 COUNT 1 MATCH " + "x".repeat(1_024)));
     assertEquals(
-        "-ERR a pattern has at most 1024 bytes", call("HSCAN h 0 MATCH " + "x".repeat(1_025)));
+        "-ERR a pattern can have at most 1024 bytes", call("HSCAN h 0 MATCH " + "x".repeat(1_025)));
     expect(
         """
         HSCAN h -1 => -ERR invalid cursor
@@ -387,6 +388,6 @@ class SessionTest {
       OperationException.Kind kind, String code) {
     network.failNext(kind);
 
-    assertThat(call("GET k")).startsWith(code + " ").doesNotContain("may take effect");
+    assertThat(call("GET k")).startsWith(code + " ").doesNotContain("may still take effect");
   }
 }

@@ -157,7 +157,7 @@ class ConnectionTest {
     run(0);
 
     assertThat(received())
-        .matches("-TRYAGAIN .*may take effect\r\n(-TRYAGAIN not run.*\r\n){2}\\+OK\r\n");
+        .matches("-TRYAGAIN .*may still take effect\r\n(-TRYAGAIN not run.*\r\n){2}\\+OK\r\n");
   }
 
   @Test

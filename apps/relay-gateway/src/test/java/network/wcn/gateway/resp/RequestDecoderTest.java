@@ -92,7 +92,7 @@ class RequestDecoderTest {
         "*1|*1|;expected '$'",
         "*1|$-1|;invalid bulk length",
         "*1|$x|;invalid bulk length",
-        "*1|$1|abc|;a word is longer than its length says",
+        "*1|$1|abc|;a bulk string is longer than its declared length",
         "GET \"k|;unbalanced quotes in request",
         "GET 'k'x|;unbalanced quotes in request"
       })
@@ -108,7 +108,7 @@ class RequestDecoderTest {
     assertEquals(List.of(words("GET", "k")), receive("GET k|"));
 
     assertEquals(
-        List.of(new Request.Malformed("a request of this connection has at most 100 bytes")),
+        List.of(new Request.Malformed("a request on this connection must not exceed 100 bytes")),
         receive(tooLarge));
     assertEquals(100 + 51, reservedBytes);
   }

@@ -40,7 +40,7 @@ class BudgetsTest {
   void aBudgetIsExactAndComesBackWhenTheMessagesExpire(Budgets.Scope scope) {
     Budgets budgets = only(scope, false);
     assertEquals(
-        "this " + scope.label() + " may store 4000 bytes",
+        "this " + scope.label() + " may store at most 4000 bytes",
         refusal(() -> budgets.publish(CALLER, messages(5, 300), 0)));
 
     budgets.publish(CALLER, messages(4, 300), NANOS);
@@ -56,7 +56,7 @@ class BudgetsTest {
     budgets.request(CALLER, 10, 0);
 
     assertEquals(
-        "this address may make 1 requests a second",
+        "this address is limited to 1 requests per second",
         refusal(() -> budgets.request(new Caller(WALLET, CALLER.address(), "other"), 1, 0)));
     budgets.request(new Caller(APP, Optional.of("192.0.2.2"), "ours"), 1, 0);
   }
@@ -67,7 +67,7 @@ class BudgetsTest {
     budgets.publish(CALLER, messages(2, 86_401), 0);
 
     assertEquals(
-        "this relay may store 2000 bytes for more than a day",
+        "this relay may store at most 2000 bytes for more than a day",
         refusal(() -> budgets.publish(CALLER, messages(1, 86_401), 0)));
     budgets.publish(CALLER, messages(2, 86_400), 0);
   }

@@ -59,13 +59,14 @@ public record BackupName(OperatorId network, Instant begunAt) {
   public static BackupName newestAmong(List<String> files, Instant now) throws IOException {
     List<BackupName> all = verifiedAmong(files);
     if (all.isEmpty()) {
-      throw new IOException("it has no verified backup; name a file");
+      throw new IOException("it contains no verified backup; specify a backup file");
     }
     Map<OperatorId, String> byNetwork = new LinkedHashMap<>();
     all.forEach(name -> byNetwork.putIfAbsent(name.network, name.file()));
     if (byNetwork.size() > 1) {
       throw new IOException(
-          "it has backups of several networks, and each restore makes a new one; name a file. The newest of each are "
+          "it contains backups of several networks (each restore creates a new network);"
+              + " specify a backup file. The newest of each are "
               + String.join(", ", byNetwork.values()));
     }
     if (all.getFirst().isAheadOf(now)) {

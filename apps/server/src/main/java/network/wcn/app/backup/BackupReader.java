@@ -22,7 +22,7 @@ public final class BackupReader {
   public BackupReader(InputStream in) throws IOException {
     this.in = in;
     if (!Bytes.wrap(in.readNBytes(BackupHeader.MAGIC.size())).equals(BackupHeader.MAGIC)) {
-      throw new IOException("it is no file of wcn network backup");
+      throw new IOException("it was not written by wcn network backup");
     }
     if (in.read() > BackupHeader.FORMAT) {
       throw new IOException("a later release wrote it; upgrade wcn");
@@ -68,6 +68,6 @@ public final class BackupReader {
   }
 
   private static IOException damaged(Exception cause) {
-    return new IOException("it is damaged, or cannot be read to its end", cause);
+    return new IOException("it is damaged or truncated", cause);
   }
 }

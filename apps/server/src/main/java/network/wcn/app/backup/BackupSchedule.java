@@ -109,9 +109,9 @@ public final class BackupSchedule {
     checkingSince
         .filter(since -> since.plus(settings.interval()).plus(GRACE).isBefore(clock.instant()))
         .map(since ->
-            "it has not ended since "
+            "it has been running since "
                 + since
-                + "; its store hangs, or is too slow for the interval")
+                + "; the backup destination is hanging, or is too slow for the backup interval")
         .or(() -> problem)
         .ifPresent(text -> page.put("problem", text));
     return page;
@@ -133,7 +133,7 @@ public final class BackupSchedule {
       problem =
           Optional.of(
               e instanceof IOException files ? InputException.describe(files) : e.toString());
-      log.error("The network's backup has failed, and is tried again", e);
+      log.error("The network backup failed and will be retried", e);
     } finally {
       checkingSince = Optional.empty();
     }
@@ -152,7 +152,7 @@ public final class BackupSchedule {
     log.atInfo()
         .addKeyValue("store", store.toString())
         .addKeyValue("file", name.file())
-        .log("The network is backed up");
+        .log("The network backup is complete");
   }
 
   /** Otherwise every try could leave a file that cannot be read. */

@@ -59,7 +59,7 @@ public record FolderStore(Path folder) implements BackupStore {
   @Override
   public List<String> names() throws IOException {
     if (!Files.isDirectory(folder)) {
-      throw new IOException("there is no folder " + folder);
+      throw new IOException("there is no directory " + folder);
     }
     return FileTree.namesIn(folder);
   }

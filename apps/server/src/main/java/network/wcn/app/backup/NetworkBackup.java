@@ -54,7 +54,7 @@ public record NetworkBackup(
     ContractView view = views.get();
     if (!PrivateSettings.in(view).hasPlan()) {
       throw new IOException(
-          "the network does not keep its keys yet; its owner runs wcn network pull once");
+          "the network does not store its keys yet; the owner must run wcn network pull once");
     }
     BackupWriter writer =
         new BackupWriter(out, new ViewBackup(network, view), cipher, Instant.now());

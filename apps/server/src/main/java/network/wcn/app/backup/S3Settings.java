@@ -37,18 +37,20 @@ public record S3Settings(
     return new S3Settings(
         parts[0],
         parts[1],
-        in.optional("AWS_REGION", SettingType.TEXT, "us-east-1", "of the bucket"),
+        in.optional("AWS_REGION", SettingType.TEXT, "us-east-1", "region of the S3 bucket"),
         in.optional(
             "AWS_ENDPOINT_URL",
             SettingType.url(List.of("http", "https")),
-            "of a server other than Amazon's"),
+            "endpoint of an S3-compatible service other than AWS"),
         credentials(in));
   }
 
   private static Optional<AwsCredentials> credentials(Environment in) {
-    Optional<String> id = in.optional(ID, SECRET, "without it, the machine's role is used");
-    Optional<String> secret = in.optional(KEY, SECRET, "belongs to that ID");
-    Optional<String> token = in.optional("AWS_SESSION_TOKEN", SECRET, "of temporary credentials");
+    Optional<String> id =
+        in.optional(ID, SECRET, "access key ID; if unset, the machine's IAM role is used");
+    Optional<String> secret = in.optional(KEY, SECRET, "secret access key for that ID");
+    Optional<String> token =
+        in.optional("AWS_SESSION_TOKEN", SECRET, "session token, for temporary credentials");
     if (id.isPresent() != secret.isPresent()) {
       in.problem(id.isEmpty() ? ID : KEY, "is not set", "both the ID and its key, or neither");
     }

@@ -70,7 +70,8 @@ final class S3Store implements BackupStore {
               && answer.statusCode() == HttpStatusCode.FORBIDDEN;
       throw new IOException(
           (isDenied
-                  ? "the bucket refuses; check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and their rights: "
+                  ? "access to the bucket was denied; check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY"
+                      + " and their permissions: "
                   : "")
               + e.getMessage(),
           e);

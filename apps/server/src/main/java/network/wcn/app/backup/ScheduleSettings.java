@@ -18,8 +18,8 @@ public record ScheduleSettings(Supplier<BackupStore> store, Duration interval, i
     String target =
         in.required(
             TARGET,
-            SettingType.open("a folder, or s3://BUCKET/PREFIX", ".", ScheduleSettings::target),
-            "where backups go");
+            SettingType.open("a directory, or s3://BUCKET/PREFIX", ".", ScheduleSettings::target),
+            "destination of scheduled backups");
     return new ScheduleSettings(
         S3Settings.isUrl(target)
             ? S3Settings.read(target, in)::open
@@ -34,7 +34,7 @@ public record ScheduleSettings(Supplier<BackupStore> store, Duration interval, i
             "NETWORK_BACKUP_KEEP",
             SettingType.integer(1, 10_000),
             "7",
-            "how many verified backups stay"));
+            "number of verified backups to keep"));
   }
 
   private static String target(String text) {

@@ -36,19 +36,23 @@ final class AccessCommands {
   @Command(
       name = "grant",
       description = {
-        "Gives a client access, and writes its file.",
-        "It gets a namespace of its own. After revoke it gets a new key, and the namespace that it had."
+        "Gives a client access, and writes its configuration file.",
+        "The client gets its own namespace. A client that was revoked earlier gets a new"
+            + " key and its previous namespace."
       })
   static final class Grant implements Callable<Integer> {
     @Mixin private DirectoryOptions options = new DirectoryOptions();
 
-    @Parameters(paramLabel = "NAME", description = "Of the client, and of its file.")
+    @Parameters(
+        paramLabel = "NAME",
+        description = "Name of the client, also used for its configuration file.")
     private String name = "";
 
     @Option(
         names = "--share-with",
         paramLabel = "NAME",
-        description = "Use the namespace of this client. That of client.json is called client.")
+        description =
+            "Share the namespace of this existing client. The client in client.json is named \"client\".")
     private Optional<String> partner = Optional.empty();
 
     @Override
@@ -121,11 +125,13 @@ final class AccessCommands {
   /** {@code wcn network revoke}. */
   @Command(
       name = "revoke",
-      description = "Takes a client's access away. Its file and its data stay.")
+      description = "Revokes a client's access. Its configuration file and its data are kept.")
   static final class Revoke implements Callable<Integer> {
     @Mixin private DirectoryOptions options = new DirectoryOptions();
 
-    @Parameters(paramLabel = "NAME", description = "As wcn network status names it.")
+    @Parameters(
+        paramLabel = "NAME",
+        description = "Name of the client, as shown by wcn network status.")
     private String name = "";
 
     @Override
@@ -145,7 +151,7 @@ final class AccessCommands {
         options.answer(
 """
 %s has no access any more. The clients are %s.
-The key of its namespace stays valid: any of these that is given it, such as a gateway, reaches the data.\
+Its namespace key stays valid: any remaining client that has this key, such as a gateway, can still access the data.\
 """
                 .formatted(name, left),
             new JsonObject()

@@ -17,8 +17,9 @@ import picocli.CommandLine.Parameters;
     name = "add",
     description = {
       "Adds machines.",
-      "It writes their folders, waits until they run, and gives them their share of the data.",
-      "With the third and the fifth machine, replicas and voters become three and five."
+      "Writes a directory for each new machine, waits until the machines are running,"
+          + " and migrates their share of the data to them.",
+      "The number of replicas and voters grows to three with the third machine, and to five with the fifth."
     })
 final class AddCommand implements Callable<Integer> {
   @Mixin private ChangeOptions options = new ChangeOptions();
@@ -32,7 +33,7 @@ final class AddCommand implements Callable<Integer> {
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "Machines that hold each record afterwards, 3 or 5.")
+      description = "Replication factor after the change, 3 or 5.")
   private Optional<Integer> replicas = Optional.empty();
 
   @Override
@@ -46,7 +47,7 @@ final class AddCommand implements Callable<Integer> {
       throws IOException {
     NetworkPlan plan = options.checked(() -> withAdded(specs, before)).withVotersChosen();
     if (plan.staying().size() == 2) {
-      throw options.wrongUsage("two machines outlast no more than one; add two or more at once");
+      throw options.wrongUsage("two machines tolerate no failure; add two or more at once");
     }
     List<Machine> leaving = plan.inStage(Stage.REMOVING);
     if (!leaving.isEmpty()) {
@@ -95,7 +96,7 @@ final class AddCommand implements Callable<Integer> {
       } else if (!spec.region().isEmpty() && !spec.region().equals(known.get().labels().region())) {
         throw new IllegalArgumentException(
             spec.host()
-                + " is a machine already, and not in "
+                + " is already in the network, in a region other than "
                 + spec.region()
                 + "; remove it first");
       } else if (!known.get().stays()) {

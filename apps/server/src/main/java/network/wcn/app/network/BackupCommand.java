@@ -33,19 +33,19 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Writes one encrypted file with the view, all keys and all records, and reads it back.",
+      "Backs up the cluster view, all keys and all records to one encrypted file, and verifies it.",
       "To restore it you need owner/owner.key, and nothing else."
     })
 final class BackupCommand implements Callable<Integer> {
   @Mixin private DirectoryOptions options = new DirectoryOptions();
 
-  @Parameters(paramLabel = "FILE", description = "It must not exist.")
+  @Parameters(paramLabel = "FILE", description = "File to write. It must not exist yet.")
   private Path file = Path.of("");
 
   @Override
   public Integer call() throws IOException {
     if (Files.exists(file)) {
-      throw new CommandException(file + " exists already; name another file");
+      throw new CommandException(file + " already exists; name another file");
     }
     try (RunningNetwork network = options.connect()) {
       if (!SealedPlan.open(network.view(), network.plan().owner())

@@ -35,7 +35,7 @@ record BackupStatus(Map<String, JsonNode> pages) {
 
   String line() {
     if (pages.isEmpty()) {
-      return "No machine that answers backs the network up; see docs/operate/backup.md.";
+      return "No reachable machine has scheduled backups; see docs/operate/backup.md.";
     }
     return ageSeconds()
         .map(Duration::ofSeconds)

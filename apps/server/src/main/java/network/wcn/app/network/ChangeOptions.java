@@ -15,7 +15,7 @@ final class ChangeOptions extends DirectoryOptions {
   @Option(
       names = "--no-wait",
       description =
-          "End where the command would wait for a machine or for data. Repeat it to go on.")
+          "Exit instead of waiting for a machine or a migration. Run the command again to continue.")
   private boolean skipsWaiting;
 
   /** A command's work, which returns a sentence about its result. */
@@ -36,7 +36,8 @@ final class ChangeOptions extends DirectoryOptions {
   static void requireReplicas(Output output, int replicas, int machines) {
     if (!ReplicaSet.isSize(replicas) || replicas > machines || (replicas == 1 && machines > 1)) {
       throw output.wrongUsage(
-          "--replicas is 3, or 5 with five machines or more, or 1 with one; got " + replicas);
+          "--replicas must be 3, or 5 with at least five machines, or 1 with a single machine; got "
+              + replicas);
     }
   }
 
@@ -63,7 +64,7 @@ final class ChangeOptions extends DirectoryOptions {
       } catch (WouldWaitException e) {
         String what = String.valueOf(e.getMessage());
         answer(
-            "Not done yet: " + what + "\nRepeat this command to go on.",
+            "Not done yet: " + what + "\nRepeat this command to continue.",
             result("waiting").put("waiting_for", what));
       }
     }

@@ -9,7 +9,7 @@ class DirectoryOptions extends Output {
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "What wcn network init has written (default: the current directory).")
+      description = "Directory created by wcn network init (default: the current directory).")
   private Path path = Path.of(".");
 
   final NetworkDirectory directory() {

@@ -24,7 +24,7 @@ record HostSpec(String host, String region) {
           host, parts.length == 1 ? "" : SettingType.REGION.parser().apply(parts[1].strip()));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "a machine is HOST or HOST=REGION, got \"%s\". HOST is %s, without user or port; REGION is %s"
+          "a machine must be HOST or HOST=REGION, got \"%s\". HOST is %s, without user or port; REGION is %s"
               .formatted(text, SettingType.SERVER_HOST.expected(), SettingType.REGION.expected()),
           e);
     }

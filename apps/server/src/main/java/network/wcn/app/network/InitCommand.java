@@ -13,8 +13,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "init",
     description = {
-      "Makes all keys and settings of a new network.",
-      "It writes a folder for each machine, one for the owner, and client.json, and says what to copy where."
+      "Generates the keys and settings for a new network.",
+      "Writes a directory for each machine, one for the owner, and client.json, then"
+          + " prints what to copy where."
     })
 final class InitCommand implements Callable<Integer> {
   @Mixin private NewNetworkOptions options = new NewNetworkOptions();

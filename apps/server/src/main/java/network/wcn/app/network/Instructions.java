@@ -6,7 +6,8 @@ import network.wcn.app.base.command.JsonObject;
 
 /** Says what the owner has to do on the machines: what to copy where, and which ports to open. */
 record Instructions(NetworkDirectory directory) {
-  static final String HAND_OUT = " The files of clients have changed; hand them out when you can.";
+  static final String HAND_OUT =
+      " The client configuration files have changed; distribute them to the clients when you can.";
 
   /** Returns how to start machines from their folders. */
   List<String> start(NetworkPlan plan, List<Machine> machines) {
@@ -34,7 +35,7 @@ record Instructions(NetworkDirectory directory) {
           "  TCP %d, to the users of the %s".formatted(service.portAt(first), service.text())
               + (service == Service.RELAY ? ", and as UDP to the other machines" : ""));
     }
-    lines.add("Copy each folder to its machine:");
+    lines.add("Copy each directory to its machine:");
     machines.forEach(machine -> lines.add("  " + copy(machine)));
     lines.add(
         "Then install the package wcn-server there, and run: systemctl enable --now wcn-server");
@@ -53,7 +54,7 @@ record Instructions(NetworkDirectory directory) {
     }
     return machines.stream()
         .map(machine ->
-            "Unless you have, restart "
+            "If you have not done so yet, restart "
                 + machine.host()
                 + ": "
                 + (machine.isOnLoopback() || directory.folder(machine).equals(directory.path())
@@ -70,18 +71,20 @@ record Instructions(NetworkDirectory directory) {
     List<String> lines = new ArrayList<>();
     Machine first = plan.machines().getFirst();
     if (plan.machines().size() == 1) {
-      lines.add("One machine outlasts no loss. wcn network add grows it to three, with its data.");
+      lines.add(
+          "A single machine has no redundancy. Use wcn network add to grow to three machines and keep the data.");
     }
     if (plan.machines().stream().anyMatch(machine -> machine.site().isFoundByName())) {
       lines.add(
-          "Machines are found by their names, which all machines and clients must be able to look up.");
+          "Machines are addressed by host name, so all machines and clients must be able"
+              + " to resolve these names.");
     }
     first.site().loopbackWarning().ifPresent(warning -> lines.add(warning + "."));
     plan.machines().stream()
         .filter(machine -> !machine.host().equals(machine.site().dialled()))
         .forEach(machine ->
             lines.add(
-                "%s has an underscore, so it is not looked up again: it stays at %s."
+                "%s contains an underscore, so it will not be resolved again: its address stays %s."
                     .formatted(machine.host(), machine.address())));
     plan.services()
         .forEach(service ->
@@ -120,7 +123,8 @@ record Instructions(NetworkDirectory directory) {
             machine.isVoter()
                 ? machine.host() + " becomes a voter: " + startVoter(machine)
                 : machine.host()
-                    + " ceases to vote, so that the number of voters stays odd. Afterwards you may delete its voter.env and restart it");
+                    + " stops being a voter, so that the number of voters stays odd. Afterwards you"
+                    + " may delete its voter.env and restart it");
       }
     }
     return lines;

@@ -36,7 +36,7 @@ record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
   static List<String> hosts(String namespace, int count) {
     if (!namespace.matches(NAMESPACE)) {
       throw new IllegalArgumentException(
-          "a namespace has up to 63 lower-case letters, digits and hyphens, got \""
+          "a namespace can have up to 63 lower-case letters, digits and hyphens, got \""
               + namespace
               + "\"");
     }
@@ -81,7 +81,7 @@ record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
 
   List<String> restart(List<Machine> machines) {
     return Stream.concat(
-            Stream.of("Unless you have, run:", apply()),
+            Stream.of("If you have not done so yet, run:", apply()),
             machines.stream()
                 .map(machine ->
                     "  kubectl -n " + namespace() + " delete pod wcn-" + number(machine)))

@@ -70,7 +70,7 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
   private Optional<String> lag(BigInteger version) {
     return status.path("cluster_version").bigIntegerValue().compareTo(version) >= 0
         ? Optional.empty()
-        : Optional.of(machine.host() + ": has an old view");
+        : Optional.of(machine.host() + ": has an outdated cluster view");
   }
 
   /** Returns why the machine does not serve all of its data; nothing if it does. */
@@ -80,7 +80,7 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     }
     if (status.has("node")
         && !status.get("node").asText().equals(machine.node().peerId().toString())) {
-      return Optional.of("runs with other keys than those of its folder");
+      return Optional.of("is running with keys that differ from those in its directory");
     }
     int missing = status.path("missing_shards").asInt();
     String lack =
@@ -117,6 +117,6 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     return Stream.of(Service.values())
         .map(Service::text)
         .filter(ready::has)
-        .map(name -> "%s: its %s does not serve; its log says why".formatted(machine.host(), name));
+        .map(name -> "%s: its %s is not ready; its log says why".formatted(machine.host(), name));
   }
 }

@@ -23,7 +23,7 @@ final class MigrationProgress {
                     .anyMatch(view.migration().pulling()::contains))
             .toList();
     return Optional.of(
-        "a migration runs"
+        "a migration is running"
             + MachineHealth.of(copying).stream().map(MigrationProgress::part).collect(joining()));
   }
 

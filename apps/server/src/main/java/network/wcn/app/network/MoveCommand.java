@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "move",
     description = {
-      "Gives machines other addresses or names; they keep their data.",
-      "Name all that have moved in one command."
+      "Changes the addresses or host names of machines. They keep their data.",
+      "List all machines that have moved in a single command."
     })
 final class MoveCommand implements Callable<Integer> {
   @Mixin private ChangeOptions options = new ChangeOptions();
@@ -28,7 +28,7 @@ final class MoveCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "OLD=NEW",
-      description = "A machine as wcn network status names it, and its new IPv4 address or name.")
+      description = "A machine as shown by wcn network status, and its new IPv4 address or name.")
   private Map<String, String> given = new LinkedHashMap<>();
 
   private final Map<String, Site> moves = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ final class MoveCommand implements Callable<Integer> {
   private String hostOf(String text) {
     HostSpec spec = options.checked(() -> HostSpec.parse(text));
     if (!spec.region().isEmpty()) {
-      throw options.wrongUsage("a machine keeps its region; for another, use add and remove");
+      throw options.wrongUsage("move cannot change a machine's region; use add and remove instead");
     }
     return spec.host();
   }

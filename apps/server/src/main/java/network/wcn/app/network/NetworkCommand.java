@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code wcn network}: makes, grows and mends a private network. */
 @Command(
     name = "network",
-    description = "Makes, grows and mends a private network of machines that run wcn server.",
+    description = "Creates, grows, backs up and repairs a private network of wcn server machines.",
     subcommands = {
       InitCommand.class,
       AddCommand.class,
@@ -29,19 +29,19 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "A command that was interrupted goes on when you repeat it.",
-      "Exit status: 0 done, 1 failed or refused, 2 wrong usage."
+      "If a command is interrupted, run it again to resume.",
+      "Exit status: 0 success, 1 failed or refused, 2 usage error."
     })
 public final class NetworkCommand extends CommandGroup implements TopLevelCommand {
   @Command(
       name = "status",
       description = {
         "Shows all machines, and what needs attention. It waits at most 10 s for an answer.",
-        "Exit status 1 unless every machine and voter is ready."
+        "Exits with status 1 unless every machine and voter is ready."
       })
   int status(
       @Mixin DirectoryOptions options,
-      @Option(names = "--wait", description = "First wait until all are ready.")
+      @Option(names = "--wait", description = "Wait until all machines and voters are ready.")
           boolean isAwaited) {
     NetworkPlan plan = options.directory().read();
     if (isAwaited) {

@@ -55,7 +55,7 @@ record NetworkDirectory(Path path) {
   static String clientName(String text) {
     if (!text.matches("[a-z0-9][a-z0-9_-]{0,63}")) {
       throw new IllegalArgumentException(
-          "a client's name has up to 64 lower-case letters, digits, hyphens and underscores, got \""
+          "a client's name can have up to 64 lower-case letters, digits, hyphens and underscores, got \""
               + text
               + "\"");
     }
@@ -98,7 +98,7 @@ record NetworkDirectory(Path path) {
       throw new CommandException(
           "there is no "
               + planFile()
-              + "; give --dir the directory that wcn network init has written, or rebuild it with wcn network pull");
+              + "; set --dir to the directory created by wcn network init, or rebuild it with wcn network pull");
     }
     NetworkPlan plan = PlanFile.read(planFile());
     Map<String, Client> clients = new LinkedHashMap<>(plan.clients());
@@ -145,14 +145,14 @@ record NetworkDirectory(Path path) {
   void requireRoomFor(Machine machine) {
     if (OWN_NAMES.contains(machine.host())) {
       throw new CommandException(
-          "a machine's folder cannot be called " + machine.host() + "; name it by its address");
+          "a machine's directory cannot be called " + machine.host() + "; name it by its address");
     }
     requireAbsent(folder(machine));
   }
 
   private static void requireAbsent(Path place) {
     if (Files.exists(place)) {
-      throw new CommandException(place + " exists already; move it away");
+      throw new CommandException(place + " already exists; move it away");
     }
   }
 
@@ -164,7 +164,7 @@ record NetworkDirectory(Path path) {
     }
     if (Files.exists(old.resolve("data", "db")) && MachineHealth.of(machine).answers()) {
       throw new CommandException(
-          machine.host() + " runs in " + old + ", which gets another name; stop it first");
+          machine.host() + " is running in " + old + ", which must be renamed; stop it first");
     }
     requireAbsent(path.resolve(host));
     Files.move(old, path.resolve(host));
@@ -254,7 +254,8 @@ record NetworkDirectory(Path path) {
         .map(file ->
             NetworkFile.read(file)
                 .clientConfig()
-                .orElseThrow(() -> new CommandException(file + " is not the file of a client")));
+                .orElseThrow(
+                    () -> new CommandException(file + " is not a client configuration file")));
   }
 
   private static void write(Path file, String text) throws IOException {

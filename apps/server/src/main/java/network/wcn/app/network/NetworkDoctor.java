@@ -83,7 +83,7 @@ final class NetworkDoctor {
         health.problem().isEmpty(),
         health.explainedProblem().orElse("ready"),
         health.answers()
-            ? "wcn-server doctor on that machine says more"
+            ? "run wcn-server doctor on that machine for details"
             : "start it, or open that port to this machine");
   }
 
@@ -94,8 +94,8 @@ final class NetworkDoctor {
     checkup.recommend(
         "number of voters",
         count % 2 == 1,
-        count % 2 == 1 ? "odd" : "even, so no more may fail than with one less",
-        "finish the command that wcn network status names");
+        count % 2 == 1 ? "odd" : "even, which tolerates no more failures than one voter fewer",
+        "finish the interrupted command that wcn network status shows");
   }
 
   private void report(Report report) {
@@ -133,7 +133,7 @@ final class NetworkDoctor {
           path,
           untried.isEmpty(),
           untried.isEmpty() ? list(ports) : "not tried: " + list(untried),
-          report.machine().host() + " has no view that names these yet");
+          "the cluster view of " + report.machine().host() + " does not list these yet");
     }
   }
 

@@ -105,7 +105,7 @@ record NetworkPlan(
     return find(host)
         .orElseThrow(() ->
             new CommandException(
-                host + " is no machine of this network, which has " + hosts(machines)));
+                host + " is not a machine of this network; the machines are " + hosts(machines)));
   }
 
   static String hosts(List<Machine> some) {
@@ -194,7 +194,7 @@ record NetworkPlan(
     }
     if (port > Machine.MAX_BASE_PORT) {
       throw new IllegalArgumentException(
-          "no ports are left for " + spec.host() + "; give a lower --base-port");
+          "no ports are left for " + spec.host() + "; pass a lower --base-port");
     }
     Machine machine =
         new Machine(
@@ -219,7 +219,7 @@ record NetworkPlan(
     String both = other.host() + " and " + one.host();
     if (other.site().isAt(one.site())) {
       throw new IllegalArgumentException(
-          "%s are one machine, %s; to try a network on this one, name 127.0.0.1, 127.0.0.2 and so on"
+          "%s are the same machine, %s; to try a network locally, use 127.0.0.1, 127.0.0.2 and so on"
               .formatted(both, one.address()));
     }
     if (one.isOnLoopback() != other.isOnLoopback()) {
@@ -232,7 +232,7 @@ record NetworkPlan(
                   one.site()
                       .loopbackWarning()
                       .or(other.site()::loopbackWarning)
-                      .orElse("wcn network move gives a machine another")));
+                      .orElse("Use wcn network move to change a machine's address")));
     }
     if (one.labels().region().isEmpty() != other.labels().region().isEmpty()) {
       throw new IllegalArgumentException(

@@ -137,11 +137,14 @@ record NetworkStatus(
         switch (machine.stage()) {
           case MEMBER -> Optional.empty();
           case ADDING -> Optional.of("add");
-          case REPLACING -> Optional.of("replace, move or rotate, whichever you began for");
+          case REPLACING -> Optional.of("replace, move or rotate, whichever you started for");
           case REMOVING -> Optional.of("remove");
         };
-    return command.map(
-        name -> "unless it still runs, repeat: wcn network " + name + " " + machine.host());
+    return command.map(name ->
+        "if this command is no longer running, run it again: wcn network "
+            + name
+            + " "
+            + machine.host());
   }
 
   private Optional<String> voterState(Machine machine) {
@@ -189,17 +192,21 @@ record NetworkStatus(
           "%s; %s; clients: %s"
               .formatted(
                   cluster.get("replicas").asInt() == 1
-                      ? "1 replica, which outlasts no loss"
+                      ? "1 replica (no redundancy)"
                       : cluster.get("replicas") + " replicas",
-                  cluster.path("migration").isObject() ? "a migration runs" : "no migration runs",
+                  cluster.path("migration").isObject()
+                      ? "a migration is running"
+                      : "no migration is running",
                   String.join(", ", clients())));
     }
     if (!otherOperators().isEmpty()) {
-      lines.add("Operators whose keys the owner lacks: " + String.join(", ", otherOperators()));
+      lines.add(
+          "Operators not managed with wcn network (the owner lacks their keys): "
+              + String.join(", ", otherOperators()));
     }
     lines.add(
         found.isEmpty()
-            ? "No voter tells a view, so these are the machines of the directory."
+            ? "No voter returned a cluster view, so this list of machines comes from the local directory."
             : backups.line());
     List<String> next = next();
     lines.add(next.isEmpty() ? "Nothing to do." : "Needs attention:");

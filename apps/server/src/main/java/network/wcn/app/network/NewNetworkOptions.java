@@ -20,7 +20,8 @@ final class NewNetworkOptions extends Output {
       split = ",",
       paramLabel = "HOST[=REGION]",
       description =
-          "A machine's IPv4 address or name; give one, or three or more. Try it with 127.0.0.1, 127.0.0.2 and 127.0.0.3.")
+          "A machine's IPv4 address or host name. Repeat it for each machine: either one,"
+              + " or at least three. For a local trial, use 127.0.0.1, 127.0.0.2 and 127.0.0.3.")
   private List<String> hosts = List.of();
 
   @Option(
@@ -28,19 +29,22 @@ final class NewNetworkOptions extends Output {
       arity = "0..1",
       fallbackValue = "3",
       paramLabel = "PODS",
-      description = "In place of --host: write kubernetes.yaml, for so many pods (default 3).")
+      description = "Write kubernetes.yaml for this number of pods (default 3). Replaces --host.")
   private Optional<Integer> pods = Optional.empty();
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "Of Kubernetes (default: wcn).")
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "Kubernetes namespace (default: wcn).")
   private Optional<String> namespace = Optional.empty();
 
-  @Option(names = "--out", required = true, paramLabel = "DIR", description = "Where to write.")
+  @Option(names = "--out", required = true, paramLabel = "DIR", description = "Output directory.")
   private Path out = Path.of("");
 
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "Machines that hold each record, 3 or 5 (default: 5 if there are so many).")
+      description = "Replication factor, 3 or 5 (default: 5 if there are at least five machines).")
   private Optional<Integer> replicas = Optional.empty();
 
   @Option(
@@ -48,7 +52,8 @@ final class NewNetworkOptions extends Output {
       defaultValue = "3000",
       paramLabel = "PORT",
       description =
-          "A machine uses ports up to 41 above this (default ${DEFAULT-VALUE}); on loopback each further one adds 100.")
+          "First port of each machine, which uses ports up to 41 above it (default"
+              + " ${DEFAULT-VALUE}). On loopback, each additional machine starts 100 higher.")
   private int basePort;
 
   @Option(names = "--compose", description = "Also write compose.yaml, for Docker Compose.")
@@ -70,12 +75,12 @@ final class NewNetworkOptions extends Output {
   /** Checks the options, and returns a network with new keys and without clients. */
   NetworkPlan plan() {
     if (hosts.isEmpty() == pods.isEmpty() || (namespace.isPresent() && pods.isEmpty())) {
-      throw wrongUsage("give either --host, or --kubernetes and maybe its --namespace");
+      throw wrongUsage("pass either --host, or --kubernetes with an optional --namespace");
     }
     int count = pods.orElse(hosts.size());
     requireRange("the number of machines", count, 1, Keyspace.MAX_OPERATORS);
     if (count == 2) {
-      throw wrongUsage("two machines outlast no more than one; give one, or three or more");
+      throw wrongUsage("two machines tolerate no failure; specify one machine, or at least three");
     }
     requireRange("--base-port", basePort, 1, Machine.MAX_BASE_PORT);
     ChangeOptions.requireReplicas(this, replicas(), count);
@@ -102,12 +107,14 @@ final class NewNetworkOptions extends Output {
     Instructions instructions = new Instructions(directory);
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s holds a network of %s. It has all keys: keep it secret, and keep a copy of %s."
+        "%s holds a network of %s. It contains all keys: keep it secret, and keep a copy of %s."
             .formatted(out, plan.shape(replicas()), directory.keyFile("owner")));
     lines.addAll(instructions.describe(plan));
     lines.addAll(instructions.start(plan, plan.machines()));
     lines.add(
-        pods.isEmpty() ? "When all machines run:" : "Then, in a pod that has this directory:");
+        pods.isEmpty()
+            ? "When all machines are running:"
+            : "Then, in a pod that has this directory:");
     lines.add("  wcn network status --dir " + out + " --wait");
     lines.addAll(steps);
     answer(

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "pull",
     description = {
-      "Brings the directory up to date with the network.",
-      "With --from and --key-file it rebuilds one that is lost."
+      "Updates the local directory from the running network.",
+      "With --from and --key-file, it recreates a lost directory."
     })
 final class PullCommand implements Callable<Integer> {
   private static final int USUAL_HTTP_PORT = 3012;
@@ -35,7 +35,7 @@ final class PullCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       paramLabel = "HOST[:PORT]",
-      description = "A machine that runs, with the port of its health and metrics (default 3012).")
+      description = "A running machine, optionally with its metrics port (default 3012).")
   private Optional<String> from = Optional.empty();
 
   @Option(names = "--key-file", paramLabel = "FILE", description = "A copy of owner/owner.key.")
@@ -47,7 +47,7 @@ final class PullCommand implements Callable<Integer> {
     if (!Files.exists(directory.planFile())) {
       if (from.isEmpty() || keyFile.isEmpty()) {
         throw options.wrongUsage(
-            "there is no " + directory.planFile() + "; give --from and --key-file to rebuild it");
+            "there is no " + directory.planFile() + "; pass --from and --key-file to rebuild it");
       }
       NetworkPlan plan = fetch(votersAt(from.get()), Account.read(keyFile.get()));
       directory.requireRoomFor(plan);
@@ -102,12 +102,13 @@ final class PullCommand implements Callable<Integer> {
   private static NetworkPlan fetch(List<VoterAddress> voters, Account owner) {
     ContractView view =
         NetworkStatus.viewOf(VoterTable.ask(voters))
-            .orElseThrow(() -> new CommandException("no voter answers with a view: " + voters));
+            .orElseThrow(() ->
+                new CommandException("could not fetch the cluster view from any voter: " + voters));
     return SealedPlan.open(view, owner)
         .orElseThrow(() ->
             new CommandException(
                 view.owner().equals(owner.id())
-                    ? "the network does not keep its keys yet: that takes one wcn network pull in the owner's directory"
+                    ? "the network does not store its keys yet; run wcn network pull once in the owner's directory"
                     : "this is the key of %s, and the owner is %s"
                         .formatted(owner.id(), view.owner())));
   }

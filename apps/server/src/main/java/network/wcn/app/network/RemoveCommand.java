@@ -20,18 +20,22 @@ import picocli.CommandLine.Parameters;
     name = "remove",
     description = {
       "Removes machines, after the others have copied their data.",
-      "Leave them running until it has ended, if they still can. It also takes back an unfinished add."
+      "If possible, keep the machines running until the command finishes. To cancel an"
+          + " unfinished add, run remove with the same hosts."
     })
 final class RemoveCommand implements Callable<Integer> {
   @Mixin private ChangeOptions options = new ChangeOptions();
 
-  @Parameters(arity = "1..*", paramLabel = "HOST", description = "As wcn network status names it.")
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "HOST",
+      description = "Machine to remove, as shown by wcn network status.")
   private List<String> hosts = List.of();
 
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "Machines that hold each record afterwards, 3 or 5.")
+      description = "Replication factor after the change, 3 or 5.")
   private Optional<Integer> replicas = Optional.empty();
 
   @Override
@@ -61,7 +65,7 @@ final class RemoveCommand implements Callable<Integer> {
     List<Machine> removed = plan.inStage(Stage.REMOVING);
     removed.forEach(network::remove);
     network.saveMachines(plan.withFinished(Stage.REMOVING));
-    return "The network has %s. Stop %s, delete the files there, and here %s."
+    return "The network has %s. Stop %s, delete the files there, and delete %s here."
         .formatted(
             network.plan().shape(count),
             NetworkPlan.hosts(removed),
@@ -74,7 +78,8 @@ final class RemoveCommand implements Callable<Integer> {
     List<Machine> unfinished = plan.inStage(Stage.ADDING);
     if (!unfinished.isEmpty()) {
       throw new CommandException(
-          "wcn network add has not ended for %s. Finish it, or name all its machines here to take it back"
+          ("wcn network add has not finished for %s. Finish it, or cancel it by passing all"
+                  + " of its machines to this command")
               .formatted(NetworkPlan.hosts(unfinished)));
     }
     Layout layout = RunningNetwork.layout(view, view.keyspaceInForce());
@@ -88,7 +93,8 @@ final class RemoveCommand implements Callable<Integer> {
     replicas.ifPresent(count -> ChangeOptions.requireReplicas(options, count, left));
     if (replicas.isEmpty() && left < layout.replicas()) {
       throw new CommandException(
-          "%d machines cannot hold %d replicas. Add one first, or give --replicas 3: then only one machine may fail at a time"
+          ("%d machines cannot hold %d replicas. Add one first, or pass --replicas 3: then"
+                  + " only one machine may fail at a time")
               .formatted(left, layout.replicas()));
     }
   }
@@ -101,7 +107,7 @@ final class RemoveCommand implements Callable<Integer> {
     for (MachineHealth health : failing) {
       if (health.machine().stays()) {
         throw new CommandException(
-            "nothing was changed: all machines that stay have to be ready, to take the data. "
+            "nothing was changed: all remaining machines must be ready to take over the data. "
                 + health.namedProblem().orElseThrow());
       }
     }

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
     name = "replace",
     description = {
       "Replaces a machine that is lost, or has lost its disk.",
-      "It writes the folder, and waits until the new machine runs and the others have refilled it."
+      "Writes the machine's directory, then waits until the new machine is running and"
+          + " has been rebuilt from the other replicas."
     })
 final class ReplaceCommand implements Callable<Integer> {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
@@ -29,19 +30,21 @@ final class ReplaceCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "HOST",
-      description = "The lost machine, as wcn network status names it.")
+      description = "The lost machine, as shown by wcn network status.")
   private String host = "";
 
   @Option(
       names = "--with",
       paramLabel = "HOST",
       description =
-          "The new machine. It gets new keys, which shut the old one out. Without this option, address and keys stay.")
+          "Address of the new machine. It gets new keys, which locks the old machine out."
+              + " Without this option, the address and keys stay the same.")
   private Optional<String> successor = Optional.empty();
 
   @Option(
       names = "--force",
-      description = "Go on although so many machines fail that acknowledged writes may be lost.")
+      description =
+          "Continue even if so many machines are down that acknowledged writes may be lost.")
   private boolean isForced;
 
   @Override
@@ -50,7 +53,7 @@ final class ReplaceCommand implements Callable<Integer> {
     Optional<HostSpec> next = successor.map(text -> options.checked(() -> HostSpec.parse(text)));
     if (next.filter(spec -> !spec.region().isEmpty()).isPresent()) {
       throw options.wrongUsage(
-          "the new machine has the region of the old one; for another, use add and remove");
+          "replace cannot change a machine's region; use add and remove instead");
     }
     options.run((plan, network) ->
         next.isEmpty()
@@ -87,7 +90,8 @@ final class ReplaceCommand implements Callable<Integer> {
     if (runs(lost)) {
       throw new CommandException(
           lost.host()
-              + " still runs. wcn network rotate gives it new keys, and move a new address; to replace it, stop it");
+              + " is still running; stop it before you replace it. To change only its keys or"
+              + " its address, use wcn network rotate or move");
     }
     List<Machine> failing =
         MachineHealth.of(plan.machines()).stream()
@@ -96,7 +100,8 @@ final class ReplaceCommand implements Callable<Integer> {
             .toList();
     if (!isForced && network.needsOneOf(failing)) {
       throw new CommandException(
-          "nothing was changed: some records may be only on %s. Bring one of these back first; if all are lost for good, give --force"
+          ("nothing was changed: some records may be only on %s. Bring one of these back"
+                  + " first; if all are lost for good, pass --force")
               .formatted(NetworkPlan.hosts(failing)));
     }
   }

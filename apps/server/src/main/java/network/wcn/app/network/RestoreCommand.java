@@ -36,8 +36,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Brings a network back from a backup, on any machines.",
-      "As init does, it writes a folder for each machine; that holds the machine's share of the records."
+      "Restores a network from a backup, onto the same or different machines.",
+      "Like init, it writes a directory for each machine. Each directory contains that"
+          + " machine's share of the records."
     })
 final class RestoreCommand implements Callable<Integer> {
   @Mixin private NewNetworkOptions options = new NewNetworkOptions();
@@ -45,7 +46,8 @@ final class RestoreCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "BACKUP",
       description =
-          "A file, also as s3://BUCKET/PREFIX/NAME.wcn; or the folder or s3://BUCKET/PREFIX of scheduled backups, for the newest.")
+          "A backup file or s3://BUCKET/PREFIX/NAME.wcn. To restore the newest scheduled"
+              + " backup, pass its directory or s3://BUCKET/PREFIX.")
   private String source = "";
 
   @Option(
@@ -58,7 +60,8 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--new-keys",
       description =
-          "Give new keys also to machines whose host stays. Clients then need their new files.")
+          "Generate new keys even for machines whose host is unchanged. Clients then need"
+              + " the new configuration files.")
   private boolean renewsKeys;
 
   @Override
@@ -112,7 +115,8 @@ final class RestoreCommand implements Callable<Integer> {
           SealedPlan.open(view, owner)
               .orElseThrow(() ->
                   new IOException(
-                      "it needs the key of %s, and %s is that of %s. A former key is kept as owner/%1$s.key"
+                      ("it needs the key of %s, but %s is the key of %s. After a key rotation, the"
+                              + " previous key is kept as owner/%1$s.key")
                           .formatted(view.owner(), keyFile, owner.id())));
       Restoration restoration =
           new Restoration(Findings.of(view, sealed), empty, options.replicas(), renewsKeys);
@@ -126,7 +130,7 @@ final class RestoreCommand implements Callable<Integer> {
       }
       if (records == 0) {
         options.warn(
-            "the backup has no record. If the network had lost its data by then, restore an older one");
+            "the backup contains no records. If the network had lost its data by then, restore an older one");
       }
       options.create(
           restoration.plan(),
@@ -134,10 +138,12 @@ final class RestoreCommand implements Callable<Integer> {
           List.of(
               String.format(
                   Locale.ROOT,
-                  "The folders have the records of %2$s, %1$,d in all. Copy them only to machines that are stopped and empty.",
+                  "The directories have the records of %2$s, %1$,d in all. Copy them only to"
+                      + " machines that are stopped and empty.",
                   records,
                   backup.header().begunAt()),
-              "Once all are ready, delete the files named records here, and restart the clients with their files from here."),
+              "Once all machines are ready, delete the files named \"records\" here, and restart"
+                  + " the clients with the configuration files from this directory."),
           new JsonObject()
               .put("records", records)
               .put("backed_up_at", backup.header().begunAt().toString()));

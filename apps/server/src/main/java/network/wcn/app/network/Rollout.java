@@ -59,10 +59,10 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
       }
       return Optional.empty();
     } catch (LinkException fault) {
-      return Optional.of("a node is not reached: " + fault.getMessage());
+      return Optional.of("a node is unreachable: " + fault.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandException("interrupted while the nodes were asked", e);
+      throw new CommandException("interrupted while querying the nodes", e);
     }
   }
 

@@ -21,15 +21,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rotate",
     description = {
-      "Gives a machine or the owner new keys, and makes the old ones invalid.",
-      "A machine keeps its data, and is out of the network until it restarts from its new folder."
+      "Rotates the keys of a machine or of the owner, and invalidates the old keys.",
+      "A machine keeps its data, and is out of the network until it restarts from its new directory."
     })
 final class RotateCommand implements Callable<Integer> {
   @Mixin private ChangeOptions options = new ChangeOptions();
 
   @Parameters(
       paramLabel = "HOST|owner",
-      description = "A machine as wcn network status names it, or the word owner.")
+      description = "A machine as shown by wcn network status, or the word owner.")
   private String name = "";
 
   @Override
@@ -57,7 +57,7 @@ final class RotateCommand implements Callable<Integer> {
     List<Machine> others = plan.staying().stream().filter(other -> !other.equals(old)).toList();
     if (others.isEmpty()) {
       throw new CommandException(
-          "a single machine gets new keys by wcn network backup, and restore --new-keys");
+          "to rotate the keys of a single machine, run wcn network backup and then restore --new-keys");
     }
     List<String> problems = MachineHealth.problems(MachineHealth.of(others));
     if (!problems.isEmpty()) {

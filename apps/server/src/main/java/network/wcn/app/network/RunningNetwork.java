@@ -63,7 +63,9 @@ final class RunningNetwork implements AutoCloseable {
     } catch (ChainException e) {
       network.close();
       throw new CommandException(
-          "nothing was changed: %s. See wcn network status. If the voters are others by now, run wcn network pull --from HOST; if most are lost for good, see docs/operate/recovery.md#restore-the-voters"
+          ("nothing was changed: %s. See wcn network status. If the voters have changed,"
+                  + " run wcn network pull --from HOST; if a majority is lost for good, see"
+                  + " docs/operate/recovery.md#restore-the-voters")
               .formatted(e.getMessage()),
           e);
     } catch (CommandException e) {
@@ -175,7 +177,8 @@ final class RunningNetwork implements AutoCloseable {
             node.address().equals(machine.address())
                 && node.primaryPort() == machine.node().primaryPort())) {
       throw new CommandException(
-          "the network has a node at %s already, without its keys; run wcn network pull in the directory that added it"
+          ("the network has a node at %s already, but does not store its keys; run wcn"
+                  + " network pull in the directory that added it")
               .formatted(machine.host()));
     }
   }

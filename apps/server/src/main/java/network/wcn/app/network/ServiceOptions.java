@@ -7,12 +7,13 @@ import picocli.CommandLine.Option;
 
 /** Chooses what the machines of a new network run for applications. */
 final class ServiceOptions {
-  @Option(names = "--relay", description = "Each machine also runs a relay for WalletConnect.")
+  @Option(names = "--relay", description = "Also run a WalletConnect relay on each machine.")
   private boolean hasRelay;
 
   @Option(
       names = "--gateway",
-      description = "Each machine also serves the namespace of client.json to clients of Redis.")
+      description =
+          "Also run a Redis gateway on each machine, serving the namespace in client.json.")
   private boolean hasGateway;
 
   List<Service> chosen() {

@@ -33,13 +33,14 @@ public final class SingleMachine {
       fallbackValue = DEFAULT_HOST,
       paramLabel = "HOST",
       description =
-          "If the folder is empty, first make a network of this machine alone, at this address or name (default 127.0.0.1).")
+          "If the directory is empty, create a single-machine network at this address or"
+              + " host name (default 127.0.0.1).")
   private Optional<String> host = Optional.empty();
 
   @Option(
       names = "--base-port",
       paramLabel = "PORT",
-      description = "Of that network (default 3000).")
+      description = "First port of the network that --single creates (default 3000).")
   private Optional<Integer> basePort = Optional.empty();
 
   @Mixin private ServiceOptions services = new ServiceOptions();
@@ -50,7 +51,8 @@ public final class SingleMachine {
     if (host.isEmpty()) {
       if (basePort.isPresent() || !services.chosen().isEmpty()) {
         throw output.wrongUsage(
-            "--relay, --gateway and --base-port need --single; otherwise the folder's files say what runs");
+            "--relay, --gateway and --base-port need --single; otherwise the directory's"
+                + " files determine what runs");
       }
     } else if (FolderWriter.isFolder(folder)) {
       ignoredOptions(folder).forEach(output::warn);
@@ -66,7 +68,7 @@ public final class SingleMachine {
         .filter(name -> !Files.exists(folder.resolve(name + ".env")))
         .forEach(name ->
             warnings.add(
-                "--%1$s counts only at the first start; write %1$s.env, see docs/reference/server.md"
+                "--%1$s is ignored after the first start; write %1$s.env, see docs/reference/server.md"
                     .formatted(name)));
     machineIn(folder)
         .ifPresent(machine -> {
@@ -74,11 +76,12 @@ public final class SingleMachine {
                   given -> !given.equals(DEFAULT_HOST) && !given.equalsIgnoreCase(machine.host()))
               .ifPresent(given ->
                   warnings.add(
-                      "the address counts only at the first start; run wcn network move %s=%s"
+                      "the address is ignored after the first start; run wcn network move %s=%s"
                           .formatted(machine.host(), given)));
           if (basePort.filter(port -> port != machine.basePort()).isPresent()) {
             warnings.add(
-                "--base-port counts only at the first start, and stays " + machine.basePort());
+                "--base-port is ignored after the first start; the base port remains "
+                    + machine.basePort());
           }
         });
     return warnings;
@@ -106,14 +109,14 @@ public final class SingleMachine {
       if (Files.exists(directory.path())
           && !List.of("lost+found").containsAll(FileTree.namesIn(directory.path()))) {
         throw new CommandException(
-            directory.path() + " is neither empty nor a machine's folder; give --dir another");
+            directory.path() + " is neither empty nor a machine's directory; choose another --dir");
       }
       new FolderWriter(directory.path(), plan, plan.machines().getFirst())
           .write(Optional.of(genesis), Optional.empty());
       directory.create(plan, genesis);
     } catch (IOException e) {
       throw new CommandException(
-          "cannot write the folder that --dir names: " + InputException.describe(e), e);
+          "cannot write the directory that --dir names: " + InputException.describe(e), e);
     }
     new Instructions(directory).describe(plan).forEach(output::line);
     output.line(

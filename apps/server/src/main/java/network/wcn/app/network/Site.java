@@ -29,9 +29,8 @@ record Site(String host, Ipv4Address address, boolean isFoundByName) {
     InetAddress found =
         ResolvingTransport.lookUp(host).stream()
             .findFirst()
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "the command names " + host + ", for which no address is found"));
+            .orElseThrow(
+                () -> new IllegalArgumentException("cannot resolve the host name " + host));
     if (found.isAnyLocalAddress() || found.isMulticastAddress()) {
       throw new IllegalArgumentException(host + " is not the address of one machine");
     }
@@ -57,7 +56,7 @@ record Site(String host, Ipv4Address address, boolean isFoundByName) {
   Optional<String> loopbackWarning() {
     return isOnLoopback() && !host.equals(address.toString()) && !host.matches("(.*\\.)?localhost")
         ? Optional.of(
-            "%s leads to %s here, which no other machine reaches; correct /etc/hosts, or give an address"
+            "%s resolves to %s here, which other machines cannot reach; correct /etc/hosts, or give an address"
                 .formatted(host, address))
         : Optional.empty();
   }

@@ -47,7 +47,7 @@ record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHealth> mac
       // The advice to restore the voters would be wrong here.
       return Stream.concat(
               Stream.of(
-                  "the machines say that the voters have a majority, but it does not answer here"),
+                  "the machines say that the voters have a majority, but no majority is reachable from here"),
               table.voters().stream().flatMap(voter -> VoterTable.adviceFor(voter).stream()))
           .toList();
     }
@@ -68,7 +68,7 @@ record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHealth> mac
         plan.machines().stream().filter(machine -> addresses.contains(machine.voter())).toList();
     return Stream.concat(
             Stream.of(
-                "the network is founded when all of its first voters run; it waits for "
+                "the network bootstraps once all of its initial voters are running; waiting for "
                     + NetworkPlan.hosts(awaited)),
             silent.stream().flatMap(voter -> VoterTable.adviceFor(voter).stream()))
         .toList();
@@ -77,7 +77,7 @@ record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHealth> mac
   private Stream<String> outside() {
     return table.hasMajority()
         ? plan.votersOutside(table.members()).stream()
-            .map(machine -> machine.host() + ": its voter is no member of the group yet")
+            .map(machine -> machine.host() + ": its voter is not a member of the group yet")
         : Stream.empty();
   }
 }

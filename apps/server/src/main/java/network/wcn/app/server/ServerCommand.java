@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
 /** {@code wcn server}: runs a machine from its folder, and checks that. */
 @Command(
     name = "server",
-    description = "Runs a machine's database, node and voter in one process.",
+    description =
+        "Runs one machine of a network: its database, node and voter in a single process.",
     subcommands = {
       ServerCommand.OfDatabase.class,
       ServerCommand.OfNode.class,
@@ -48,18 +49,19 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "",
-      "Without a command it runs until a signal ends it.",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings, 86 locked down."
+      "Without a subcommand, it starts the server and runs until it receives a signal.",
+      "Exit status: 0 success, 1 failure, 2 usage error, 78 invalid settings, 86 locked down."
     })
 public final class ServerCommand extends CommandGroup implements TopLevelCommand {
   private final Map<String, String> environment;
 
   @Option(
       names = "--dir",
-      paramLabel = "FOLDER",
+      paramLabel = "DIRECTORY",
       scope = ScopeType.INHERIT,
       description =
-          "The machine's folder, as wcn network writes it (default: /var/lib/wcn-server).")
+          "Directory with the machine's settings and data, created by --single or wcn"
+              + " network (default: /var/lib/wcn-server).")
   private String directory = "/var/lib/wcn-server";
 
   @Mixin private SingleMachine single = new SingleMachine();
@@ -99,8 +101,9 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Command(
       name = "doctor",
       description = {
-        "Checks machine, settings, ports, disk, voters and the way to other machines: OK, WARN or FAIL, and what to do.",
-        "Exit status 1 after a FAIL."
+        "Checks the machine, settings, ports, disk, voters and connectivity to other"
+            + " machines. Reports OK, WARN or FAIL for each check, with advice.",
+        "Exits with status 1 if any check fails."
       })
   int doctor(@Mixin Output output) {
     return MachineDoctor.examine(MachineSettings.read(folder())).show(output);
@@ -146,7 +149,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Command(
       name = "db",
       preprocessor = TakeAll.class,
-      description = "Runs wcn db with the folder's settings, such as: db backup now.")
+      description = "Runs wcn db with the directory's settings, such as: db backup now.")
   static final class OfDatabase extends OfOneServer {
     OfDatabase() {
       super(MachineFolder.DATABASE, DatabaseCommand::new);
@@ -156,7 +159,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Command(
       name = "node",
       preprocessor = TakeAll.class,
-      description = "Runs wcn node with the folder's settings.")
+      description = "Runs wcn node with the directory's settings.")
   static final class OfNode extends OfOneServer {
     OfNode() {
       super(MachineFolder.NODE, NodeCommand::new);
@@ -166,7 +169,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Command(
       name = "voter",
       preprocessor = TakeAll.class,
-      description = "Runs wcn voter with the folder's settings.")
+      description = "Runs wcn voter with the directory's settings.")
   static final class OfVoter extends OfOneServer {
     OfVoter() {
       super(MachineFolder.VOTER, VoterCommand::new);
@@ -176,7 +179,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Command(
       name = "relay",
       preprocessor = TakeAll.class,
-      description = "Runs wcn relay with the folder's settings.")
+      description = "Runs wcn relay with the directory's settings.")
   static final class OfRelay extends OfOneServer {
     OfRelay() {
       super(MachineFolder.RELAY, RelayCommand::new);
@@ -186,7 +189,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Command(
       name = "gateway",
       preprocessor = TakeAll.class,
-      description = "Runs wcn gateway with the folder's settings.")
+      description = "Runs wcn gateway with the directory's settings.")
   static final class OfGateway extends OfOneServer {
     OfGateway() {
       super(MachineFolder.GATEWAY, GatewayCommand::new);

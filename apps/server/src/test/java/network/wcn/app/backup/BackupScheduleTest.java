@@ -127,6 +127,6 @@ class BackupScheduleTest {
   @Test
   void aFolderThatIsMissingIsNotCreated() throws IOException {
     Files.delete(folder);
-    assertThat(checkAt(0).status().get("problem").asText()).contains("there is no folder");
+    assertThat(checkAt(0).status().get("problem").asText()).contains("there is no directory");
   }
 }

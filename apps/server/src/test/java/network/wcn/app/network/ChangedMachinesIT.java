@@ -117,9 +117,8 @@ class ChangedMachinesIT {
   private static void removeTwoThatAreDown(LocalMachines machines) throws IOException {
     machines.lose(2);
     machines.lose(3);
-    assertTrue(machines.network("remove 127.0.0.2 127.0.0.3").err().contains("give --replicas 3"));
-    assertTrue(
-        machines.network("remove 127.0.0.2 --replicas 3").err().contains("have to be ready"));
+    assertTrue(machines.network("remove 127.0.0.2 127.0.0.3").err().contains("pass --replicas 3"));
+    assertTrue(machines.network("remove 127.0.0.2 --replicas 3").err().contains("must be ready"));
 
     String _ = machines.network("remove 127.0.0.2 127.0.0.3 --replicas 3").done();
     assertShape(machines, 3, List.of("127.0.0.4", "127.0.0.5", "127.0.0.6"));

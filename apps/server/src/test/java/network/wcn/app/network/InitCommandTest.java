@@ -122,7 +122,7 @@ class InitCommandTest {
     assertThat(wcn("network init --out %s --host own.test,192.0.2.2,192.0.2.3", out).err())
         .contains("correct /etc/hosts");
     assertThat(wcn("network init --out %s --host own.test", out).done())
-        .contains("own.test leads to 127.0.1.1");
+        .contains("own.test resolves to 127.0.1.1");
   }
 
   @Test
@@ -139,14 +139,14 @@ class InitCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "192.0.2.1,192.0.2.2                        | give one, or three or more",
-        "192.0.2.1,192.0.2.2,192.0.2.1              | are one machine",
+        "192.0.2.1,192.0.2.2                        | one machine, or at least three",
+        "192.0.2.1,192.0.2.2,192.0.2.1              | are the same machine",
         "192.0.2.1,192.0.2.2,127.0.1.1              | one is a loopback address",
         "192.0.2.1,192.0.2.2,0.0.0.0                | is not the address of one machine",
         "192.0.2.1=eu,192.0.2.2,192.0.2.3           | only one has a region",
         "192.0.2.1,192.0.2.2,root@192.0.2.3         | without user or port",
-        "192.0.2.1,192.0.2.2,../up                  | a machine is HOST or HOST=REGION",
-        "192.0.2.1,192.0.2.2,192.0.2.3 --replicas 5 | 5 with five machines or more"
+        "192.0.2.1,192.0.2.2,../up                  | a machine must be HOST or HOST=REGION",
+        "192.0.2.1,192.0.2.2,192.0.2.3 --replicas 5 | 5 with at least five machines"
       })
   void machinesThatMakeNoNetworkAreRefusedAndNothingIsWritten(String hosts, String cause)
       throws IOException {

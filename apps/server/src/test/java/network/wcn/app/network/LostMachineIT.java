@@ -41,7 +41,7 @@ class LostMachineIT {
 
       String advice = "waits for 127.0.0.3, which may hold the only copy";
       String status = awaitOutput(() -> machines.network("status"), advice);
-      assertTrue(status.contains("run there: wcn-server db release"), status);
+      assertTrue(status.contains("run this on the waiting machine: wcn-server db release"), status);
       assertTrue(machines.server(2, "doctor").out().contains(advice));
       assertEquals(1, machines.client("client.json", "get first --timeout 1s").status());
 

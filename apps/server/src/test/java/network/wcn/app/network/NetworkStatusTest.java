@@ -87,7 +87,8 @@ class NetworkStatusTest {
     NetworkStatus status = withGroup(plan.voters().subList(0, 2), Optional.of(plan.address()));
 
     assertFalse(status.isHealthy());
-    assertEquals("  127.0.0.3: its voter is no member of the group yet", status.lines().getLast());
+    assertEquals(
+        "  127.0.0.3: its voter is not a member of the group yet", status.lines().getLast());
   }
 
   @Test

@@ -46,7 +46,7 @@ class NewNetworkIT {
             .pollInterval(Duration.ofMillis(200))
             .until(
                 () -> machines.network("status").out(),
-                out -> out.contains("it waits for 127.0.0.2\n"));
+                out -> out.contains("waiting for 127.0.0.2\n"));
     machines.start(2);
     String _ = machines.network("status --wait").done();
   }
@@ -80,7 +80,8 @@ class NewNetworkIT {
     lifecycle.shutDown();
 
     assertEquals(
-        "is the folder of 127.0.0.1, which runs already", refusal.problems().getFirst().given());
+        "is the directory of 127.0.0.1, which is already running",
+        refusal.problems().getFirst().given());
   }
 
   @Test
@@ -125,6 +126,7 @@ class NewNetworkIT {
   void noneOfThreeMachinesIsRemovedAndOneThatRunsIsNotReplaced() {
     assertTrue(
         machines.network("remove 127.0.0.1").err().contains("a network needs three machines"));
-    assertTrue(machines.network("replace 127.0.0.1 --with 127.0.0.9").err().contains("still runs"));
+    assertTrue(
+        machines.network("replace 127.0.0.1 --with 127.0.0.9").err().contains("is still running"));
   }
 }

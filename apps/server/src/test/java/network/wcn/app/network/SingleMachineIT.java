@@ -72,7 +72,7 @@ class SingleMachineIT {
     Files.writeString(folder.resolve("backup.env"), "NETWORK_BACKUP_TO=" + backups);
     try (ChildProcess server = start("--single=127.0.0.2")) {
       var _ = server.awaitLine(Pattern.compile("run wcn network move 127.0.0.1=127.0.0.2"));
-      var _ = server.awaitLine(Pattern.compile("The network is backed up"));
+      var _ = server.awaitLine(Pattern.compile("The network backup is complete"));
       assertThat(wcn("network status --wait --dir %s", folder).done())
           .contains("The newest verified backup is");
       assertEquals(
@@ -103,9 +103,9 @@ class SingleMachineIT {
     FileTree.remove(restored.resolve("data"));
     Path data = Files.move(folder.resolve("data"), restored.resolve("data"));
     assertRefused(folder, "names no other voter");
-    assertRefused(restored, "no data of another network");
+    assertRefused(restored, "data of this network: move the directory away");
     FileTree.remove(data.resolve("db"));
-    assertRefused(restored, "no data of another network");
+    assertRefused(restored, "data of this network: move the directory away");
     Files.move(data, folder.resolve("data"));
     assertRefused(folder, "was the only replica");
   }
@@ -129,7 +129,7 @@ class SingleMachineIT {
   void aFolderWithOtherFilesIsLeftAlone() throws IOException {
     Files.createDirectory(folder.resolve("data"));
     assertThat(wcn("server --single --dir %s", folder).err())
-        .contains("neither empty nor a machine's folder");
+        .contains("neither empty nor a machine's directory");
     assertEquals(List.of("data"), FileTree.namesIn(folder));
   }
 }

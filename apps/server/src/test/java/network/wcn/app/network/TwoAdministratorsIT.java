@@ -59,7 +59,7 @@ class TwoAdministratorsIT {
       String _ = machines.network("revoke shop").done();
       assertEquals(List.of("client"), findings().clientNames());
       assertThat(machines.network("remove 127.0.0.4").done())
-          .contains("here " + first.resolve("127.0.0.4"));
+          .contains("delete " + first.resolve("127.0.0.4") + " here");
 
       grantAtOnce(machines);
       changeTheOwnersKey(machines);

@@ -114,7 +114,7 @@ class KilledMachinesIT {
   @Test
   void aNetworkIsFoundedOnceWhateverMachinesLose() throws IOException {
     start(2, 1);
-    awaitAbstaining(1, "waits for " + machines.voter(0).hostAndPort());
+    awaitAbstaining(1, "waiting for " + machines.voter(0).hostAndPort());
     kill(1);
     start(0, 1);
     awaitReady(0, 1, 2);
@@ -135,8 +135,8 @@ class KilledMachinesIT {
     kill(0, 1);
     wipe("data", 0, 1);
     start(0, 1);
-    awaitAbstaining(0, "waits for " + machines.voter(2).hostAndPort());
-    awaitAbstaining(1, "waits for " + machines.voter(2).hostAndPort());
+    awaitAbstaining(0, "waiting for " + machines.voter(2).hostAndPort());
+    awaitAbstaining(1, "waiting for " + machines.voter(2).hostAndPort());
     start(2);
     awaitAbstaining(0, "The network exists");
     awaitAbstaining(1, "The network exists");
@@ -148,7 +148,7 @@ class KilledMachinesIT {
     wipe("data/voter", 2);
     start(2);
     awaitAbstaining(2, "it has no log");
-    awaitAbstaining(0, "waits for " + machines.voter(2).hostAndPort());
+    awaitAbstaining(0, "waiting for " + machines.voter(2).hostAndPort());
 
     kill(0, 1, 2);
     restore(view);

@@ -64,7 +64,7 @@ class MachineIT {
                     status
                         .standing()
                         .reason()
-                        .endsWith("waits for " + machines.voter(1).hostAndPort()))
+                        .endsWith("waiting for " + machines.voter(1).hostAndPort()))
                 .isPresent());
     assertEquals(
         "{\"ready\":false,\"reasons\":[\"starting\"]",
@@ -169,7 +169,9 @@ class MachineIT {
     }
 
     assertEquals("no genesis", objection(machines.folder(0)));
-    assertTrue(objection(withoutData).startsWith("the network exists: its node at 127.0.0.1 runs"));
+    assertTrue(
+        objection(withoutData)
+            .startsWith("the network already exists: its node at 127.0.0.1 is running"));
   }
 
   private static String objection(Path folder) {

@@ -70,7 +70,7 @@ class MachineSettingsTest {
         folder.resolve("db.env"),
         StandardCopyOption.REPLACE_EXISTING);
 
-    assertTrue(refusal(folder, Map.of()).contains("is not that of the database in db.env"));
+    assertTrue(refusal(folder, Map.of()).contains("does not match the database in db.env"));
   }
 
   @Test
@@ -92,7 +92,7 @@ class MachineSettingsTest {
             .json()
             .at("/files/voter.env/problems/0")
             .asText()
-            .contains("is damaged or no export"),
+            .contains("is damaged or not an export"),
         config.told());
     assertFalse(config.told().contains(key));
   }

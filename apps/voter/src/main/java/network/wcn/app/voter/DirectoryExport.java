@@ -21,7 +21,7 @@ final class DirectoryExport {
       throw new CommandException(file + " is a directory; name the file to write");
     }
     if (!mayReplace && Files.exists(file)) {
-      throw new CommandException(file + " exists already; --force replaces it");
+      throw new CommandException(file + " already exists; --force replaces it");
     }
     ViewBackup backup = read(directory);
     try {
@@ -44,7 +44,7 @@ final class DirectoryExport {
           .orElseThrow(() ->
               new CommandException(
                   directory
-                      + " holds no view: it is not a voter's RAFT_DIR, or that has no network"));
+                      + " holds no view: it is not a voter's RAFT_DIR, or the voter has no network yet"));
     } catch (IOException e) {
       throw new CommandException("cannot read " + directory + ": " + InputException.describe(e), e);
     }

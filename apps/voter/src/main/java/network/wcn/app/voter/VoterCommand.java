@@ -19,11 +19,12 @@ import picocli.CommandLine.Parameters;
 /** {@code wcn voter}: the commands of a voter. */
 @Command(
     name = "voter",
-    description = "Prepares and checks a voter, which keeps the view of a network without a chain.",
+    description =
+        "Sets up and checks a voter: a Raft member that stores the cluster view in place of a blockchain.",
     footer = {
       "",
-      "Settings are the server's variables (SECRET_KEY, RAFT_DIR, RAFT_VOTERS, ...).",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 78 wrong settings."
+      "Settings come from the server's environment variables (SECRET_KEY, RAFT_DIR, RAFT_VOTERS, ...).",
+      "Exit status: 0 success, 1 failure, 2 usage error, 78 invalid settings."
     })
 public final class VoterCommand extends CommandGroup implements TopLevelCommand {
   private final Map<String, String> variables;
@@ -46,8 +47,9 @@ public final class VoterCommand extends CommandGroup implements TopLevelCommand 
   @Command(
       name = "init",
       description = {
-        "Makes this voter one of the first of a new group.",
-        "A voter that joins a group, or has lost its directory, is only started."
+        "Initializes this voter as one of the voters that bootstrap a new Raft group.",
+        "Do not run it for a voter that joins an existing group or has lost its"
+            + " directory; just start that voter."
       })
   void init(@Mixin Output output) {
     URI url = new VoterServer(VoterSettings.from(variables)).init();
@@ -58,12 +60,16 @@ public final class VoterCommand extends CommandGroup implements TopLevelCommand 
       name = "export",
       description = {
         "Writes the newest view in a voter's directory into a file for wcn admin import.",
-        "It needs no key and no majority. The voter may be stopped, and its directory damaged."
+        "It needs no key and no majority, and works even if the voter is stopped or its directory is damaged."
       })
   void export(
       @Mixin Output output,
-      @Parameters(paramLabel = "FILE", description = "It holds no key.") Path file,
-      @Option(names = "--dir", paramLabel = "DIRECTORY", description = "Else RAFT_DIR.")
+      @Parameters(paramLabel = "FILE", description = "File to write. It contains no keys.")
+          Path file,
+      @Option(
+              names = "--dir",
+              paramLabel = "DIRECTORY",
+              description = "The voter's directory (default: RAFT_DIR).")
           Optional<Path> directory,
       @Option(names = "--force", description = "Replace the file if it exists.")
           boolean mayReplace) {
@@ -74,8 +80,8 @@ public final class VoterCommand extends CommandGroup implements TopLevelCommand 
   @Command(
       name = "doctor",
       description = {
-        "Checks the settings and asks every voter: OK, WARN or FAIL, and what to do.",
-        "Exit status 1 after a FAIL."
+        "Checks the settings and contacts every voter. Reports OK, WARN or FAIL for each check, with advice.",
+        "Exits with status 1 if any check fails."
       })
   int doctor(@Mixin Output output) {
     return VoterDoctor.examine(new Environment(variables)).show(output);

@@ -48,8 +48,9 @@ public final class VoterDoctor {
     checkup.require(
         "majority",
         current.isPresent(),
-        current.isPresent() ? "there is a leader" : "no voter has one behind it",
-        "start most of the voters and open both ports between them; a new group needs all of them with RAFT_GENESIS, or wcn voter init on each");
+        current.isPresent() ? "there is a leader" : "no voter can reach a majority",
+        "start a majority of the voters and open both ports between them; a new group"
+            + " needs all of them with RAFT_GENESIS, or wcn voter init on each");
     founding(voters);
     current.ifPresent(status -> members(config, status));
     voters.stream().filter(VoterHealth::isHealthy).forEach(voter -> addresses(config, voter));
@@ -92,7 +93,7 @@ public final class VoterDoctor {
         isOne
             ? byHost.values().iterator().next().name()
             : byHost.entrySet().stream()
-                .map(voter -> voter.getKey() + " is of " + voter.getValue().name())
+                .map(voter -> voter.getKey() + " belongs to " + voter.getValue().name())
                 .collect(Collectors.joining(", ")),
         "move away the directories from before the last restore");
   }
@@ -126,12 +127,12 @@ public final class VoterDoctor {
     checkup.recommend(
         "members",
         isAsSet,
-        isAsSet ? "as in RAFT_VOTERS" : status.members().toString(),
-        "start the voter that is missing, or put these into RAFT_VOTERS");
+        isAsSet ? "match RAFT_VOTERS" : status.members().toString(),
+        "start the voter that is missing, or list these members in RAFT_VOTERS");
     checkup.recommend(
         "network",
         status.network().isPresent(),
         status.network().map(OperatorId::toString).orElse("none yet"),
-        "the owner runs wcn admin deploy or wcn admin import");
+        "as the owner, run wcn admin deploy or wcn admin import");
   }
 }

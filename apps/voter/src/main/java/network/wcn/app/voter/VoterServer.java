@@ -99,7 +99,7 @@ public final class VoterServer {
             1,
             1,
             TimeUnit.SECONDS);
-    log.atInfo().addKeyValue("url", config.self()).log("The voter runs");
+    log.atInfo().addKeyValue("url", config.self()).log("The voter is running");
   }
 
   private static Voter.Listener listener(Readiness readiness, Runnable whenStopped) {

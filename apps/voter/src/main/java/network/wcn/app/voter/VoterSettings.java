@@ -46,13 +46,13 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
         in.required(
             "SECRET_KEY",
             SettingType.SECRET_KEY,
-            "identity of the server, made by `wcn key generate`");
+            "the server's secret key, from `wcn key generate`");
     Path directory = directory(in);
     List<VoterAddress> voters =
         in.required(
             VOTERS,
             SettingType.listOf(VOTER),
-            "this voter and the others; each listens on TCP PORT and PORT + 1");
+            "all voters, including this one; each listens on TCP PORT and PORT + 1");
     OperatorId founder =
         in.required(
             "RAFT_OWNER",
@@ -60,7 +60,9 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
             "the account that may deploy or import a network while the group has none");
     Optional<InetAddress> bindAddress =
         in.optional(
-            "RAFT_BIND_ADDRESS", SettingType.IP_ADDRESS, "address of both ports; by default all");
+            "RAFT_BIND_ADDRESS",
+            SettingType.IP_ADDRESS,
+            "bind address of both ports; by default all addresses");
     Optional<FirstView> firstView = firstView(in);
     int metricsPort =
         in.required("METRICS_SERVER_PORT", SettingType.PORT, "TCP port for metrics and health");
@@ -71,7 +73,7 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
             Optional.of(new VoterConfig(key, directory, voters, founder, bindAddress, firstView));
       }
     } catch (IllegalArgumentException e) {
-      in.problem(VOTERS, "is wrong: " + e.getMessage(), "every voter once");
+      in.problem(VOTERS, "is wrong: " + e.getMessage(), "each voter to be listed once");
     }
     return new VoterSettings(config, metricsPort);
   }
@@ -81,18 +83,20 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
         in.optional(
             GENESIS,
             SettingType.PATH,
-            "of a network's first voters: a file of `wcn admin export`, with which they found it by themselves");
+            "only for a network's initial voters: a file from `wcn admin export`, from which"
+                + " they bootstrap the network automatically");
     if (file.isEmpty()) {
       return Optional.empty();
     }
-    String expected = "the file genesis that wcn network init has written";
+    String expected = "the genesis file written by wcn network init";
     try {
       return Optional.of(
           new FirstView(ViewBackup.decode(Bytes.wrap(Files.readAllBytes(file.get())))));
     } catch (IOException e) {
       in.problem(GENESIS, "cannot be read: " + InputException.describe(e), expected);
     } catch (MalformedMessageException e) {
-      in.problem(GENESIS, "names a file that is damaged or no export: " + e.getMessage(), expected);
+      in.problem(
+          GENESIS, "names a file that is damaged or not an export: " + e.getMessage(), expected);
     }
     return Optional.empty();
   }
@@ -103,7 +107,7 @@ public record VoterSettings(Optional<VoterConfig> config, int metricsPort) {
   }
 
   private static Path directory(Environment in) {
-    return in.required("RAFT_DIR", SettingType.PATH, "where the log and the snapshots are kept");
+    return in.required("RAFT_DIR", SettingType.PATH, "directory for the Raft log and snapshots");
   }
 
   /**

@@ -63,7 +63,8 @@ public final class CoordinatorAdmission {
     return isLost
         ? Optional.of(
             Refusal.invalid(
-                "the record has expired already, and its version is %d s behind this node's clock: set the client's clock right"
+                ("the record has expired already, and its version is %d s behind this node's"
+                        + " clock: synchronize the client's clock")
                     .formatted(lagSeconds)))
         : Optional.empty();
   }

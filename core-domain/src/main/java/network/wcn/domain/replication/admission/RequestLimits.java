@@ -133,7 +133,7 @@ public record RequestLimits(
         ? Optional.empty()
         : Optional.of(
             Refusal.invalid(
-                "key, field and value have %d bytes together, at most %d fit"
+                "key, field and value have %d bytes together, but the limit is %d"
                     .formatted(size, max)));
   }
 
@@ -155,7 +155,7 @@ public record RequestLimits(
     if (isTooLate(expiration, nowUnixSeconds)) {
       return Optional.of(
           Refusal.invalid(
-              "a record lives at most %d s, this one would expire at %s and it is %d"
+              "the maximum TTL is %d s, but this record would expire at %s and the time is now %d"
                   .formatted(maxTtlSeconds, expiration, nowUnixSeconds)));
     }
     return check(version, nowUnixSeconds);
@@ -171,7 +171,7 @@ public record RequestLimits(
     }
     return Optional.of(
         Refusal.invalid(
-            "version %s µs is more than %d s %s this node's clock (%d s): set the client's clock right"
+            "version %s µs is more than %d s %s this node's clock (%d s): synchronize the client's clock"
                 .formatted(
                     version,
                     isAhead ? maxVersionAheadSeconds : maxVersionBehindSeconds,

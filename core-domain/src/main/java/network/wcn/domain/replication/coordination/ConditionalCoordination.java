@@ -84,7 +84,8 @@ final class ConditionalCoordination extends Coordination {
 
   private void prepare() {
     if (++ballots > MAX_BALLOTS) {
-      refuse(Refusal.internal("too many conditional writes of this record run at once"));
+      refuse(
+          Refusal.internal("too many concurrent conditional writes to this record; retry later"));
       return;
     }
     ReadPlan plan = context.plan();
@@ -213,7 +214,7 @@ final class ConditionalCoordination extends Coordination {
     if (context.quorum().isReachedBy(committing.holders)) {
       calls.answer(StorageResponse.of(committing.answer));
     } else if (calls.outstanding(Purpose.QUERY, committing.round) == 0) {
-      refuse(Refusal.network("the record could not be brought to a majority of its replicas"));
+      refuse(Refusal.network("the record could not be written to a majority of its replicas"));
     }
   }
 

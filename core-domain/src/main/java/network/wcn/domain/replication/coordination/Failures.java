@@ -44,7 +44,8 @@ final class Failures {
       if (Collections.frequency(refusals, refusal) >= MajorityQuorum.majorityOf(replicas)) {
         // Replicas know no clients. They refuse this node, so its clients should go to another one.
         return refusal.code() == Refusal.Code.UNAUTHORIZED
-            ? Refusal.network("the other operators do not take this node for one of the network")
+            ? Refusal.network(
+                "the other operators do not recognize this node as a member of the network")
             : refusal;
       }
     }

@@ -118,7 +118,7 @@ final class FieldVote {
     } else if (isLastReply && ++roundsWithoutProgress < MAX_ROUNDS_WITHOUT_PROGRESS) {
       readOn(round.scan.count());
     } else if (isLastReply) {
-      refuse(Refusal.network("it takes more replicas to tell whether a field was deleted"));
+      refuse(Refusal.network("too few replicas answered to tell whether a field was deleted"));
     }
   }
 

@@ -151,7 +151,8 @@ final class MapReadCoordination extends Coordination {
           estimate(comparisons.getLast());
         } else {
           giveUp(
-              Refusal.network("too many fields differ or were deleted: the next try gets further"));
+              Refusal.network(
+                  "too many fields differ between replicas or were deleted; retry to continue the repair"));
         }
       }
       case NO_METADATA -> readPlainly();
@@ -173,7 +174,8 @@ final class MapReadCoordination extends Coordination {
     if (!segment.continuesBehind(digest)) {
       answer(entries, digest.coveredUntil().isPresent());
     } else if (segment.isLastAllowed()) {
-      giveUp(Refusal.internal("the map has too many fields, live or lately deleted, for one read"));
+      giveUp(
+          Refusal.internal("the map has too many fields, live or recently deleted, for one read"));
     } else {
       compare(segment.behind(digest), comparison.nextPlan());
     }
@@ -188,7 +190,7 @@ final class MapReadCoordination extends Coordination {
         .median()
         .ifPresentOrElse(
             median -> accept(comparison, median),
-            () -> giveUp(Refusal.network("too few replicas told the size of the map")));
+            () -> giveUp(Refusal.network("too few replicas reported the size of the map")));
   }
 
   private void reconcile(MapSegment segment) {

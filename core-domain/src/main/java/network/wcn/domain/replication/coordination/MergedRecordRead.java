@@ -153,8 +153,8 @@ final class MergedRecordRead {
           areEnough
               ? Refusal.network(
                   resolved
-                      ? "the record could not be brought to a majority of its replicas"
-                      : "it takes more replicas to tell whether this old record was deleted or replaced")
+                      ? "the record could not be written to a majority of its replicas"
+                      : "too few replicas answered to tell whether this old record was deleted or replaced")
               : failures.refusal());
     }
   }

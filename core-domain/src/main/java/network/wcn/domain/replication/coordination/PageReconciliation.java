@@ -220,7 +220,7 @@ final class PageReconciliation {
     }
     if (!isDecided && !calls.isAnswered()) {
       if (round.scope == Scope.RETAINED) {
-        fail(Refusal.network("it takes more replicas to tell whether old fields were deleted"));
+        fail(Refusal.network("too few replicas answered to tell whether old fields were deleted"));
       } else {
         read(round.scan.cursor(), Scope.RETAINED);
       }
@@ -285,7 +285,7 @@ final class PageReconciliation {
     if (canHold(participants)) {
       read(round.scan.cursor(), round.scope);
     } else {
-      fail(Refusal.network("the map could not be brought to a majority of its replicas"));
+      fail(Refusal.network("the map could not be written to a majority of its replicas"));
     }
   }
 

@@ -222,7 +222,7 @@ class DeadFieldsTest {
     group.begin(SCAN);
     group.settle();
 
-    assertTrue(group.refusal().toString().contains("the next try gets further"));
+    assertTrue(group.refusal().toString().contains("retry to continue the repair"));
   }
 
   @Test

@@ -154,7 +154,7 @@ final class ResolvingLink implements RpcLink {
             LinkException.Kind.NOT_CONNECTED, "no address of " + host + " has answered")
         : new LinkException(
             LinkException.Kind.NOT_CONNECTED,
-            "no address is found for " + host,
+            "cannot resolve " + host,
             new UnknownHostException(host));
   }
 

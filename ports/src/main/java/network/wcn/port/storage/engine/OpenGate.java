@@ -143,7 +143,8 @@ public final class OpenGate {
   @Deprecated
   public void alone(Runnable work) {
     if (lock.getReadHoldCount() > 0) {
-      throw new IllegalStateException("a call inside would wait for itself");
+      throw new IllegalStateException(
+          "the store cannot be closed or locked from inside one of its own calls");
     }
     lock.writeLock().lock();
     try {

@@ -81,7 +81,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
     if (Files.isSymbolicLink(directory)) {
       throw new StoreException(
           StoreException.Kind.IO,
-          "%s is a link to %s, where no directory can be reached: is its disk mounted?"
+          "%s is a link to %s, which is not an accessible directory: is its disk mounted?"
               .formatted(directory, Files.readSymbolicLink(directory)));
     }
   }
@@ -215,7 +215,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   public static void checkWritable(Optional<StoreException> whyReadOnly) {
     whyReadOnly.ifPresent(why -> {
       throw new StoreException(
-          why.kind(), "open for reading only until it is opened anew: " + why.getMessage(), why);
+          why.kind(), "read-only until it is reopened: " + why.getMessage(), why);
     });
   }
 
@@ -240,7 +240,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
       Files.move(root.resolve(PARTIAL_FILE), named, StandardCopyOption.ATOMIC_MOVE);
       FileTree.sync(root);
     } catch (IOException e) {
-      throw failed("naming the format of " + root, e);
+      throw failed("recording the format of " + root, e);
     }
   }
 

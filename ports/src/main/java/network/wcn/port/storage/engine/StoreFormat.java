@@ -6,8 +6,8 @@ import network.wcn.port.storage.StoreException;
 /** The content of a database's file FORMAT: which engine wrote it, and in which format. */
 public record StoreFormat(String engine, int number) {
   static final String IF_DAMAGED =
-      "If it is this server's database and the file was lost or damaged, put the file back, or keep"
-          + " the directory and start with an empty one, which the other operators refill";
+      "If it is this server's database and the file was lost or damaged, put the file"
+          + " back, or keep the directory and start with an empty one, which is rebuilt from the other replicas";
 
   String text() {
     return engine + " " + number;
@@ -30,7 +30,11 @@ public record StoreFormat(String engine, int number) {
     if (Integer.parseInt(words[1]) > number) {
       throw new StoreException(
           StoreException.Kind.FOREIGN,
-          directory + " has format " + words[1] + ", the newest known here is " + number);
+          directory
+              + " has format "
+              + words[1]
+              + ", but this release reads formats up to "
+              + number);
     }
   }
 }

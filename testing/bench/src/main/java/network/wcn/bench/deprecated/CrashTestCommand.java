@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "crash-test",
     hidden = true,
-    description = "Deprecated: runs KilledDatabaseIT, DiskFullIT or CorruptionIT by ./wcn test.")
+    description = "Deprecated: runs KilledDatabaseIT, DiskFullIT or CorruptionIT with ./wcn test.")
 public final class CrashTestCommand extends TestAlias implements TopLevelCommand {
   enum Fault {
     KILL("KilledDatabaseIT"),
@@ -43,13 +43,13 @@ public final class CrashTestCommand extends TestAlias implements TopLevelCommand
   @Option(names = "--engine", description = "rocksdb (default) or lmdb.")
   private String engine = "rocksdb";
 
-  @Option(names = "--clients", description = "How many write at once (default 64).")
+  @Option(names = "--clients", description = "Number of concurrent writers (default 64).")
   private int clients = 64;
 
-  @Option(names = "--seed", description = "Of every random choice (default: a new one).")
+  @Option(names = "--seed", description = "Random seed (default: a new one).")
   private long seed = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
 
-  @Option(names = "--disk", description = "Has no effect: the disk that is filled is mounted.")
+  @Option(names = "--disk", description = "Ignored: the test always mounts its own disk.")
   private Optional<String> disk = Optional.empty();
 
   @Override
@@ -59,7 +59,7 @@ public final class CrashTestCommand extends TestAlias implements TopLevelCommand
     output.requireRange("--clients", clients, 1, Integer.MAX_VALUE);
     String engineName = engine.toLowerCase(Locale.ROOT);
     if (!engineName.matches("rocksdb|lmdb")) {
-      throw output.wrongUsage("--engine is rocksdb or lmdb, got " + engine);
+      throw output.wrongUsage("--engine must be rocksdb or lmdb, got " + engine);
     }
     if (disk.filter(kind -> !kind.matches("(?i)auto|mounted")).isPresent()) {
       output.warnUnused("--disk", "any more: the disk that is filled is always mounted");

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
     hidden = true,
     mixinStandardHelpOptions = true,
     description =
-        "Deprecated: runs EngineBenchIT, DatabaseBenchIT and TransferBenchIT by ./wcn test.")
+        "Deprecated: runs EngineBenchIT, DatabaseBenchIT and TransferBenchIT with ./wcn test.")
 public final class StorageBenchCommand extends TestAlias {
   enum Part {
     ENGINES("EngineBenchIT"),
@@ -27,10 +27,14 @@ public final class StorageBenchCommand extends TestAlias {
     }
   }
 
-  @Option(names = "--records", description = "Of engines and transfers (default 200000).")
+  @Option(
+      names = "--records",
+      description = "Number of records in the engine and transfer benchmarks (default 200000).")
   private int records = 200_000;
 
-  @Option(names = "--value-size", description = "In bytes, for the server (default 1024).")
+  @Option(
+      names = "--value-size",
+      description = "Value size in bytes for the server benchmark (default 1024).")
   private int valueBytes = 1_024;
 
   @Option(names = "--duration", description = "Seconds for each row (default 4).")

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 abstract class TestAlias implements Callable<Integer> {
   @Mixin Output output = new Output();
 
-  @Option(names = "--dir", paramLabel = "DIR", description = "Where to work.")
+  @Option(names = "--dir", paramLabel = "DIR", description = "Working directory.")
   private Optional<Path> directory = Optional.empty();
 
   /** Returns Maven's properties: {@code it.test} names the tests, the others are their settings. */

@@ -54,7 +54,7 @@ public record MeasuredCosts(Workload workload, NavigableMap<Integer, Double> cpu
               .sorted(Comparator.comparingInt(row -> row.path("operations_per_second").asInt()))
               .toList();
     } catch (JsonProcessingException e) {
-      throw new CommandException(file + " is no JSON: " + e.getOriginalMessage(), e);
+      throw new CommandException(file + " is not valid JSON: " + e.getOriginalMessage(), e);
     }
     List<MeasuredCosts> costs =
         Stream.of(Workload.values())

@@ -118,7 +118,8 @@ final class PeerNetwork implements Scene {
     Deadline deadline = Deadline.after(Ticker.system(), Duration.ofMinutes(1));
     for (Peer peer : peers) {
       if (!peer.link().awaitOpen(deadline)) {
-        throw new CommandException("the machine takes no peer; see " + machines.folder(0));
+        throw new CommandException(
+            "the machine accepts no peer connections; see " + machines.folder(0));
       }
     }
   }

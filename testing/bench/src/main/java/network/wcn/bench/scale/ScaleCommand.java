@@ -19,7 +19,6 @@ import network.wcn.bench.compare.Workplace;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.port.storage.engine.FileTree;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,12 +28,11 @@ import picocli.CommandLine.Option;
     name = "scale",
     description = {
       "Measures what an operation costs in networks of several sizes.",
-      "One wcn server gets the traffic of such a network from peers that cost next to nothing. "
-          + "The defaults take about ten minutes; wcn bench capacity reads the output of --json."
+      "One wcn server gets the traffic of such a network from lightweight simulated"
+          + " peers. The defaults take about ten minutes; wcn bench capacity reads the output of --json."
     },
-    showDefaultValues = true,
     mixinStandardHelpOptions = true,
-    footer = {"", "Exit status: 0 done, 1 failed, 2 wrong usage."})
+    footer = {"", "Exit status: 0 success, 1 failure, 2 usage error."})
 public final class ScaleCommand implements Callable<Integer> {
   private static final int MAX_SECONDS = 3_600;
   private static final int MAX_RATE = 1_000_000;
@@ -51,26 +49,29 @@ public final class ScaleCommand implements Callable<Integer> {
       names = "--machines",
       split = ",",
       paramLabel = "N",
-      description = "Sizes of the network.")
+      description = "Network sizes to measure (default ${DEFAULT-VALUE}).")
   private List<Integer> sizes = List.of(5, 24, 256);
 
   @Option(
       names = "--rate",
       split = ",",
       paramLabel = "OPS",
-      description = "Operations a second that each machine coordinates; a row for each.")
+      description =
+          "Operations per second that each machine coordinates (default ${DEFAULT-VALUE}). Prints one row per value.")
   private List<Integer> rates = List.of(500, 2_000);
 
   @Option(
       names = "--loads",
       split = ",",
       paramLabel = "NAME",
-      description = "Of: ${COMPLETION-CANDIDATES}.")
+      description = "Workloads to run, from: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).")
   private List<Workload> workloads = List.of(Workload.values());
 
   @Option(
       names = "--any-coordinator",
-      description = "Clients ask any node, as the reference's do, and not one that holds the key.")
+      description =
+          "Send requests to any node, as the reference implementation's clients do,"
+              + " instead of to a replica of the key.")
   private boolean asksAnyNode;
 
   @Option(
@@ -81,21 +82,26 @@ public final class ScaleCommand implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
-      description = "Load before each size is measured.")
+      description = "Warm-up time before each size is measured (default ${DEFAULT-VALUE}).")
   private int warmUpSeconds = 120;
 
-  @Option(names = "--duration", paramLabel = "SECONDS", description = "Of each row.")
+  @Option(
+      names = "--duration",
+      paramLabel = "SECONDS",
+      description = "How long to measure each row (default ${DEFAULT-VALUE}).")
   private int seconds = 10;
 
-  @Option(names = "--base-port", paramLabel = "PORT", description = "Of the first machine.")
+  @Option(
+      names = "--base-port",
+      paramLabel = "PORT",
+      description = "First port of the first machine (default ${DEFAULT-VALUE}).")
   private int basePort = 24_100;
 
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      showDefaultValue = CommandLine.Help.Visibility.NEVER,
       description =
-          "Where data and logs go, in a new folder that stays after a failure (default: .build).")
+          "Where data and logs go, in a new directory that stays after a failure (default: .build).")
   private Optional<Path> directory = Optional.empty();
 
   private final List<JsonObject> rows = new ArrayList<>();

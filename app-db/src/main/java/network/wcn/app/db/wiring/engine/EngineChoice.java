@@ -64,13 +64,17 @@ public record EngineChoice(String name, StoreEngineProvider.Maker maker) {
         String name = provider.name().toLowerCase(Locale.ROOT);
         if (engines.putIfAbsent(name, own -> provider.read(new EngineVariables(own))) != null) {
           String given = "two engines are named \"" + name + "\", one of them by ";
-          in.problem(VARIABLE, given + provider.getClass().getName(), "an engine for each name");
+          in.problem(
+              VARIABLE, given + provider.getClass().getName(), "a unique name for each engine");
         }
       }
     } catch (ServiceConfigurationError | LinkageError e) {
       // Checked even if another engine is chosen, because the class path is wrong.
       String reason = e.getCause() == null ? e.toString() : e + ": " + e.getCause();
-      in.problem(VARIABLE, "cannot look up what there is: " + reason, "jars that fit");
+      in.problem(
+          VARIABLE,
+          "cannot load the storage engines: " + reason,
+          "compatible jars on the class path");
     }
     SettingType<String> names = SettingType.oneOf(engines.keySet().toArray(String[]::new));
     String about = "storage engine";
@@ -83,14 +87,14 @@ public record EngineChoice(String name, StoreEngineProvider.Maker maker) {
     @Override
     public <T> T optional(String name, String expected, T absent, Function<String, T> parser) {
       return in.optional(
-              upper(name), SettingType.open(expected, absent, parser), "setting of the engine")
+              upper(name), SettingType.open(expected, absent, parser), "engine-specific setting")
           .orElse(absent);
     }
 
     @Override
     public <T> T required(String name, String expected, T placeholder, Function<String, T> parser) {
       return in.required(
-          upper(name), SettingType.open(expected, placeholder, parser), "setting of the engine");
+          upper(name), SettingType.open(expected, placeholder, parser), "engine-specific setting");
     }
 
     @Override

@@ -19,20 +19,22 @@ final class RocksVariables {
   static RocksSettings read(Environment in) {
     SettingType<Integer> number = SettingType.integer(1, 1024);
     // Accepted but not used: a cache of rows, which the reference has, made no call faster here.
-    in.optional("ROCKSDB_ROW_CACHE_SIZE", SettingType.bytes(0), "accepted and not used");
+    in.optional(
+        "ROCKSDB_ROW_CACHE_SIZE", SettingType.bytes(0), "ignored; accepted for compatibility");
     // Two memtables must fit into the half of the block cache that is theirs.
     long writeBuffer = Math.clamp(MEMORY / 32, 1L << 20, 128L << 20);
     return new RocksSettings(
         in.optional(
                 "ROCKSDB_BLOCK_CACHE_SIZE",
                 SettingType.bytes(1),
-                "cache that also holds indexes and memtables; by default 4 GiB, or a quarter of the memory if that is less")
+                "size of the block cache, which also holds indexes and memtables; by default 4"
+                    + " GiB, or a quarter of the memory if that is less")
             .orElse(Math.min(4L << 30, MEMORY / 4)),
         in.optional(
             "ROCKSDB_BLOCK_SIZE",
             SettingType.integer(512, 64 << 20),
             "4096",
-            "bytes of a block in a file"),
+            "size of a data block in an SST file"),
         in.optional(
                 "ROCKSDB_WRITE_BUFFER_SIZE",
                 SettingType.bytes(1 << 16),
@@ -42,21 +44,21 @@ final class RocksVariables {
             "ROCKSDB_MAX_WRITE_BUFFER_NUMBER",
             SettingType.integer(2, 1024),
             "8",
-            "memtables at most"),
+            "maximum number of memtables"),
         in.optional(
             "ROCKSDB_MIN_WRITE_BUFFER_NUMBER_TO_MERGE",
             number,
             "2",
-            "memtables that are written to disk together"),
+            "number of memtables that are merged in one flush"),
         in.optional(
                 "ROCKSDB_MAX_BACKGROUND_JOBS",
                 SettingType.integer(2, 1024),
-                "flushes and compactions at the same time; by default 4 for each core")
+                "maximum concurrent flushes and compactions; by default 4 per core")
             .orElse(4 * CORES),
         in.optional(
                 "ROCKSDB_MAX_SUBCOMPACTIONS",
                 number,
-                "threads of one compaction; by default one for each core")
+                "threads per compaction; by default one per core")
             .orElse(CORES),
         in.optional(
                 "ROCKSDB_INCREASE_PARALLELISM",
@@ -67,7 +69,7 @@ final class RocksVariables {
             "ROCKSDB_RATELIMITER",
             SettingType.bytes(1),
             "67108864",
-            "bytes per second of flushes and compactions"),
+            "rate limit for flushes and compactions, in bytes per second"),
         in.optional(
             "ROCKSDB_ENABLE_METRICS",
             SettingType.FLAG,
@@ -77,7 +79,8 @@ final class RocksVariables {
             "ROCKSDB_WAL_RECOVERY",
             SettingType.oneOf(RocksSettings.WalRecovery.class),
             "refuse",
-            "with a damaged log: refuse to start, or start with the prefix before the damage"),
+            "what to do if the write-ahead log is damaged: refuse to start, or recover the"
+                + " writes before the damage"),
         false);
   }
 }

@@ -104,7 +104,7 @@ class EngineChoiceTest {
         assertThrows(ConfigurationException.class, () -> in.finish(storage));
     assertEquals(
         """
-        the configuration is wrong:
+        the configuration is invalid:
           BORROWED_READERS: is "0"; expected an integer, at least 1
           ROCKSDB_DIR: is not set; expected a path\
         """,
@@ -141,13 +141,13 @@ class EngineChoiceTest {
         List.of(
             "STORAGE_BACKEND: two engines are named \"borrowed\", one of them by "
                 + PROVIDER
-                + "; expected an engine for each name"),
+                + "; expected a unique name for each engine"),
         problems(List.of(new BorrowedEngineProvider(), new BorrowedEngineProvider()), variables()));
     assertEquals(
         List.of(
             "STORAGE_BACKEND: two engines are named \"rocksdb\", one of them by "
                 + Alias.class.getName()
-                + "; expected an engine for each name"),
+                + "; expected a unique name for each engine"),
         problems(List.of(new Alias("RocksDB")), variables()));
   }
 
@@ -160,9 +160,9 @@ class EngineChoiceTest {
 
     assertEquals(
         List.of(
-            "STORAGE_BACKEND: cannot look up what there is:"
-                + " java.util.ServiceConfigurationError: Provider a.B not found;"
-                + " expected jars that fit"),
+            "STORAGE_BACKEND: cannot load the storage engines:"
+                + " java.util.ServiceConfigurationError: Provider a.B not found; expected"
+                + " compatible jars on the class path"),
         problems(broken, variables()));
   }
 

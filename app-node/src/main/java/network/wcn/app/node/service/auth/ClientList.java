@@ -74,7 +74,7 @@ public final class ClientList {
         lastProblem = String.valueOf(e.getMessage());
         log.atWarn()
             .addKeyValue("problem", lastProblem)
-            .log("The file of clients cannot be used; the last list stays in force");
+            .log("The client list file is invalid or unreadable; the previous list stays in use");
       }
     }
   }

@@ -261,7 +261,10 @@ public final class AntiEntropy implements AutoCloseable {
         call.receive().map(ShardPageCodec::decodePage).ifPresent(question.answers::add);
       }
     } catch (LinkException | MalformedMessageException e) {
-      log.atDebug().addKeyValue("slot", slot).setCause(e).log("A replica was not compared");
+      log.atDebug()
+          .addKeyValue("slot", slot)
+          .setCause(e)
+          .log("Anti-entropy could not compare a replica");
     }
   }
 

@@ -86,7 +86,7 @@ public final class DatabaseClaims {
       case TWIN -> Optional.of("another database of this operator is in use");
       case WRONG_OWNER ->
           Optional.of(
-              "the database's directory is of %s, but this node is of %snetwork %s"
+              "the database's directory belongs to %s, but this node belongs to %snetwork %s"
                   .formatted(
                       answer.owner().map(DirectoryOwner::toString).orElse("somebody else"),
                       operator.map(id -> "operator " + id + " of ").orElse(""),

@@ -100,7 +100,9 @@ public final class DatabaseGateKeeper implements AutoCloseable {
       try {
         claim(view, mayServe);
       } catch (LinkException fault) {
-        log.atDebug().addKeyValue("kind", fault.kind()).log("The database did not answer a claim");
+        log.atDebug()
+            .addKeyValue("kind", fault.kind())
+            .log("The database did not answer the node's ownership check");
       }
     }
     if (hasAnswered) {
@@ -145,7 +147,7 @@ public final class DatabaseGateKeeper implements AutoCloseable {
               .addKeyValue(
                   "advice",
                   (now == Verdict.TWIN ? Unready.TWIN_DATABASE : Unready.WRONG_DIRECTORY).advice())
-              .log("The node does not use its database"));
+              .log("The node refuses to use its database"));
     }
     verdict = now;
     // In this order, so that the node is never ready in between.

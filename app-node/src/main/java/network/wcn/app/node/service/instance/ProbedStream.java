@@ -21,7 +21,7 @@ record ProbedStream(FrameStream stream, CompletableFuture<Bytes> probe) implemen
       close();
       throw e.getCause() instanceof LinkException fault
           ? fault
-          : new IllegalStateException("a probe failed in an unforeseen way", e);
+          : new IllegalStateException("a probe failed unexpectedly", e);
     } catch (InterruptedException e) {
       close();
       Thread.currentThread().interrupt();

@@ -98,7 +98,8 @@ public final class ClusterKeyGuard implements AutoCloseable {
         readiness.note(NOTE, Optional.of("unconfirmed"));
         log.atWarn()
             .addKeyValue("advice", OwnClusterKey.UNCONFIRMED_ADVICE)
-            .log("Nothing confirms the cluster key yet, so no other node is dialled");
+            .log(
+                "The cluster key is not confirmed yet, so this node does not connect to other nodes");
       }
     }
   }
@@ -135,7 +136,8 @@ public final class ClusterKeyGuard implements AutoCloseable {
     if (standing == Standing.CONFIRMED) {
       log.info("The cluster key is confirmed");
     } else if (hasWaitedForCallers(standing)) {
-      log.warn("Nothing speaks against the cluster key, and no node has confirmed it: it is used");
+      log.warn(
+          "Using the cluster key: no node has confirmed it, but there is no sign that it is wrong");
     } else {
       return false;
     }

@@ -28,8 +28,9 @@ public final class OwnClusterKey {
 
   /** What to do about a key that nothing confirms. */
   public static final String UNCONFIRMED_ADVICE =
-      "compare SMART_CONTRACT_ENCRYPTION_KEY with the owner's. If it is right, have this node listed,"
-          + " and wait until another calls it, or set PUBLIC_ADDRESS to its listed address";
+      "compare SMART_CONTRACT_ENCRYPTION_KEY with the owner's. If it is right, add"
+          + " this node to the contract and wait until another node connects to it, or set"
+          + " PUBLIC_ADDRESS to its listed address";
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 

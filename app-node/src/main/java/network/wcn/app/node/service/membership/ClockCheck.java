@@ -72,9 +72,9 @@ public final class ClockCheck {
       if (isWrong) {
         log.atError()
             .addKeyValue("seconds_behind", secondsBehind())
-            .log("This machine's clock is wrong, by those of the other operators: set it right");
+            .log("This machine's clock differs from the other operators' clocks; synchronize it");
       } else {
-        log.info("This machine's clock is right again");
+        log.info("This machine's clock is in sync again");
       }
     }
     return isWrong;

@@ -115,7 +115,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
     return switch (reader.read(contract.view())) {
       case ViewUpdate.Accepted(ClusterView view) -> view;
       case ViewUpdate.Rejected(String reason) ->
-          throw new IllegalStateException("the contract's view cannot be served from: " + reason);
+          throw new IllegalStateException("the contract's cluster view is invalid: " + reason);
     };
   }
 
@@ -174,7 +174,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
       // A full queue loses events, like the chain itself may: the next one does not follow on the
       // view then, and the view is read anew.
       if (!events.offer(event)) {
-        log.warn("Too many events of the contract wait; the view will be read anew");
+        log.warn("Too many contract events are queued; reloading the cluster view");
       }
     }
   }
@@ -247,11 +247,11 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
       case Verdict.Replaced(ClusterView view) -> publish(view, change);
       case Verdict.Outdated() -> log.debug("The chain has another view");
       case Verdict.Lagging(BigInteger told, BigInteger expected) ->
-          throw new ChainException("the chain tells version " + told + " after " + expected);
+          throw new ChainException("the chain reported version " + told + " after " + expected);
       case Verdict.Invalid(String reason) ->
           log.atError()
               .addKeyValue("reason", reason)
-              .log("The contract's view cannot be served from; the last one serves on");
+              .log("The contract's cluster view is invalid; the last valid view stays in use");
     }
   }
 

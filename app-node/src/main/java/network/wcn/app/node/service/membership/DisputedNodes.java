@@ -116,8 +116,8 @@ public final class DisputedNodes implements AutoCloseable {
       log.atWarn()
           .addKeyValue("nodes", disputed.stream().map(NodeEndpoint::peerId).distinct().toList())
           .log(
-              "Several operators list the same nodes; each counts for one operator only."
-                  + " wcn node doctor says for which");
+              "Several operators list the same nodes; each counts for one operator only. Run"
+                  + " wcn node doctor for details");
     }
   }
 

@@ -107,7 +107,7 @@ public final class NodeInspector {
       try {
         return MAPPER.readTree(text);
       } catch (JsonProcessingException _) {
-        log.debug("A node of another version said what is no JSON");
+        log.debug("A node of another version said what is not valid JSON");
       }
     }
     return MissingNode.getInstance();

@@ -58,8 +58,8 @@ public final class MaintenanceReminder {
           .addKeyValue("operator", holder.orElseThrow())
           .addKeyValue("hours", warnings)
           .log(
-              "The maintenance permit was not given back yet. If that was forgotten: wcn operator"
-                  + " maintenance finish, or as the owner wcn admin maintenance finish");
+              "The maintenance permit is still held. If the maintenance is over, run wcn"
+                  + " operator maintenance finish, or as the owner wcn admin maintenance finish");
     }
   }
 }

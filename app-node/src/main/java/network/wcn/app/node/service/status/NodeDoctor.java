@@ -98,8 +98,8 @@ public final class NodeDoctor {
           checkup.recommend(
               "other operators",
               false,
-              "not asked: they answer only nodes that the contract lists",
-              "run this again once it lists this node, to check the clock and the firewall");
+              "not checked: they answer only nodes that the contract lists",
+              "run this again once the contract lists this node, to check the clock and the firewall");
         }
         own.ifPresent(slot -> account(checkup, view, slot, inspector));
       } catch (ChainException | StartException | IllegalStateException e) {
@@ -107,7 +107,7 @@ public final class NodeDoctor {
             "contract",
             false,
             String.valueOf(e.getMessage()),
-            "check RPC_PROVIDER_URL, SMART_CONTRACT_ADDRESS and the way to the provider");
+            "check RPC_PROVIDER_URL, SMART_CONTRACT_ADDRESS and connectivity to the provider");
       }
     }
   }
@@ -116,15 +116,18 @@ public final class NodeDoctor {
   private boolean tryClusterKey(Checkup checkup, ClusterView view, RpcTransport transport) {
     Standing standing = new OwnClusterKey(adapters).standing(view, transport);
     switch (standing) {
-      case CONFIRMED -> checkup.require("cluster key", true, "fits the contract's data", "");
+      case CONFIRMED -> checkup.require("cluster key", true, "matches the contract's data", "");
       case WRONG ->
           checkup.require(
-              "cluster key", false, "does not fit the contract's data", OwnClusterKey.WRONG_ADVICE);
+              "cluster key",
+              false,
+              "does not match the contract's data",
+              OwnClusterKey.WRONG_ADVICE);
       case PRESUMED, UNCONFIRMED ->
           checkup.recommend(
               "cluster key",
               false,
-              "nothing confirms it, so no other node was asked",
+              "not confirmed, so no other node was contacted",
               OwnClusterKey.UNCONFIRMED_ADVICE);
     }
     return standing == Standing.CONFIRMED;
@@ -144,8 +147,8 @@ public final class NodeDoctor {
                 : database.address().lookUp().isEmpty()
                     ? " has no IPv4 address"
                     : " does not answer"),
-        "start it, open its ports to this machine, let DATABASE_* name it, and its"
-            + " ALLOWED_PEER_IDS this node: "
+        "start it, open its ports to this machine, check the DATABASE_* settings, and"
+            + " add this node to its ALLOWED_PEER_IDS: "
             + self);
   }
 
@@ -162,7 +165,7 @@ public final class NodeDoctor {
         isListed,
         "the contract "
             + (isListed ? "lists" : "does not list")
-            + " this node with its ports, as one of operator "
+            + " this node with its ports, under operator "
             + own.stream()
                 .boxed()
                 .findFirst()
@@ -210,7 +213,8 @@ public final class NodeDoctor {
             ? Verdict.OK
             : 2 * reached < slots.size() ? Verdict.FAIL : Verdict.WARN,
         reached + " of " + slots.size() + " can be reached",
-        "if it is the same from elsewhere, they are down; else let this machine send UDP to all");
+        "allow outgoing UDP from this machine to all operators; if they are also"
+            + " unreachable from elsewhere, they are down");
     PeerClocks clocks = new PeerClocks();
     long now = adapters.clock().unixSeconds();
     List<JsonNode> told = new ArrayList<>();

@@ -113,7 +113,7 @@ public final class NodeHealth {
           .addKeyValue("operators", members.size())
           .addKeyValue("reachable", reachable.size())
           .addKeyValue("database", isDatabaseReachable)
-          .log("The node's standing changed");
+          .log("The node's health changed");
       state = now;
     }
   }

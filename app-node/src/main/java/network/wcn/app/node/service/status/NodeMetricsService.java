@@ -103,7 +103,9 @@ public final class NodeMetricsService implements RpcService {
                   new ApiError(
                       ApiError.NOT_FOUND,
                       Optional.of(
-                          "there are metrics of \"node\" and \"db\", not of \"" + target + "\""))));
+                          "the metrics target must be \"node\" or \"db\", got \""
+                              + target
+                              + "\""))));
     }
   }
 

@@ -62,7 +62,8 @@ final class OwnershipChecks {
               ? Checkup.Verdict.WARN
               : Checkup.Verdict.FAIL,
           String.join("; ", findings),
-          "the operator that does not run a node removes it with wcn operator node; set OPERATOR_ADDRESS on your own nodes");
+          "the operator that lists a node it does not run must remove it with wcn operator"
+              + " node; set OPERATOR_ADDRESS on your own nodes");
     }
     return own;
   }

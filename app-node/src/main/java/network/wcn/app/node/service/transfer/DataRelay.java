@@ -90,7 +90,7 @@ public final class DataRelay {
     } catch (MalformedMessageException _) {
       log.debug("A request for data could not be read");
     } catch (LinkException fault) {
-      log.atDebug().addKeyValue("kind", fault.kind()).log("A transfer broke off");
+      log.atDebug().addKeyValue("kind", fault.kind()).log("A transfer was interrupted");
     }
   }
 
@@ -113,7 +113,8 @@ public final class DataRelay {
         refuse(
             caller,
             Refusal.network(
-                ShardTransfer.MAX_CONCURRENT_REFILLS + " transfers to this operator run already"));
+                ShardTransfer.MAX_CONCURRENT_REFILLS
+                    + " transfers to this operator are already running"));
         return;
       }
       try {

@@ -77,7 +77,7 @@ final class DatabaseWriter implements AutoCloseable {
     } catch (LinkException _) {
       // A database that refuses says why before it ends the call.
       readAnswers(to);
-      throw new TransferException("the operator's database ended a transfer before it was over");
+      throw new TransferException("the operator's database ended a transfer prematurely");
     }
   }
 
@@ -92,10 +92,11 @@ final class DatabaseWriter implements AutoCloseable {
     } catch (LinkException e) {
       throw broken(e);
     } catch (MalformedMessageException e) {
-      throw new TransferException("the operator's database answered what cannot be read", e);
+      throw new TransferException("the operator's database sent a malformed response", e);
     }
     if (refusal.isPresent()) {
-      throw new TransferException("the operator's database takes no data: " + words(refusal.get()));
+      throw new TransferException(
+          "the operator's database refused the data: " + words(refusal.get()));
     }
   }
 

@@ -316,9 +316,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
 
   private Runnable failed(String why) {
     return () -> {
-      log.atWarn()
-          .addKeyValue("reason", why)
-          .log("A step of copying shards failed; it is repeated");
+      log.atWarn().addKeyValue("reason", why).log("A step of copying shards failed; retrying");
       driver.failed(why, now());
     };
   }
@@ -335,7 +333,9 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
       log.atInfo().addKeyValue("migration", migration).log("The operator has all of its data");
     } catch (ContractRefusedException e) {
       // It ended, was aborted, or another node was faster: the next view will tell.
-      log.atInfo().addKeyValue("reason", e.getMessage()).log("The contract needs no completion");
+      log.atInfo()
+          .addKeyValue("reason", e.getMessage())
+          .log("The contract no longer needs this operator to report completion of the migration");
     }
   }
 
@@ -345,14 +345,14 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
       log.atWarn()
           .addKeyValue("node", status.otherDriver().get())
           .log(
-              "Another node of this operator drives the migration; only one should hold the signing"
-                  + " key. This one takes over if that one is silent for 30 s");
+              "Another node of this operator drives the migration; only one should hold the"
+                  + " signing key. This node takes over if the other is silent for 30 s");
     }
     otherDriver = status.otherDriver();
     if (!status.awaited().isEmpty() && !status.awaited().equals(progress.status().awaited())) {
       log.atWarn()
           .addKeyValue("slots", status.awaited())
-          .log("The refill waits for operators that may hold the only copy of some records");
+          .log("The rebuild is waiting for operators that may hold the only copy of some records");
     }
     progress =
         copier
@@ -376,7 +376,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
           .addKeyValue("of", status.shards())
           .addKeyValue("records", open.records())
           .addKeyValue("bytes", open.bytes())
-          .log("Shards are being copied");
+          .log("Copying shards");
     }
   }
 

@@ -157,7 +157,7 @@ public final class NetworkReader implements AutoCloseable {
         .findFirst()
         .orElseThrow(() ->
             new ShardReader.MissedException(
-                "no answer at its second UDP port", TransferSchedule.Miss.FAILED));
+                "no answer at its secondary UDP port", TransferSchedule.Miss.FAILED));
   }
 
   @Override

@@ -39,16 +39,19 @@ public final class OwnShards {
   }
 
   void forget(ShardSet shards) {
-    log.atInfo().addKeyValue("shards", shards.count()).log("The database removes old shards");
+    log.atInfo().addKeyValue("shards", shards.count()).log("The database is removing old shards");
     Optional<Bytes> answer = ask(StorageMethod.FORGET, shards.toBytes());
     if (answer.isEmpty()) {
-      log.warn("The database cannot remove shards, as those of the reference; it keeps them");
+      log.warn(
+          "The database does not support removing shards (the reference implementation"
+              + " does not), so it keeps them");
       return;
     }
     Optional<Refusal> refusal = DataTransferCodec.decodeOutcome(answer.get());
     if (refusal.isPresent()) {
       throw new TransferException(
-          "the operator's database removes nothing: " + DatabaseWriter.words(refusal.get()));
+          "the operator's database refused to remove shards: "
+              + DatabaseWriter.words(refusal.get()));
     }
   }
 

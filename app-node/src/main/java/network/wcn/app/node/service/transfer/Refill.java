@@ -72,7 +72,7 @@ public final class Refill {
         throw new TransferException(
             "the operator's database at "
                 + database.target().address()
-                + " cannot be reached; it has to run, and DATABASE_* variables to name it");
+                + " cannot be reached; check that it is running and that the DATABASE_* variables point to it");
       }
       requireClusterKey(tracker.view(), transport);
       tracker.start();
@@ -117,7 +117,7 @@ public final class Refill {
       case CONFIRMED, PRESUMED -> {}
       case UNCONFIRMED ->
           throw new TransferException(
-              "nothing confirms the cluster key: " + OwnClusterKey.UNCONFIRMED_ADVICE);
+              "the cluster key is not confirmed: " + OwnClusterKey.UNCONFIRMED_ADVICE);
       case WRONG ->
           throw new TransferException("the cluster key is wrong: " + OwnClusterKey.WRONG_ADVICE);
     }
@@ -155,8 +155,8 @@ public final class Refill {
     OptionalInt slot = operator.slotIn(view);
     if (slot.isEmpty()) {
       throw new TransferException(
-          "no operator lists this node, so others would send it nothing; SECRET_KEY has to be that"
-              + " of a node on the contract");
+          "no operator lists this node, so others would send it nothing; SECRET_KEY must"
+              + " belong to a node listed in the contract");
     }
     return ShardSet.ALL
         .filter(shard -> view.primary().replicas(shard).contains(slot.getAsInt()))

@@ -112,8 +112,8 @@ final class ShardCopier implements AutoCloseable {
   Optional<Failure> copy(ShardSet shards, ShardCopy copy, long keyspaceVersion) {
     if (copy.isPartial() && hasWarnedOfParts.compareAndSet(false, true)) {
       log.warn(
-          "No majority of complete replicas answers, so the database takes what each one holds."
-              + " Writes that no disk holds are lost, and deleted records may come back");
+          "No majority of complete replicas is available, so the rebuild merges the data"
+              + " of all replicas. Writes that are on no disk are lost, and deleted records may come back");
     }
     for (Pass pass : copy.passes()) {
       try {
@@ -171,8 +171,8 @@ final class ShardCopier implements AutoCloseable {
     }
     if (hasWarnedOfSweep.compareAndSet(false, true)) {
       log.warn(
-          "The database is of an earlier release, and keeps values whose deletion it has missed"
-              + " until replicas are compared; update it");
+          "The database runs an earlier release, so values whose deletion it missed remain"
+              + " until anti-entropy removes them; upgrade it");
     }
   }
 

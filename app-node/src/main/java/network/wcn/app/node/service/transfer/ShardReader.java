@@ -147,7 +147,7 @@ final class ShardReader {
     } catch (LinkException e) {
       throw new MissedException(broken(e), FAILED);
     } catch (MalformedMessageException e) {
-      throw new MissedException("it sent what cannot be read: " + e.getMessage(), UNUSABLE);
+      throw new MissedException("it sent malformed data: " + e.getMessage(), UNUSABLE);
     }
   }
 
@@ -182,7 +182,7 @@ final class ShardReader {
       case ReadDataMessage.Refused(Refusal why) -> throw refused(why);
       case ReadDataMessage.Failed(Refusal why) -> throw failedMidway(why);
       case ReadDataMessage.Item _ ->
-          throw new MissedException("it sent data before it said that it would", UNUSABLE);
+          throw new MissedException("it sent data before accepting the request", UNUSABLE);
     }
   }
 
@@ -252,8 +252,8 @@ final class ShardReader {
     TransferSchedule.Miss kind = TransferSchedule.Miss.of(why);
     return new MissedException(
         kind == REFUSED
-            ? "refused: it sees another keyspace, or its nodes send data only while a migration runs,"
-                + " as those of the reference do"
+            ? "refused: it sees another keyspace, or its nodes send data only while a"
+                + " migration is running, as those of the reference do"
             : "refused: " + DatabaseWriter.words(why),
         kind);
   }

@@ -81,7 +81,7 @@ public final class TransferRecords {
   Optional<TransferRecord> load() throws InterruptedException {
     Answer answer = call(new Operation.Get(new RecordKey.Single(Namespace.OF_NODES, key())));
     if (!(answer instanceof Answer.Found(Optional<LiveRecord> found))) {
-      throw new TransferException("the operator's database answered what was not asked");
+      throw new TransferException("the operator's database sent an unexpected response");
     }
     try {
       return found.map(record -> decode(record.value()));
@@ -133,7 +133,7 @@ public final class TransferRecords {
   private static TransferRecord decode(Bytes form) {
     PostcardReader in = new PostcardReader(form);
     if (in.u8() != FORM) {
-      throw new IllegalArgumentException("a record of a later version");
+      throw new IllegalArgumentException("a record written by a later release");
     }
     return new TransferRecord(
         new PeerId(in.bytes()),

@@ -127,6 +127,6 @@ class NodeDoctorTest {
     assertEquals(Verdict.OK, found.apply("database").verdict());
     assertEquals(Verdict.WARN, found.apply("place in the network").verdict());
     assertEquals(Verdict.WARN, found.apply("other operators").verdict());
-    assertTrue(found.apply("other operators").found().startsWith("not asked"));
+    assertTrue(found.apply("other operators").found().startsWith("not checked"));
   }
 }

@@ -170,7 +170,7 @@ class DataRelayTest {
       });
     }
     relay.serve(new InboundStream(NODE, StorageMethod.READ_DATA, first));
-    assertRefused(Refusal.network("8 transfers to this operator run already"), last);
+    assertRefused(Refusal.network("8 transfers to this operator are already running"), last);
     QueuedFrames later = serve(NODE, 0);
     assertTrue(later.isFinished() && later.sent().isEmpty(), "all places are free again");
   }

@@ -261,7 +261,7 @@ class ShardCopierTest {
             new ReadDataMessage.Refused(Refusal.keyspaceVersionMismatch()));
     QueuedFrames database = sending(STORED);
     String problem = copy(sending(refusal), database).orElseThrow().why();
-    assertTrue(problem.contains("only while a migration runs"), problem);
+    assertTrue(problem.contains("only while a migration is running"), problem);
     assertFalse(database.isClosed(), "the database was asked for nothing");
   }
 
@@ -288,8 +288,8 @@ class ShardCopierTest {
 
   @Test
   void nonsenseIsNotCopied() {
-    assertNotCopied("cannot be read", sendingAllAnd(Bytes.fromHex("0909")));
-    assertNotCopied("before it said", sending(item(new DataItem.Done(0))));
+    assertNotCopied("malformed data", sendingAllAnd(Bytes.fromHex("0909")));
+    assertNotCopied("before accepting the request", sending(item(new DataItem.Done(0))));
     DataItem.Frame record = RECORDS.getFirst();
     Bytes cut = record.value().slice(0, 3);
     for (DataItem.Frame damaged :
@@ -298,7 +298,7 @@ class ShardCopierTest {
             new DataItem.Frame(record.table(), cut, record.value()))) {
       QueuedFrames database = sending(STORED);
       String problem = copy(sending(accepted(), item(damaged)), database).orElseThrow().why();
-      assertTrue(problem.contains("cannot be read"), problem);
+      assertTrue(problem.contains("malformed data"), problem);
       assertEquals(List.of(), database.sent());
     }
   }

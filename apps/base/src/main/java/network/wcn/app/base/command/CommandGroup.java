@@ -33,7 +33,7 @@ public abstract class CommandGroup implements Runnable {
 
   @Override
   public void run() {
-    throw wrongUsage("which command?");
+    throw wrongUsage("missing command; choose one of those in the help");
   }
 
   /** Returns the failure of a command whose options do not fit together. */

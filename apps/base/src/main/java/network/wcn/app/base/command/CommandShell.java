@@ -112,7 +112,8 @@ public final class CommandShell {
     if (!requests.isEmpty() && (hasValues || !isWholeWord)) {
       throw new ParameterException(
           innermost(parsed),
-          "nothing was done: %s does not go with other words; write -- before a value that begins with -"
+          ("nothing was done: %s cannot be combined with other arguments; put -- before a"
+                  + " value that begins with -")
               .formatted(requests.getFirst().shortestName()));
     }
   }
@@ -134,7 +135,8 @@ public final class CommandShell {
             ? failure.getCause()
             : failure;
     bug.printStackTrace(command.getErr());
-    output.failure("unforeseen, please report it: " + bug, new JsonObject().put("kind", "Bug"));
+    output.failure(
+        "unexpected error, please report it: " + bug, new JsonObject().put("kind", "Bug"));
     return ExitStatus.FAILED;
   }
 
@@ -175,7 +177,7 @@ public final class CommandShell {
     if (!output.isJson()) {
       boolean _ = UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
       if (command.getSubcommands().isEmpty()) {
-        output.note(command.getHelp().fullSynopsis() + "More by: " + help);
+        output.note(command.getHelp().fullSynopsis() + "For details, run: " + help);
       } else {
         command.usage(command.getErr());
       }

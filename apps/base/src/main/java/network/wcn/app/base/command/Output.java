@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
  */
 public class Output {
   static final String LOST =
-      "standard output cannot be written, so the answer is lost; what was done stays done";
+      "cannot write to standard output, so the result was not printed; any changes were still made";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
@@ -64,7 +64,7 @@ public class Output {
   /** Refuses an option whose value is not between {@code min} and {@code max}, inclusive. */
   public final void requireRange(String option, long value, long min, long max) {
     if (value < min || value > max) {
-      throw wrongUsage(option + " is " + min + " to " + max + ", got " + value);
+      throw wrongUsage(option + " must be " + min + " to " + max + ", got " + value);
     }
   }
 

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 public final class SettingsOutput extends Output {
   @Option(
       names = "--template",
-      description = "Print a file of all variables, to be filled in, instead of their values.")
+      description =
+          "Print a settings file template with all variables, instead of the current values.")
   private boolean isTemplate;
 
   /** Returns the exit status: {@link ExitStatus#WRONG_SETTINGS} if anything is wrong. */
@@ -69,8 +70,8 @@ public final class SettingsOutput extends Output {
             .collect(Collectors.joining("\n"));
     String verdict =
         problems.isEmpty()
-            ? "\n\nAll settings are right. Values in parentheses are defaults."
-            : section("This is wrong:", problems);
+            ? "\n\nAll settings are valid. Values in parentheses are defaults."
+            : section("Invalid settings:", problems);
     return values + verdict + (warnings.isEmpty() ? "" : section("Warnings:", warnings));
   }
 

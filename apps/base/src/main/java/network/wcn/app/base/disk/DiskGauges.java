@@ -68,7 +68,7 @@ public final class DiskGauges implements Metrics {
         reading.get(MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (TimeoutException _) {
-      log.atDebug().addKeyValue("gauge", name).log("A gauge waits for the disk");
+      log.atDebug().addKeyValue("gauge", name).log("Reading a metric is blocked on the disk");
     } catch (ExecutionException e) {
       throw new IllegalStateException("the gauge " + name + " failed", e.getCause());
     } catch (InterruptedException _) {

@@ -144,9 +144,9 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
           .addKeyValue("caller", stalled.get().caller.getName())
           .addKeyValue("seconds", ageOf(stalled.get()).toSeconds())
           .addKeyValue("advice", Unready.DISK_STALLED.advice())
-          .log("The disk does not answer, and the server is not ready until it does");
+          .log("The disk is not responding; the server is not ready until it does");
     } else {
-      log.info("The disk answers again");
+      log.info("The disk is responding again");
     }
   }
 
@@ -160,7 +160,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
       FileTree.tryWriting(directory, PROBE_BYTES);
       return true;
     } catch (IOException e) {
-      log.atDebug().setCause(e).log("The disk answers a test write with an error");
+      log.atDebug().setCause(e).log("A test write to the disk failed");
       return false;
     }
   }

@@ -40,7 +40,9 @@ public record AwaitedReplicas(List<String> names) {
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "its database has lost data, and waits for %s, which may hold the only copy of some records. Start what is off. To accept the loss of those records instead, run there: %s"
+            ("its database has lost data, and waits for %s, which may hold the only copy of"
+                    + " some records. Start the servers that are down. To accept the loss of those"
+                    + " records instead, run this on the waiting machine: %s")
                 .formatted(String.join(" and ", names), releaseCommand));
   }
 }

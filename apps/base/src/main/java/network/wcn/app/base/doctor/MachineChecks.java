@@ -92,7 +92,7 @@ public final class MachineChecks {
         problem -> checkup.require(problem.variable(), false, problem.given(), problem.advice()));
     read.warnings().forEach(warning -> checkup.recommend("settings", false, warning, ""));
     if (problems.isEmpty()) {
-      checkup.require("settings", true, "all variables can be read", "");
+      checkup.require("settings", true, "all variables are valid", "");
     }
     secretFiles(read.secretFiles());
     return problems.isEmpty();
@@ -112,7 +112,7 @@ public final class MachineChecks {
     checkup.recommend(
         "files with secrets",
         open.isEmpty(),
-        open.isEmpty() ? "closed to other users" : "others can read " + open,
+        open.isEmpty() ? "not readable by other users" : "others can read " + open,
         "run chmod 600 on them");
   }
 
@@ -135,9 +135,9 @@ public final class MachineChecks {
         "ports",
         taken.isEmpty(),
         isRunning
-            ? "the server runs and has them"
+            ? "in use by the running server"
             : taken.isEmpty() ? "free" : String.join(", ", taken) + " cannot be opened",
-        "stop the program that has them, or choose others");
+        "stop the program that is using them, or choose other ports");
     return isRunning;
   }
 

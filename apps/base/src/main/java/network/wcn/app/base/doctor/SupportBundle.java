@@ -38,7 +38,7 @@ public final class SupportBundle extends Output {
 
   @Option(
       names = "--out",
-      description = "The archive (default: wcn-support-TIME.zip in this directory).")
+      description = "Archive to write (default: wcn-support-TIME.zip in this directory).")
   private @Nullable Path file;
 
   public void write(Environment read, int metricsPort, Checkup checkup) {

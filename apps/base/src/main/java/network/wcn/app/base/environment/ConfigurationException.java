@@ -13,7 +13,7 @@ public final class ConfigurationException extends RuntimeException {
     super(
         problems.stream()
             .map(problem -> "  " + problem)
-            .collect(Collectors.joining("\n", "the configuration is wrong:\n", "")));
+            .collect(Collectors.joining("\n", "the configuration is invalid:\n", "")));
     this.problems = List.copyOf(problems);
   }
 

@@ -149,7 +149,7 @@ public final class Environment {
             LoggerFactory.getLogger(Environment.class)
                 .atWarn()
                 .addKeyValue("setting", warning)
-                .log("A setting may not do what was meant"));
+                .log("A setting may not have the intended effect"));
     return finish(settings);
   }
 
@@ -161,7 +161,7 @@ public final class Environment {
     Optional<Given> direct = given.find(name);
     Optional<Given> file = type.secret() ? given.find(name + IN_FILE) : Optional.empty();
     if (direct.isPresent() && file.isPresent() && direct.get().rank() == file.get().rank()) {
-      problem(name + IN_FILE, "is set beside " + name, "one of the two");
+      problem(name + IN_FILE, "is set together with " + name, "only one of the two");
     }
     Optional<Given> source =
         Stream.concat(file.stream(), direct.stream()).max(Comparator.comparingInt(Given::rank));
@@ -230,7 +230,8 @@ public final class Environment {
   /** Returns {@code text}, and notes a problem if it is a key that others know. */
   private String checkedForExamples(Given variable, String text) {
     if (ExampleKeys.contains(text)) {
-      problem(variable.name(), "holds a key that others know", "one of your own: wcn key generate");
+      problem(
+          variable.name(), "contains a publicly known key", "one of your own: wcn key generate");
     }
     return text;
   }
@@ -241,7 +242,8 @@ public final class Environment {
       Path literal = Path.of(verbatim);
       if (!literal.equals(path) && Files.exists(literal)) {
         throw new WrongValueException(
-            "means \"%s\", but \"%s\" exists: move that there, or name it in full and in quotes"
+            ("means \"%s\", but \"%s\" exists: move the second path to the first, or give"
+                    + " its absolute path in quotes")
                 .formatted(path, literal.toAbsolutePath()));
       }
     } catch (InvalidPathException _) {

@@ -116,7 +116,7 @@ public final class GivenVariables {
     } catch (InputException | WrongValueException e) {
       problems.add(
           new Problem(
-              FILES, String.valueOf(e.getMessage()), "files of settings, separated by colons"));
+              FILES, String.valueOf(e.getMessage()), "settings files, separated by colons"));
     }
   }
 
@@ -128,7 +128,8 @@ public final class GivenVariables {
     Given given = new Given(upper(line.name()), line.value(), Optional.of(line), files.size());
     Given earlier = values.put(given.name(), given);
     if (earlier != null && earlier.rank() == given.rank() && !earlier.text().equals(given.text())) {
-      warnings.add(earlier + ": has no effect, line " + line.line().number() + " sets it again");
+      warnings.add(
+          earlier + ": has no effect, because line " + line.line().number() + " sets it again");
     }
   }
 
@@ -138,7 +139,7 @@ public final class GivenVariables {
       return; // The file's line says more in a message.
     }
     if (inFile != null) {
-      warnings.add(inFile + ": has no effect, the environment or an option sets it, too");
+      warnings.add(inFile + ": has no effect, because the environment or an option overrides it");
     }
     values.put(name, new Given(name, text, Optional.empty(), Integer.MAX_VALUE));
   }

@@ -9,7 +9,9 @@ import network.wcn.app.base.input.TextFile;
  */
 final class Leftovers {
   private static final String ADVICE =
-      " (name the file in " + GivenVariables.FILES + " instead; use quotes there if this is meant)";
+      " (load the file through "
+          + GivenVariables.FILES
+          + " instead; if the value is intended, quote it there)";
 
   private Leftovers() {}
 

@@ -41,7 +41,7 @@ public final class PeerListFile {
     } catch (IllegalArgumentException _) {
       // The word is not shown: it may be the client's secret key, pasted by mistake.
       throw line.refusal(
-          "has a word of %d characters that is no peer ID; expected %s, and # before a comment"
+          "has a word of %d characters that is not a peer ID; expected %s, and # before a comment"
               .formatted(word.length(), SettingType.PEER_ID.expected()));
     }
   }

@@ -166,7 +166,7 @@ public record SettingType<T>(
 
   public static <T> SettingType<List<T>> listOf(SettingType<T> element) {
     return new SettingType<>(
-        "a list, separated by commas, of " + element.expected(),
+        "a comma-separated list: " + element.expected(),
         element.secret(),
         List::of,
         text -> elements(text, element));
@@ -177,7 +177,7 @@ public record SettingType<T>(
         LIST_SEPARATOR.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
     if (words.isEmpty()) {
       // An empty list of allowed peers would allow everyone.
-      throw new WrongValueException("has no entry");
+      throw new WrongValueException("is an empty list");
     }
     List<T> values = new ArrayList<>();
     for (String word : words) {

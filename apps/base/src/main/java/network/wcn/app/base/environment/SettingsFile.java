@@ -102,7 +102,8 @@ final class SettingsFile {
     line.requireDecoded(assignment.value());
     if (!rest.startsWith("'") && needsShell(rest)) {
       throw line.refusal(
-          name + " needs a shell to replace its $; write the value itself, or use single quotes");
+          name
+              + " contains a $, but variables are not expanded here; write the value itself, or use single quotes");
     }
     return assignment;
   }
@@ -130,7 +131,7 @@ final class SettingsFile {
       text += "\n" + lines.remove().text();
     }
     if (!TextFile.trim(withoutComment(parts.group(2))).isEmpty()) {
-      throw line.refusal(name + " goes on after its closing quote");
+      throw line.refusal(name + " has extra text after its closing quote");
     }
     String value =
         isSingle

@@ -124,7 +124,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
           new HttpRequest(
               sender, method, uri.path(), query, headers, Bytes.wrap(body.toByteArray()));
     } catch (IllegalArgumentException _) {
-      return CompletableFuture.completedFuture(HttpReply.text(400, "a wrong % escape\n"));
+      return CompletableFuture.completedFuture(HttpReply.text(400, "invalid % escape\n"));
     }
     return handler
         .apply(request)

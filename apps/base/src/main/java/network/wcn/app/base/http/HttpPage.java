@@ -56,7 +56,7 @@ public final class HttpPage {
 
   private static HttpReply read(URI page, Duration timeout, int maxBytes) throws IOException {
     if (!(page.toURL().openConnection() instanceof HttpURLConnection connection)) {
-      throw new IOException("a page's address begins with http://");
+      throw new IOException("the URL must begin with http://");
     }
     connection.setConnectTimeout((int) timeout.toMillis());
     connection.setReadTimeout((int) timeout.toMillis());

@@ -4,22 +4,23 @@ import java.util.Locale;
 
 /** A reason why a server is not ready, with advice for its operator. */
 public enum Unready {
-  STARTING("wait a moment; if it stays so, read the log"),
+  STARTING("wait a moment; if this persists, check the log"),
   RESTORING("wait until the backup is restored"),
-  DRAINING("it is ending: start it again if nobody wants that"),
-  ISOLATED("run wcn node doctor: the way to other operators is cut, or to the database"),
-  DB_UNREACHABLE("start the database; if it runs, wcn node doctor says what is in the way"),
-  REFILLING("wait: the other operators send what the database lacks"),
+  DRAINING("it is shutting down; start it again if that was not intended"),
+  ISOLATED("run wcn node doctor: the node cannot reach the other operators or its database"),
+  DB_UNREACHABLE(
+      "start the database; if it is already running, run wcn node doctor to find out why it is unreachable"),
+  REFILLING("wait: the database is being rebuilt from the other replicas"),
   UNFILLED(
-      "nobody sends what the database lacks: wcn node doctor says whom it waits for; see"
-          + " docs/operate/recovery.md#rebuilding-a-database"),
+      "the rebuild is stalled: wcn node doctor shows which operators it is waiting"
+          + " for; see docs/operate/recovery.md#rebuilding-a-database"),
   CLOCK_WRONG("set the clock: timedatectl set-ntp true"),
-  VIEW_STALE("run wcn node doctor: no provider of the chain answers"),
-  NO_QUORUM("run wcn voter doctor: this voter has no majority behind it"),
-  DISK_FULL("make room on the disk"),
-  DISK_READ_ONLY("check the disk: dmesg says why it can only be read"),
+  VIEW_STALE("run wcn node doctor: no RPC provider or voter is reachable"),
+  NO_QUORUM("run wcn voter doctor: this voter cannot reach a majority"),
+  DISK_FULL("free up disk space"),
+  DISK_READ_ONLY("check the disk: dmesg shows why it is read-only"),
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
-  DISK_STALLED("check the disk and its link: dmesg says why calls do not return"),
+  DISK_STALLED("check the disk and its connection: dmesg shows why I/O is hanging"),
   CORRUPT("see docs/operate/recovery.md#damaged-files"),
   WRONG_DIRECTORY(
       "start the database on its own directory, or correct the node's settings: see"
@@ -27,9 +28,10 @@ public enum Unready {
   TWIN_DATABASE(
       "stop one of the two databases, and let all nodes use the other: see"
           + " docs/operate/recovery.md#wrong-directories-and-copies"),
-  DB_UNCONFIRMED("wait a moment: the node has to make sure that its database is the right one"),
-  CONNECTING("wait a moment: it has just started, and does not reach the other operators yet"),
-  NETWORK_UNREACHABLE("run the doctor of this server: the network does not answer its reads");
+  DB_UNCONFIRMED("wait a moment: the node is verifying the identity of its database"),
+  CONNECTING(
+      "wait a moment: it has just started, and has not connected to the other operators yet"),
+  NETWORK_UNREACHABLE("run this server's doctor command: its reads from the network are failing");
 
   private final String advice;
 

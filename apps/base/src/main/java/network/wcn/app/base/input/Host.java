@@ -86,9 +86,12 @@ public final class Host {
     List<InetAddress> found = ask();
     boolean wasFailing = isFailing.getAndSet(found.isEmpty());
     if (found.isEmpty() && !wasFailing) {
-      log.atWarn().addKeyValue("host", text).log("A host name has no address now");
+      log.atWarn().addKeyValue("host", text).log("Could not resolve a host name");
     } else if (!found.isEmpty() && (wasFailing || !Set.copyOf(found).equals(Set.copyOf(before)))) {
-      log.atInfo().addKeyValue("host", text).addKeyValue("addresses", found).log("Found a host");
+      log.atInfo()
+          .addKeyValue("host", text)
+          .addKeyValue("addresses", found)
+          .log("Resolved a host name");
     }
     List<InetAddress> current = found.isEmpty() ? before : found;
     known = Optional.of(current);

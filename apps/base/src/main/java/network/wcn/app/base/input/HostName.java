@@ -28,7 +28,7 @@ public final class HostName {
           .findFirst()
           .orElseThrow(() -> new WrongValueException("names " + text + ", which has only IPv6"));
     } catch (UnknownHostException _) {
-      throw new WrongValueException("names " + text + ", for which no address is found");
+      throw new WrongValueException("names " + text + ", which cannot be resolved");
     }
   }
 

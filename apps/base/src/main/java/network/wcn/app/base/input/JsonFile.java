@@ -81,7 +81,7 @@ public final class JsonFile {
       return reader.read(parser);
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
-      String reason = "is no valid JSON: " + withoutContent(e.getOriginalMessage());
+      String reason = "is not valid JSON: " + withoutContent(e.getOriginalMessage());
       throw at == null || at.getLineNr() < 1
           ? file.refusal(reason)
           : file.lines().get(at.getLineNr() - 1).refusal(reason);
@@ -174,7 +174,7 @@ public final class JsonFile {
   public List<String> elements(String pointer) {
     Value list = present(pointer).orElseThrow(() -> refusal(pointer, "is missing"));
     if (list.token() != JsonToken.START_ARRAY) {
-      throw refusal(pointer, "is no list");
+      throw refusal(pointer, "is not a list");
     }
     List<String> elements = new ArrayList<>();
     while (values.containsKey(pointer + "/" + elements.size())) {

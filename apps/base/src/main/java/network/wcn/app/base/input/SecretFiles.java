@@ -67,7 +67,7 @@ public final class SecretFiles {
     for (Line line : filled) {
       if (secret instanceof SecretKey key
           && peerId(line).filter(named -> !named.equals(key.peerId().toString())).isPresent()) {
-        throw line.refusal("names another peer ID than that of the key, " + key.peerId());
+        throw line.refusal("contains a peer ID that does not match the key, " + key.peerId());
       }
     }
     return secret;
@@ -80,7 +80,7 @@ public final class SecretFiles {
     try {
       return parser.apply(text);
     } catch (IllegalArgumentException e) {
-      String unnamed = "holds a wrong secret of " + text.length() + " characters (not shown)";
+      String unnamed = "holds an invalid secret of " + text.length() + " characters (not shown)";
       throw line.refusal(WrongValueException.reasonOf(e, unnamed) + "; expected " + expected);
     }
   }

@@ -31,7 +31,8 @@ public final class TypedAddress {
   public static Optional<String> warningAbout(String text) {
     return AddressChecksum.firstWrongIn(text)
         .map(digits ->
-            "the letter case of 0x%s does not fit its checksum (EIP-55); it is used, but check it for a mistyped character"
+            ("the letter case of 0x%s does not match its checksum (EIP-55); it is used, but"
+                    + " check it for a mistyped character")
                 .formatted(digits));
   }
 }

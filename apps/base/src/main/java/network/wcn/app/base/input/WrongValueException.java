@@ -9,7 +9,7 @@ import network.wcn.domain.identity.StrayKeys;
  */
 public final class WrongValueException extends IllegalArgumentException {
   /** The reason for a secret, of which nothing may be said. */
-  public static final String HIDDEN = "holds a wrong secret (not shown)";
+  public static final String HIDDEN = "holds an invalid secret (not shown)";
 
   private static final long serialVersionUID = 1L;
   private static final int MAX_SHOWN_LENGTH = 80;

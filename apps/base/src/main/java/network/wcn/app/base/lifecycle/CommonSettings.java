@@ -57,28 +57,29 @@ public record CommonSettings(
         in.optional(
             "WCN_TRANSPORT",
             SettingType.oneOf("netty", "kwik"),
-            "QUIC library; kwik is slower, and runs by itself where Netty's native one does not load"),
+            "QUIC library; kwik is slower, and is used automatically if Netty's native library does not load"),
         in.required(
             "SECRET_KEY",
             SettingType.SECRET_KEY,
-            "identity of the server, made by `wcn key generate`"),
-        in.required("PRIMARY_RPC_SERVER_PORT", SettingType.PORT, "UDP port for operations"),
+            "the server's secret key, from `wcn key generate`"),
+        in.required("PRIMARY_RPC_SERVER_PORT", SettingType.PORT, "UDP port for reads and writes"),
         in.required("SECONDARY_RPC_SERVER_PORT", SettingType.PORT, "UDP port for bulk data"),
         in.required("METRICS_SERVER_PORT", SettingType.PORT, "TCP port for metrics and health"),
         in.optional(
             "METRICS_PEER_LABELS",
             SettingType.oneOf(PeerLabels.class),
             "none",
-            "how metrics name peers"),
+            "how peers are identified in metric labels"),
         in.optional(
             "SHUTDOWN_GRACE_SECS",
             SettingType.SECONDS,
             "60",
-            "time that running calls have to end"),
+            "how long in-flight requests may take to finish at shutdown"),
         in.optional(
             "RPC_SERVER_BIND_ADDRESS",
             SettingType.IP_ADDRESS,
-            "address of both UDP ports; by default `::` (all) for a node, `0.0.0.0` (all of IPv4) for a database"),
+            "bind address of both UDP ports; by default `::` (all) for a node, `0.0.0.0`"
+                + " (all of IPv4) for a database"),
         in.optional(
             "EVENT_LOOPS",
             SettingType.integer(1, MAX_EVENT_LOOPS),

@@ -98,10 +98,10 @@ public final class Lifecycle {
       return;
     }
     readiness.set(Unready.DRAINING, true);
-    log.info("The {} is ending", name);
+    log.info("The {} is stopping", name);
     drain();
     close();
-    log.info("The {} has ended", name);
+    log.info("The {} has stopped", name);
     closed.complete(null);
   }
 
@@ -124,7 +124,7 @@ public final class Lifecycle {
       if (!part.part().drain(deadline)) {
         log.atWarn()
             .addKeyValue("part", part.name())
-            .log("Not everything ended in time and is broken off");
+            .log("Graceful shutdown timed out; aborting the remaining work");
       }
     } catch (RuntimeException e) {
       log.atError().addKeyValue("part", part.name()).setCause(e).log("Draining failed");

@@ -41,8 +41,8 @@ public record Lockdown(Path file) {
         in.optional(
                 VARIABLE,
                 SettingType.PATH,
-                "while this file exists the server does not run; by default .wcn-lockdown in the"
-                    + " user's home")
+                "lockdown file: the server refuses to run while it exists; by default"
+                    + " .wcn-lockdown in the user's home")
             .orElseGet(() -> Path.of(System.getProperty("user.home"), ".wcn-lockdown")));
   }
 
@@ -71,6 +71,6 @@ public record Lockdown(Path file) {
   String message() {
     return "servers are locked down while "
         + file.toAbsolutePath()
-        + " exists; when keys and machine are safe again: wcn node lockdown --clear";
+        + " exists; when keys and machine are safe again, run wcn node lockdown --clear";
   }
 }

@@ -58,9 +58,9 @@ public record LogLevels(Optional<Level> root, Map<String, Optional<Level>> targe
 
   /** Reads the setting, only to warn in {@code in} of a text that cannot be read. */
   public static void check(Environment in) {
-    String text = in.optional(VARIABLE, SettingType.TEXT, "info", "what is logged");
+    String text = in.optional(VARIABLE, SettingType.TEXT, "info", "log level");
     if (!text.isEmpty() && tryParse(text).isEmpty()) {
-      in.warning(VARIABLE, "counts as info; expected off, error, warn, info, debug or trace");
+      in.warning(VARIABLE, "is treated as info; expected off, error, warn, info, debug or trace");
     }
   }
 

@@ -38,7 +38,7 @@ public final class StandardError {
     LoggerFactory.getLogger(StandardError.class)
         .atWarn()
         .addKeyValue("lines", lines)
-        .log("Lines of the log were dropped, because nobody read them");
+        .log("Log lines were dropped because standard error was not being read");
   }
 
   /** Exports how many lines were dropped. */

@@ -75,9 +75,12 @@ public record NodeCaller(RpcTransport transport, LinkSettings settings, NodeAddr
       if (link.awaitOpen(deadline)) {
         return question.ask(link);
       }
-      cause = "not reached in time";
+      cause = "connection timed out";
     } catch (LinkException | MalformedMessageException | IllegalArgumentException e) {
-      log.atDebug().addKeyValue("server", server.peer()).setCause(e).log("A server did not answer");
+      log.atDebug()
+          .addKeyValue("server", server.peer())
+          .setCause(e)
+          .log("A server did not respond");
       cause = e.getClass().getSimpleName();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -83,7 +83,10 @@ public final class OwnerInquiry {
         OwnersJson.apply(text, view, node, owners);
       }
     } catch (IllegalArgumentException e) {
-      log.atDebug().addKeyValue("node", node.peerId()).setCause(e).log("A node named no operator");
+      log.atDebug()
+          .addKeyValue("node", node.peerId())
+          .setCause(e)
+          .log("A node did not report its operator");
     }
   }
 }

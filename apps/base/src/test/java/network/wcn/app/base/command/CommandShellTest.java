@@ -78,14 +78,14 @@ class CommandShellTest {
               .execute(arguments);
 
       assertEquals(ExitStatus.FAILED, status);
-      assertTrue(err.toString().contains("standard output cannot be written"), err::toString);
+      assertTrue(err.toString().contains("cannot write to standard output"), err::toString);
     }
   }
 
   @Test
   void wrongUsageShowsTheUsageOfTheCommand() {
     assertEquals(ExitStatus.WRONG_USAGE, run("add", "one"));
-    assertTrue(err.toString().endsWith("More by: tool add --help\n"), err::toString);
+    assertTrue(err.toString().endsWith("For details, run: tool add --help\n"), err::toString);
     assertEquals(ExitStatus.WRONG_USAGE, run());
     assertTrue(err.toString().contains("Adds one."), err::toString);
     assertEquals(ExitStatus.WRONG_USAGE, run("add", "--json"));

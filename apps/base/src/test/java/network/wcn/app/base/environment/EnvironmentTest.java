@@ -79,7 +79,7 @@ class EnvironmentTest {
 
     assertFalse(problem.contains("hunter2"), problem);
     assertEquals(
-        "SECRET_KEY: holds a wrong secret (not shown); expected standard base64 of 32 bytes",
+        "SECRET_KEY: holds an invalid secret (not shown); expected standard base64 of 32 bytes",
         problem);
   }
 
@@ -93,8 +93,7 @@ class EnvironmentTest {
             "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=")) {
       assertEquals(
           List.of(
-              "SECRET_KEY: holds a key that others know; expected one of your own: wcn key"
-                  + " generate"),
+              "SECRET_KEY: contains a publicly known key; expected one of your own: wcn key generate"),
           problemsOf(Map.of("PORT", "1", "SECRET_KEY", known)));
     }
   }
@@ -143,7 +142,7 @@ class EnvironmentTest {
     ConfigurationException problems =
         assertThrows(ConfigurationException.class, () -> environment.finish(""));
     assertEquals(
-        "B: holds a wrong secret (not shown); expected a URL that begins with ws:// or wss://",
+        "B: holds an invalid secret (not shown); expected a URL that begins with ws:// or wss://",
         problems.problems().getFirst().toString());
     assertEquals(4, problems.problems().size());
   }
@@ -175,7 +174,7 @@ class EnvironmentTest {
     assertTrue(
         problemsOf(Map.of("PORT", "1", "SECRET_KEY", KEY, "SECRET_KEY_FILE", "/missing"))
             .getFirst()
-            .contains("is set beside SECRET_KEY"));
+            .contains("is set together with SECRET_KEY"));
   }
 
   @Test
@@ -202,6 +201,6 @@ class EnvironmentTest {
 
     assertEquals(OperatorId.parse(typed), in.finish(read));
     assertEquals(1, in.warnings().size());
-    assertTrue(in.warnings().getFirst().contains("does not fit its checksum"));
+    assertTrue(in.warnings().getFirst().contains("does not match its checksum"));
   }
 }

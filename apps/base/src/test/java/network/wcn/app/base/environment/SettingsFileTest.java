@@ -146,20 +146,21 @@ class SettingsFileTest {
   void aLineThatCannotBeUnderstoodIsRefusedWithItsNumber() throws IOException {
     assertRefused("\nADMIN_PASSWORD hunter2", "db.env, line 2: is neither a setting nor a comment");
     assertRefused("ADMIN_PASSWORD='hunter2\n" + CLEAN, "line 1: ADMIN_PASSWORD has a quote that");
-    assertRefused("ADMIN_PASSWORD='hunter'2", "line 1: ADMIN_PASSWORD goes on after its closing");
+    assertRefused(
+        "ADMIN_PASSWORD='hunter'2", "line 1: ADMIN_PASSWORD has extra text after its closing");
     assertRefused("ADMIN_PASSWORD=hunter2\\\n" + CLEAN, "line 1: ADMIN_PASSWORD ends with a back");
     assertRefused("ADMIN_PASSWORD=“hunter2”", "line 1: ADMIN_PASSWORD begins with a typographic");
     assertRefused("export DUMP_DIR=/a " + CLEAN, "line 1: has a second setting after DUMP_DIR");
-    assertRefused("DUMP_DIR=$HOME/backups", "line 1: DUMP_DIR needs a shell");
-    assertRefused("ADMIN_PASSWORD=\"$(openssl rand -hex 16)\"", "ADMIN_PASSWORD needs a shell");
+    assertRefused("DUMP_DIR=$HOME/backups", "line 1: DUMP_DIR contains a $");
+    assertRefused("ADMIN_PASSWORD=\"$(openssl rand -hex 16)\"", "ADMIN_PASSWORD contains a $");
   }
 
   @Test
   void aWrongValueIsRefusedWithItsLine() throws IOException {
     assertRefused(
         "#\nALLOWED_PEER_IDS=" + PEER + ",node-2",
-        "ALLOWED_PEER_IDS (db.env, line 2): entry 2 is \"node-2\"; expected a list");
-    assertRefused("ALLOWED_PEER_IDS=,", "line 1): has no entry");
+        "ALLOWED_PEER_IDS (db.env, line 2): entry 2 is \"node-2\"; expected a comma-separated list");
+    assertRefused("ALLOWED_PEER_IDS=,", "line 1): is an empty list");
     assertRefused("ALLOWED_PEER_IDS= # later", "line 1): is set but empty");
     assertRefused(
         "ALLOWED_PEER_ID=" + PEER, "line 1): is not a setting; expected ALLOWED_PEER_IDS");
@@ -202,7 +203,7 @@ class SettingsFileTest {
     assertEquals("[]", problems(in));
     assertEquals(
         List.of(
-            "DUMP_DIR (db.env, line 2): has no effect, line 3 sets it again",
+            "DUMP_DIR (db.env, line 2): has no effect, because line 3 sets it again",
             "ALLOWED_PEERS (db.env, line 1): is not a setting of this server; did you mean"
                 + " ALLOWED_PEER_IDS?"),
         in.warnings().stream().map(line -> line.replace(directory + "/", "")).toList());

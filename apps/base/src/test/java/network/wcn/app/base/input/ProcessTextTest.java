@@ -70,7 +70,7 @@ class ProcessTextTest {
   void anAnswerThatCannotBeWrittenIsAFailure() throws Exception {
     String printed = echo("key >/dev/full");
 
-    assertTrue(printed.contains("standard output cannot be written"), printed);
+    assertTrue(printed.contains("cannot write to standard output"), printed);
     assertEquals("1", printed.lines().toList().getLast());
   }
 }

@@ -52,10 +52,12 @@ class SecretFilesTest {
   void aFileThatIsNotOneKeyIsRefusedWithoutShowingIt() {
     assertRefused(" \n", ": is empty");
     assertRefused("Peer ID: <id>", ": holds no secret");
-    assertRefused("#\n<key>x", ", line 2: holds a wrong secret of 45 characters");
+    assertRefused("#\n<key>x", ", line 2: holds an invalid secret of 45 characters");
     assertRefused("<key>\n<key>", ", line 2: follows the secret");
-    assertRefused("<key>\nPeer ID: " + SecretKey.random().peerId(), ", line 2: names another peer");
-    assertRefused("{\"secret_key\": <key>}", ", line 1: is no valid JSON");
+    assertRefused(
+        "<key>\nPeer ID: " + SecretKey.random().peerId(),
+        ", line 2: contains a peer ID that does not match");
+    assertRefused("{\"secret_key\": <key>}", ", line 1: is not valid JSON");
     assertRefused("-----BEGIN ENCRYPTED PRIVATE KEY-----", ": is a PEM file");
   }
 

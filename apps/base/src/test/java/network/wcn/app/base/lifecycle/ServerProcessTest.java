@@ -33,7 +33,7 @@ class ServerProcessTest {
 
     assertEquals(
         List.of(
-            "Error: the configuration is wrong:",
+            "Error: the configuration is invalid:",
             "  PORT: is not set; expected a port",
             "  DIR: is set but empty; expected a path"),
         lines());

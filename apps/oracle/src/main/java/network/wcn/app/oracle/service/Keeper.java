@@ -64,11 +64,14 @@ final class Keeper {
     } catch (IncentiveRefusedException refused) {
       if (refused.refusal().error() != IncentiveError.PAUSED) {
         // Somebody else was faster.
-        log.atDebug().addKeyValue("reason", refused.getMessage()).log("A call was no longer due");
+        log.atDebug()
+            .addKeyValue("reason", refused.getMessage())
+            .log("Skipped a contract call that was no longer needed");
       } else if (reported.add(call)) {
         log.atWarn()
             .addKeyValue("effect", effect)
-            .log("A call waits for a paused contract, which wcn admin incentives status names");
+            .log(
+                "A call is blocked by a paused contract; wcn admin incentives status shows which one");
       }
     }
   }

@@ -45,8 +45,8 @@ final class OracleKey {
     }
     if (!mayDial(view)) {
       log.warn(
-          "Nothing confirms the cluster key, so no node is probed, and the time counts as uptime for"
-              + " all. If it is right, have any operator's data changed with --skip-key-check");
+          "The cluster key is not confirmed, so no node is probed and all operators count"
+              + " as up. If the key is right, confirm it by updating any operator's data with --skip-key-check");
     }
   }
 

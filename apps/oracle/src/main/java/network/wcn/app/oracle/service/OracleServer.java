@@ -187,7 +187,7 @@ public final class OracleServer {
         .addKeyValue("audits", canAudit(view()))
         .addKeyValue("sends_reports", settings.canSign())
         .addKeyValue("next_epoch", nextEpoch)
-        .log("The oracle runs");
+        .log("The oracle is running");
   }
 
   /** Both loops idle until the network is opened. */
@@ -255,7 +255,7 @@ public final class OracleServer {
     try {
       new SampleStore(settings.directory()).create();
       return ProcessLock.take(settings.directory(), "LOCK")
-          .orElseThrow(() -> new IOException("another oracle runs there"));
+          .orElseThrow(() -> new IOException("another oracle is using it"));
     } catch (IOException e) {
       throw new StartException("Failed to open ORACLE_DIR " + settings.directory(), e);
     }
@@ -327,7 +327,7 @@ public final class OracleServer {
     if (key.mayDial(view())) {
       sampler.sample(targets.get().orElseThrow(), now());
     } else {
-      sampler.skip("nothing confirms the cluster key");
+      sampler.skip("the cluster key is not confirmed");
     }
     return untilNextUnit();
   }
@@ -386,7 +386,7 @@ public final class OracleServer {
       log.atWarn()
           .addKeyValue("loop", name)
           .addKeyValue("reason", e.toString())
-          .log("A step of the oracle failed and will be repeated");
+          .log("A step of the oracle failed and will be retried");
       return RETRY_INTERVAL;
     }
   }

@@ -132,7 +132,9 @@ public final class Reporter {
       try {
         EpochSamples samples = peer.samples(epoch);
         if (oracles.stream().anyMatch(samples::repeats)) {
-          log.atWarn().log("ORACLE_PEER_URLS names this oracle, or another twice; each votes once");
+          log.atWarn()
+              .log(
+                  "ORACLE_PEER_URLS lists this oracle itself, or the same oracle twice; each oracle is counted once");
         } else {
           oracles.add(checked(samples, expected));
         }
@@ -140,13 +142,13 @@ public final class Reporter {
         if (contracts.now() < epoch.end() + PEER_WAIT_SECONDS) {
           throw new UncheckedIOException(
               e.getMessage()
-                  + "; it is waited for until "
+                  + "; waiting for it until "
                   + UtcTime.text(epoch.end() + PEER_WAIT_SECONDS),
               e);
         }
         log.atWarn()
             .addKeyValue("reason", e.getMessage())
-            .log("A report is made without another oracle");
+            .log("Computing the report without the samples of an unavailable oracle");
       }
     }
     return oracles;
@@ -273,10 +275,11 @@ public final class Reporter {
     }
     return switch (refused.refusal().error()) {
       case EMPTY_REPORT ->
-          "no operator was registered for all of the next epoch to report; the owner goes on with wcn admin incentives close-epoch";
+          "no operator was registered for all of the next epoch to report; the owner must"
+              + " skip it with wcn admin incentives close-epoch";
       case TOO_FEW_ORACLES ->
           failure.getMessage()
-              + "; those in ORACLE_PEER_URLS have to compute the same report, and the last of them sends it";
+              + "; the oracles in ORACLE_PEER_URLS have to compute the same report, and the last of them sends it";
       default -> String.valueOf(failure.getMessage());
     };
   }

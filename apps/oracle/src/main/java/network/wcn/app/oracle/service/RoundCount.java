@@ -44,7 +44,8 @@ record RoundCount(Path file, int rounds) {
     if (found < rounds) {
       IOException loss =
           new IOException(
-              "%s is lost or an older copy: it has %s of %s recorded rounds; restore it, or delete %s to count the others as uptime for all"
+              ("%s is lost or an older copy: it has %s of %s recorded rounds; restore it, or"
+                      + " delete %s to count the missing rounds as uptime for all operators")
                   .formatted(samplesFile, found, rounds, file));
       throw new UncheckedIOException(loss.getMessage(), loss);
     }

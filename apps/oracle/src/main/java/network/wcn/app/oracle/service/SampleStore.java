@@ -78,7 +78,8 @@ public final class SampleStore {
     if (other.isPresent()) {
       IOException wrong =
           new IOException(
-              "%s holds the samples of \"%s\", but this is %s. Correct ORACLE_DIR; if they are this network's after all, delete %s"
+              ("%s holds the samples of \"%s\", but this is %s. Correct ORACLE_DIR; if the"
+                      + " samples do belong to this network, delete %s")
                   .formatted(directory, other.get(), ours, networkFile()));
       throw new UncheckedIOException(wrong.getMessage(), wrong);
     }
@@ -196,7 +197,7 @@ public final class SampleStore {
           file
               + " is damaged ("
               + e.getMessage()
-              + "); restore it, or delete it and its file in rounds/ to count its hour as uptime for all",
+              + "); restore it, or delete it and its file in rounds/ to count its hour as uptime for all operators",
           new IOException(e));
     }
   }

@@ -118,7 +118,7 @@ final class Sampler {
   private void drop(Drop why, long clockOffsetSeconds, int answers) {
     String reason =
         switch (why) {
-          case OLD_TARGETS -> "the chain has not told the nodes for a minute";
+          case OLD_TARGETS -> "the list of nodes could not be read from the chain for a minute";
           case WRONG_CLOCK ->
               "this machine's clock differs from the chain's by " + clockOffsetSeconds + " s";
           case OVERRUN -> "the oracle itself was paused or overloaded";
@@ -132,6 +132,8 @@ final class Sampler {
   /** Notes a round that is not recorded. */
   void skip(String reason) {
     dropped.increment();
-    log.atWarn().addKeyValue("reason", reason).log("A round of probes counts as uptime for all");
+    log.atWarn()
+        .addKeyValue("reason", reason)
+        .log("A round of probes was discarded, and counts as uptime for all operators");
   }
 }

@@ -21,7 +21,7 @@ public record AuditSettings(int perRound, Duration maxDelay) {
             "ORACLE_AUDITS_PER_ROUND",
             SettingType.integer(0, MAX_PER_ROUND),
             "1",
-            "records that each operator gets every 15 seconds"),
+            "audit records written to each operator every 15 seconds"),
         Duration.ofSeconds(
             in.optional(
                 "ORACLE_AUDIT_MAX_DELAY_SECS",

@@ -46,46 +46,47 @@ public record OracleSettings(
   public static OracleSettings read(Environment in) {
     URI first =
         in.required(
-            "RPC_PROVIDER_URL", SettingType.PROVIDER_URL, "provider of the contracts' chain");
+            "RPC_PROVIDER_URL", SettingType.PROVIDER_URL, "RPC provider of the contracts' chain");
     List<URI> fallbacks =
         in.optional(
                 "RPC_PROVIDER_URL_FALLBACKS",
                 SettingType.listOf(SettingType.PROVIDER_URL),
-                "more providers of the same chain")
+                "fallback RPC providers for the same chain")
             .orElse(List.of());
     OracleSettings settings =
         new OracleSettings(
             Stream.concat(Stream.of(first), fallbacks.stream()).toList(),
-            in.optional("RPC_CHAIN_ID", SettingType.CHAIN_ID, "what every provider has to serve")
+            in.optional(
+                    "RPC_CHAIN_ID", SettingType.CHAIN_ID, "chain ID that every provider must serve")
                 .map(OptionalLong::of)
                 .orElseGet(OptionalLong::empty),
             in.optional(
                 "SMART_CONTRACT_MAX_GAS_PRICE_GWEI",
                 SettingType.GAS_PRICE_GWEI,
-                "no transaction offers more for a unit of gas; by default 20"),
+                "maximum fee per unit of gas; by default 20"),
             in.required(
                 "REWARDS_CONTRACT_ADDRESS",
                 SettingType.ADDRESS,
-                "NodePerformanceRewards, which names all other contracts"),
+                "address of the NodePerformanceRewards contract, through which all other contracts are found"),
             in.optional(
                 "ORACLE_SIGNER_PRIVATE_KEY",
                 SIGNER_KEY,
-                "the account that sends reports; without one, the oracle only observes"),
+                "private key of the account that submits reports; without one, the oracle only observes"),
             in.optional(
                 "ORACLE_SIGNER_URL",
                 SettingType.SIGNER_URL,
-                "instead of the key: a service that signs, such as web3signer"),
+                "remote signer, such as web3signer, to use instead of the private key"),
             in.optional(
-                "ORACLE_DIR", SettingType.PATH, "/var/lib/wcn-oracle", "where samples are kept"),
+                "ORACLE_DIR", SettingType.PATH, "/var/lib/wcn-oracle", "directory for samples"),
             in.optional(
                     "ORACLE_PEER_URLS",
                     SettingType.listOf(OracleClient.URL),
-                    "other oracles, whose samples vote with this one's")
+                    "URLs of other oracles, whose samples are combined with this oracle's by vote")
                 .orElse(List.of()),
             in.optional(
                     "ORACLE_PEER_IDS",
                     SettingType.listOf(SettingType.PEER_ID),
-                    "their peer IDs; samples that none of them has signed are refused")
+                    "peer IDs of those oracles; samples not signed by one of them are rejected")
                 .orElse(List.of()),
             in.optional(
                 "ORACLE_SUBMIT_DELAY_SECS",
@@ -95,7 +96,7 @@ public record OracleSettings(
     if (settings.signerKey.isPresent() && settings.signerUrl.isPresent()) {
       in.problem(
           "ORACLE_SIGNER_URL",
-          "is set beside ORACLE_SIGNER_PRIVATE_KEY",
+          "is set together with ORACLE_SIGNER_PRIVATE_KEY",
           "one of the two, or none");
     }
     return settings;

@@ -30,35 +30,37 @@ public record ProbeSettings(
 
   /** Reads the settings; problems are noted in {@code in}. */
   public static ProbeSettings read(Environment in) {
-    in.optional("LOG_LEVEL", SettingType.TEXT, "info", "what is logged");
+    in.optional("LOG_LEVEL", SettingType.TEXT, "info", "log level");
     Lockdown _ = Lockdown.read(in);
     return new ProbeSettings(
         in.required(
             "SECRET_KEY",
             SettingType.SECRET_KEY,
-            "signs the samples; the cluster lists it as a client, or for uptime alone as a node"),
-        in.required("SMART_CONTRACT_ADDRESS", SettingType.ADDRESS, "the cluster's contract"),
+            "key that signs the samples; the contract must list it as a client, or as a node"
+                + " if only uptime is measured"),
+        in.required(
+            "SMART_CONTRACT_ADDRESS", SettingType.ADDRESS, "address of the network's contract"),
         in.required(
             "SMART_CONTRACT_ENCRYPTION_KEY",
             SettingType.CLUSTER_KEY,
-            "decrypts the addresses of nodes"),
+            "the cluster key, which decrypts the nodes' addresses"),
         in.optional(
             "PUBLIC_ADDRESS",
             SettingType.SERVER_HOST,
-            "address of this machine; nodes that have it are called at 127.0.0.1"),
+            "public address of this machine; nodes at the same address are reached over 127.0.0.1"),
         Duration.ofMillis(
             in.optional(
                 "ORACLE_PROBE_TIMEOUT_MS",
                 SettingType.integer(100, MAX_TIMEOUT_MILLIS),
                 "5000",
-                "an operator that takes longer is down")),
+                "probe timeout; an operator that takes longer counts as down")),
         in.required(
             "METRICS_SERVER_PORT", SettingType.PORT, "TCP port for samples, metrics and health"),
         in.optional(
             "ORACLE_FOLLOW_CHAIN_CLOCK",
             SettingType.FLAG,
             "false",
-            "only for test chains whose time is moved ahead"),
+            "use the chain's time; only for test chains whose time is moved ahead"),
         AuditSettings.read(in));
   }
 }

@@ -39,7 +39,7 @@ record AccountsOutput(
     lines.add("Epoch " + epoch);
     lines.add(
         "%8s | %-39s | %s"
-            .formatted("", "audited by the oracles", "the operator's own word; it earns nothing"));
+            .formatted("", "audited by the oracles", "self-reported; does not affect rewards"));
     lines.add(
         ROW.formatted(
             "operator",
@@ -59,7 +59,7 @@ record AccountsOutput(
             .map(isEqual ->
                 isEqual
                     ? "The chain has the same hash."
-                    : "The chain has ANOTHER hash: " + hex(chainHash.orElseThrow()))
+                    : "The chain has a DIFFERENT hash: " + hex(chainHash.orElseThrow()))
             .orElse("The chain has no accounts of this epoch, so these were not compared."));
     if (isVoided) {
       lines.add("The report of this epoch was voided.");

@@ -51,7 +51,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "oracle",
     description = "Measures and audits the operators, and reports to the chain what they earn.",
-    footer = {"", "Settings are variables: see wcn oracle config."})
+    footer = {"", "Settings come from environment variables; wcn oracle config lists them."})
 public class OracleCommand extends CommandGroup implements TopLevelCommand {
   @ParentCommand private @Nullable Object parent;
 
@@ -122,7 +122,8 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       name = "report",
       description = {
         "Computes an epoch's report from samples, and compares its hash with the chain's.",
-        "Exit status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL and REWARDS_CONTRACT_ADDRESS."
+        "Exits with status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL"
+            + " and REWARDS_CONTRACT_ADDRESS."
       })
   int report(@Mixin Output output, @Mixin SampleOptions source) {
     source.check(output);
@@ -150,7 +151,8 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       name = "accounts",
       description = {
         "Computes what each operator served and stored in an epoch, and compares the hash with the chain's.",
-        "Exit status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL and REWARDS_CONTRACT_ADDRESS."
+        "Exits with status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL"
+            + " and REWARDS_CONTRACT_ADDRESS."
       })
   int accounts(@Mixin Output output, @Mixin SampleOptions source) {
     source.check(output);
@@ -192,11 +194,12 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       @Mixin Output output,
       @Option(
               names = "--replace",
-              description = "Compute the newest again, until a day after its epoch.")
+              description =
+                  "Recompute and replace the latest report. Possible until one day after its epoch ends.")
           boolean isReplacement,
       @Option(
               names = "--epoch",
-              description = "With --replace: this epoch, whose report was voided.")
+              description = "With --replace: the epoch whose voided report to replace.")
           @Nullable Integer number) {
     if (number != null && !isReplacement) {
       throw output.wrongUsage("--epoch needs --replace");
@@ -239,7 +242,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
   private Reporter.Keys keys(OracleSettings settings) {
     Environment in = new Environment(variables());
     Optional<SecretKey> key =
-        in.finish(in.optional("SECRET_KEY", SettingType.SECRET_KEY, "signs the samples"));
+        in.finish(in.optional("SECRET_KEY", SettingType.SECRET_KEY, "key that signs the samples"));
     return new Reporter.Keys(key, OracleAdapters.reportSigner(settings), settings.peerIds());
   }
 

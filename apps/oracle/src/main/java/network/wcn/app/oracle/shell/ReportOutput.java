@@ -63,7 +63,7 @@ record ReportOutput(
             .map(isEqual ->
                 isEqual
                     ? "The chain has the same hash."
-                    : "The chain has ANOTHER hash: " + chainHash.orElseThrow())
+                    : "The chain has a DIFFERENT hash: " + chainHash.orElseThrow())
             .orElse("The chain has no report of this epoch yet."));
     if (isVoided) {
       lines.add("The report of this epoch was voided.");

@@ -19,25 +19,25 @@ import picocli.CommandLine.Option;
 
 /** The options that choose an epoch, and where its samples come from. */
 final class SampleOptions {
-  @Option(names = "--epoch", description = "Default: the last that has ended.")
+  @Option(names = "--epoch", description = "Epoch number (default: the last completed epoch).")
   private @Nullable Integer number;
 
   @Option(
       names = "--oracle-url",
       paramLabel = "URL",
-      description = "Take the samples that this oracle publishes.")
+      description = "Use the samples published by this oracle.")
   private @Nullable String url;
 
   @Option(
       names = "--samples",
       paramLabel = "FILE",
-      description = "Take these; default: those in ORACLE_DIR.")
+      description = "Use the samples in this file (default: those in ORACLE_DIR).")
   private @Nullable Path file;
 
   /** Refuses wrong usage, before the chain is asked. */
   void check(Output output) {
     if (url != null && file != null) {
-      throw output.wrongUsage("one only: --oracle-url or --samples");
+      throw output.wrongUsage("pass only one of --oracle-url or --samples");
     }
     Optional<OracleClient> _ = output.checked(this::publisher);
   }

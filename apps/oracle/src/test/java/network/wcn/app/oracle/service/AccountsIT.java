@@ -100,7 +100,7 @@ class AccountsIT {
               "own_word":{"reads":8000,"writes":600,"mean_stored_bytes":6000000,"hours":1,"rejected_readings":0}}\
               """);
       assertThat(oracle("accounts", "--oracle-url", url).out())
-          .containsSubsequence("audited", "own word", "8,000", "The chain has the same hash.");
+          .containsSubsequence("audited", "self-reported", "8,000", "The chain has the same hash.");
     }
   }
 
@@ -114,7 +114,7 @@ class AccountsIT {
     CommandRun accounts = oracle("accounts", "--samples", file);
 
     assertThat(accounts.status()).isOne();
-    assertThat(accounts.out()).contains("ANOTHER hash");
+    assertThat(accounts.out()).contains("a DIFFERENT hash");
     assertThat(oracle("report", "--samples", file).out()).contains("The chain has the same hash.");
   }
 

@@ -199,7 +199,7 @@ class ReporterIT {
             contracts, oracle("own", 0), List.of(client(TestPorts.reserve())), Reporter.Keys.NONE);
     DevelopmentChain.moveTo(process.port(), FIRST.end());
     assertThatThrownBy(() -> reporter.submitEndedBy(FIRST.end()))
-        .hasMessageContaining("waited for until Thu 2025-01-09 12:00 UTC");
+        .hasMessageContaining("waiting for it until Thu 2025-01-09 12:00 UTC");
 
     DevelopmentChain.moveTo(process.port(), FIRST.end() + 43_200);
     assertThat(reporter.submitEndedBy(FIRST.end())).containsExactly(FIRST);

@@ -90,7 +90,9 @@ public record OpenNetworkSummary(Roster roster, Holders holders, List<Proposal> 
     JsonObject json = operator(member, data).put("being_removed", roster.isBeingRemoved(member));
     if (exit(roster, member) == Exit.NONE) {
       json.put("exit", Exit.NONE.label())
-          .put("exit_reason", "its reason ended only after its migration had started")
+          .put(
+              "exit_reason",
+              "the reason for its removal was resolved only after its migration had started")
           .put("exit_is_final", true);
     } else if (holders.exitSince().containsKey(member.address())) {
       json.put("grace_end", holders.graceEnd(member, roster.rules()));
@@ -110,7 +112,7 @@ public record OpenNetworkSummary(Roster roster, Holders holders, List<Proposal> 
   private String stage(Standing candidate) {
     Exit exit = exit(roster, candidate);
     if (exit != Exit.NONE) {
-      return "has to go: " + exit.reason();
+      return "has to leave: " + exit.reason();
     }
     if (roster.isJoining(candidate)) {
       return "joining: a migration gives it its shards, by "

@@ -30,7 +30,7 @@ public final class ProposalText {
           "WARNING: Oracles that must agree on a report or a candidate: " + quorum.required() + ".";
       case IncentiveCall.Reinstate(long id) -> "Ends the suspension of operator " + id + ".";
       case IncentiveCall.CloseEpochWithoutReport(var epoch) ->
-          "Closes epoch " + epoch + " for good. Nobody is paid for it.";
+          "Closes epoch " + epoch + " permanently. Nobody is paid for it.";
       case IncentiveCall.EmergencyWithdraw(var recipient, var amount) ->
           "WARNING: Takes %s WCT of the operators' rewards, and gives them to %s."
               .formatted(Tokens.exact(amount), recipient);

@@ -26,11 +26,11 @@ public final class RosterText {
               + named("; it gives shards to ", joining)
               + named("; it takes the shards of ", leaving);
       case Step.NoticeMaintenance(long endsAt) ->
-          "maintenance holds a migration up, and is given until " + UtcTime.text(endsAt);
+          "maintenance is blocking a migration, and must finish by " + UtcTime.text(endsAt);
       case Step.Abort(var stalled) ->
-          "the overdue migration is aborted" + named("; out for not finishing: ", stalled);
+          "the overdue migration is aborted" + named("; removed for not finishing: ", stalled);
       case Step.Settle _ ->
-          "the migration has ended: those with shards are members, and the others are removed one at a time";
+          "the migration has ended: operators with shards are members, and the others are removed one at a time";
     };
   }
 
@@ -44,15 +44,16 @@ public final class RosterText {
   public static String review(Roster roster, Standing operator) {
     Exit due = roster.dueExit(operator);
     return operator.address()
-        + (due == Exit.NONE ? " may stay after all" : " has to go: " + due.reason());
+        + (due == Exit.NONE ? " may stay after all" : " has to leave: " + due.reason());
   }
 
   /** Returns what several operators of one party would hold, in a network of so many. */
   public static String sharedShards(int members, BigInteger minWeight) {
     return String.format(
         Locale.ROOT,
-        "Among %d operators, one party with two of them (a stake weight of %s) holds two replicas of"
-            + " %.1f %% of the shards. Verified namespaces do not hold against it there.",
+        "Among %d operators, a party that controls two of them (a stake weight of %s)"
+            + " holds two replicas of %.1f %% of the shards. Verified namespaces cannot"
+            + " protect those shards from it.",
         members,
         Tokens.exact(minWeight.shiftLeft(1)),
         100 * SharedShards.share(2, 2, members));

@@ -51,7 +51,8 @@ public final class RulesText {
   }
 
   public static String of(AdmissionRules rules) {
-    return "a probation of %s; %s for a migration; newcomers in an epoch: %d; out after two epochs below a score of %s"
+    return ("a probation of %s; %s for a migration; newcomers in an epoch: %d; removal after"
+            + " two epochs below a score of %s")
         .formatted(
             Periods.text(rules.probation()),
             Periods.text(rules.deadline()),
@@ -72,9 +73,9 @@ public final class RulesText {
   static String of(ContractSettings settings) {
     try {
       NetworkSettings decoded = SettingsCodec.decode(settings);
-      return ("at least %d operators with up to %d bytes of data; changes reach nodes within %d ms,"
-              + " clocks differ by %d ms; migrations copy %d shards at once, and send %d and receive %d"
-              + " bytes a second (0 is no limit); verified namespaces are %s")
+      return ("at least %d operators with up to %d bytes of data; changes reach nodes within"
+              + " %d ms, clocks differ by %d ms; migrations copy %d shards at once, and send %d"
+              + " and receive %d bytes a second (0 is not a limit); verified namespaces are %s")
           .formatted(
               settings.minOperators(),
               settings.maxOperatorDataBytes(),

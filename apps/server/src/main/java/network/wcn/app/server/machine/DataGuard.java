@@ -47,8 +47,8 @@ final class DataGuard {
         .ifPresent(found -> {
           throw refusal(
               settings.folder().data(),
-              "is of the network %s, and the settings are of %s".formatted(found, network),
-              "no data of another network: move it away, or put its settings back");
+              "belongs to the network %s, but the settings are for %s".formatted(found, network),
+              "data of this network: move the directory away, or restore the settings that belong to it");
         });
   }
 

@@ -115,7 +115,9 @@ final class Extras implements AutoCloseable {
     } catch (RuntimeException e) {
       log.atError()
           .setCause(e)
-          .log("The {} does not start, and is tried again; node and database go on", name);
+          .log(
+              "The {} failed to start and will be retried; the node and database keep running",
+              name);
       part.lifecycle.shutDown();
       return false;
     }

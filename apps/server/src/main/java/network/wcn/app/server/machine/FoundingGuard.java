@@ -71,7 +71,7 @@ public final class FoundingGuard {
       log.atWarn()
           .addKeyValue("file", file)
           .setCause(e)
-          .log("The network is founded: delete the line RAFT_GENESIS");
+          .log("The network is bootstrapped; you can now delete the RAFT_GENESIS line");
     }
   }
 
@@ -97,7 +97,8 @@ public final class FoundingGuard {
           .filter(link -> link.awaitOpen(deadline))
           .findFirst()
           .map(link ->
-              "the network exists: its node at %s runs. Restore the group from wcn admin export --from-node"
+              ("the network already exists: its node at %s is running. Restore the group from"
+                      + " wcn admin export --from-node")
                   .formatted(link.target().address().getHostString()));
     } finally {
       links.forEach(RpcLink::close);

@@ -55,7 +55,7 @@ final class KnownVoters {
       log.atWarn()
           .addKeyValue("file", file)
           .setCause(e)
-          .log("Only the voters in node.env are asked");
+          .log("Using only the voters listed in node.env");
       return List.of();
     }
   }
@@ -64,7 +64,7 @@ final class KnownVoters {
     try {
       return Optional.of(VoterAddress.of(URI.create(line.strip())));
     } catch (IllegalArgumentException _) {
-      log.atWarn().addKeyValue("file", file).log("A line that is no voter's URL is left out");
+      log.atWarn().addKeyValue("file", file).log("Ignoring a line that is not a voter URL");
       return Optional.empty();
     }
   }

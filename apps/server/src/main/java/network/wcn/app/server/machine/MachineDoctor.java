@@ -51,8 +51,8 @@ public final class MachineDoctor {
     checkup.recommend(
         "server",
         isRunning,
-        isRunning ? "runs" : "does not run",
-        "start it, and the ways to the other machines are checked, too");
+        isRunning ? "runs" : "is not running",
+        "start it to also check connectivity to the other machines");
     if (isRunning) {
       settings
           .voter()

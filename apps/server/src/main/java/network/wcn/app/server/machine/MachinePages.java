@@ -71,7 +71,7 @@ final class MachinePages {
     } catch (StartException e) {
       // It is the first thing that a second start of a folder cannot have.
       throw new StartException(
-          "Failed to open TCP port %d, the METRICS_SERVER_PORT of node.env. Does this machine run already?"
+          "Failed to open TCP port %d, the METRICS_SERVER_PORT of node.env. Is the server already running?"
               .formatted(port),
           e);
     }

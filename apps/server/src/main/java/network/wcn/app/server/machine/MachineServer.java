@@ -97,7 +97,7 @@ public final class MachineServer {
       // Not earlier: a node that has reached no voter knows less than the file.
       known.ifPresent(this::keepSaving);
       extras.startAfter(node);
-      log.atInfo().addKeyValue("folder", settings.folder().path()).log("The machine runs");
+      log.atInfo().addKeyValue("folder", settings.folder().path()).log("The server is running");
     }
   }
 
@@ -151,13 +151,16 @@ public final class MachineServer {
       try {
         if (settings.isOnlyReplica(contract.view())) {
           log.warn(
-              "This machine holds the only replica: what its disk loses is lost. wcn network add makes it three");
+              "This machine holds the only replica, so a disk failure loses data. Use wcn"
+                  + " network add to grow to three machines");
         }
         return true;
       } catch (ChainException e) {
         String reason = String.valueOf(e.getMessage());
         if (!reason.equals(logged)) {
-          log.atInfo().addKeyValue("reason", reason).log("The node waits for the network's view");
+          log.atInfo()
+              .addKeyValue("reason", reason)
+              .log("The node is waiting for the cluster view");
           logged = reason;
         }
       }

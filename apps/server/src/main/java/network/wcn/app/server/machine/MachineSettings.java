@@ -156,7 +156,7 @@ public record MachineSettings(
               "--dir " + folder.path(),
               "has no db.env and node.env that %s can read"
                   .formatted(System.getProperty("user.name")),
-              "the folder of one machine, as wcn network init writes it; or --single, for a new network of this machine alone"));
+              "a machine's directory created by wcn network init, or --single to create a single-machine network"));
     }
     folder.environment().keySet().stream()
         .filter(name -> OF_ONE_SERVER.contains(name.toUpperCase(Locale.ROOT)))
@@ -165,8 +165,8 @@ public record MachineSettings(
             problems.add(
                 new Problem(
                     name,
-                    "is set in the environment, for all servers at once",
-                    "it in the folder's files only")));
+                    "is set in the environment, where it would apply to all servers in this process",
+                    "it to be set only in the directory's files")));
     if (!problems.isEmpty()) {
       throw new ConfigurationException(problems);
     }
@@ -182,7 +182,7 @@ public record MachineSettings(
 
   private static <T> void requireEqual(Environment in, String name, T given, T expected) {
     if (!given.equals(expected)) {
-      in.problem(name, "is not that of the database in db.env", expected.toString());
+      in.problem(name, "does not match the database in db.env", expected.toString());
     }
   }
 

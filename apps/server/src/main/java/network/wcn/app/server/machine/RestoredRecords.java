@@ -47,7 +47,8 @@ final class RestoredRecords {
       log.atWarn()
           .addKeyValue("file", file)
           .log(
-              "Restored records are not loaded, since the database is in use. Delete the file; or move data away, and copy the whole folder again");
+              "The restored records were not loaded, because the database is already in use."
+                  + " Either delete the file, or move the data directory away and copy the whole directory again");
       return;
     }
     log.atInfo().addKeyValue("file", file).log("Loading restored records");

@@ -44,8 +44,8 @@ final class TwinGuard {
           List.of(
               new Problem(
                   "--dir " + settings.folder().path(),
-                  "is the folder of " + host + ", which runs already",
-                  "the folder that wcn network has written for this machine")));
+                  "is the directory of " + host + ", which is already running",
+                  "the directory that wcn network has written for this machine")));
     }
   }
 

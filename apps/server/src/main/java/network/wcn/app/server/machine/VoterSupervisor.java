@@ -88,7 +88,7 @@ final class VoterSupervisor implements AutoCloseable {
     log.atWarn()
         .addKeyValue("advice", "if the owner has removed this voter, delete voter.env and restart")
         .log(
-            "The voter is started again in {} s; node and database go on",
+            "Restarting the voter in {} s; the node and database keep running",
             restartPause.toSeconds());
     later(this::restart, restartPause);
   }
@@ -102,7 +102,7 @@ final class VoterSupervisor implements AutoCloseable {
       start();
       isStopped = false;
     } catch (RuntimeException e) {
-      log.error("The voter does not start", e);
+      log.error("The voter failed to start", e);
       stopForNow();
     }
   }
