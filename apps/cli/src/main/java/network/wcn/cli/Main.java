@@ -31,11 +31,10 @@ import picocli.CommandLine.IFactory;
 /** Starts {@code wcn}: the commands of this module, and every {@link TopLevelCommand}. */
 @Command(
     name = "wcn",
-    description = "Keys, a client, and the commands of operators and of a network's owner.",
+    description = "Runs, manages and queries a WCN network, a replicated key-value store.",
     footer = {
       "",
-      "Exit status: 0 done, 1 failed, 2 wrong usage, 3 nothing is stored there.",
-      "With --json, answers, failures and wrong usage are one JSON object on standard output."
+      "With --json, a command prints its result or error as one JSON object on standard output."
     })
 public final class Main extends CommandGroup {
   private Main() {}
@@ -75,7 +74,8 @@ public final class Main extends CommandGroup {
     }
     CommandLine all = CommandShell.of(new Main(), factory);
     groups.values().forEach(group -> all.addSubcommand(group.get()));
-    // Again, since it holds only for the commands that are there when it is set.
+    // Set these last: picocli applies them only to the subcommands that were already added.
+    all.setHelpFactory(TopLevelHelp::of);
     return OptionTypes.register(all.setCaseInsensitiveEnumValuesAllowed(true));
   }
 

@@ -8,6 +8,7 @@ import picocli.CommandLine;
 final class CheckedCommandLine extends CommandLine {
   CheckedCommandLine(Object command, IFactory factory) {
     super(command, factory);
+    setHelpFactory(WrappedHelp::new);
   }
 
   @Override
