@@ -6,15 +6,16 @@ import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.operation.Operation;
 
 /**
- * Lets a program trace or count its client's requests: it is told how each one ended.
+ * Receives the result of each request that a client sends, for tracing or metrics.
  *
- * <p>One thread of its own calls it, in order, shortly after each request. It may block, throw or
- * close the client without delaying any operation. If it falls far behind, it misses requests.
+ * <p>A dedicated thread calls the observer in order, shortly after each request. The observer may
+ * block, throw or close the client without delaying any operation. If it falls far behind,
+ * notifications are dropped.
  */
 @FunctionalInterface
 public interface AttemptObserver {
   /**
-   * A request to a node is over.
+   * Called when a request to a node has completed.
    *
    * @param took time from sending the request to its end
    * @param failure why the request failed; empty if the node served it

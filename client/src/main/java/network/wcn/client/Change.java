@@ -6,10 +6,10 @@ import network.wcn.domain.record.Expiration;
 
 /** What an {@linkplain RecordHandle#update update} does with a record. */
 public sealed interface Change {
-  /** Leaves it as it is. */
+  /** Leaves the record unchanged. */
   Change NONE = new None();
 
-  /** Deletes it. */
+  /** Deletes the record. */
   Change DELETE = new Delete();
 
   /** See {@link #NONE}. */
@@ -18,7 +18,7 @@ public sealed interface Change {
   /** See {@link #DELETE}. */
   record Delete() implements Change {}
 
-  /** Stores a value that lives for {@code ttl}. */
+  /** Stores a value that expires after {@code ttl}. */
   record Set(Bytes value, Duration ttl) implements Change {}
 
   /** Stores a value with an expiration, such as the one that the record had. */

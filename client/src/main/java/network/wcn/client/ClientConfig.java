@@ -14,13 +14,13 @@ import network.wcn.wire.identity.SecretKey;
 
 /**
  * The content of {@code client.json}: all that a client needs to use a network. {@code wcn network}
- * writes the file, and {@link WcnClient#connect(Path)} takes it.
+ * writes the file, and {@link WcnClient#connect(Path)} reads it.
  *
- * @param nodes to begin with; host names are not looked up yet
+ * @param nodes the bootstrap nodes, with unresolved host names
  * @param secretKey the client's identity
  * @param clusterKey lets the client find the other nodes
- * @param namespace of an operator
- * @param namespaceKey of a private namespace, instead of {@code namespace}
+ * @param namespace a namespace that an operator has granted
+ * @param namespaceKey the key of a private namespace, instead of {@code namespace}
  * @see "client/README.md#clientjson"
  */
 public record ClientConfig(
@@ -51,8 +51,8 @@ public record ClientConfig(
    * Reads a file.
    *
    * @throws UncheckedIOException if it cannot be read
-   * @throws IllegalArgumentException if its content is wrong; the message names line and field, and
-   *     shows no key
+   * @throws IllegalArgumentException if its content is invalid; the message names line and field,
+   *     and never contains a key
    */
   public static ClientConfig read(Path file) {
     byte[] content;
@@ -68,7 +68,7 @@ public record ClientConfig(
   }
 
   /**
-   * Reads the text of a file, for example from a store of secrets.
+   * Parses the content of a {@code client.json}, for example one from a secret manager.
    *
    * @param source where the text is from, for messages
    * @throws IllegalArgumentException as {@link #read} does

@@ -9,18 +9,18 @@ import network.wcn.domain.identity.StrayKeys;
 import network.wcn.port.rpc.LinkTarget;
 
 /**
- * A node that a client can connect to: named by the program, or found in the cluster view.
+ * A node that a client can connect to, either configured by the application or discovered in the
+ * cluster view.
  *
- * @param operator who runs the node; empty if the program named it
- * @param peer its peer ID, which it must prove
- * @param address UDP address of its primary port; unresolved for a host name, which the client then
- *     follows. An observer gets a bootstrap node with the first address of its name
+ * @param operator the node's operator; empty for a configured node
+ * @param peer the peer ID against which the node is authenticated
+ * @param address the UDP address of the node's primary port. If it is an unresolved host name, the
+ *     client follows DNS changes. An observer sees the first address of that name
  */
 public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketAddress address) {
   /**
-   * Reads {@code <peer ID>@<host>:<port>}, as of a bootstrap node. A host name is looked up now,
-   * and only its first address is kept; {@link WcnClientBuilder#bootstrap(String...)} follows the
-   * name.
+   * Parses {@code <peer ID>@<host>:<port>}. A host name is looked up now, and only its first
+   * address is kept; {@link WcnClientBuilder#bootstrap(String...)} follows DNS changes instead.
    *
    * @throws IllegalArgumentException if a part is malformed, or the host has no address
    */
@@ -28,7 +28,7 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
     return parseUnresolved(text).resolveOrThrow();
   }
 
-  /** As {@link #parse}, but looks no host name up. */
+  /** Like {@link #parse}, but does not resolve host names. */
   static ClientNode parseUnresolved(String text) {
     String refusal = "a node must be <peer ID>@<host>:<port>, got \"" + StrayKeys.hide(text) + "\"";
     int at = text.indexOf('@');

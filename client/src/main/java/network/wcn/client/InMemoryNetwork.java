@@ -38,9 +38,9 @@ import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
 
 /**
- * Stands in for a network in a program's unit tests: no sockets, no disk, and a clock that the test
- * moves. Its clients are real ones, and their records follow the rules and limits of real nodes.
- * Every client may use every namespace. Safe for use by many threads.
+ * A fake network for an application's unit tests. It uses no sockets and no disk, and the test
+ * controls its clock. Its clients are real ones, and their records follow the rules and limits of
+ * real nodes. Every client may use every namespace. Thread-safe.
  *
  * <pre>{@code
  * InMemoryNetwork network = new InMemoryNetwork();
@@ -74,14 +74,14 @@ public final class InMemoryNetwork {
   /** A failure that waits for a request: for any, or for a write that it lets take effect. */
   private record Staged(Consumer<CallOutcome> failure, boolean appliesWrite) {}
 
-  /** Makes an empty network, whose clock starts at the present time. */
+  /** Creates an empty network, whose clock starts at the present time. */
   public InMemoryNetwork() {
     this(TimeToLive.MAX);
   }
 
   /**
-   * Makes one whose records live for up to {@code maxTtl} instead of 30 days, such as {@link
-   * Records#UNLIMITED}.
+   * Creates an empty network whose maximum TTL is {@code maxTtl} instead of 30 days. {@link
+   * Records#UNLIMITED} is allowed.
    */
   public InMemoryNetwork(Duration maxTtl) {
     this.maxTtl = NetworkSettings.DEFAULTS.withMaxTtl(maxTtl).maxTtl();
@@ -103,13 +103,16 @@ public final class InMemoryNetwork {
         .clock(unixMicros::incrementAndGet);
   }
 
-  /** Returns the network's time. It moves by {@link #advance}, and by microseconds with use. */
+  /**
+   * Returns the network's time. It moves with {@link #advance}, and by a few microseconds as
+   * operations run.
+   */
   public Instant now() {
     return Instant.EPOCH.plus(unixMicros.get(), ChronoUnit.MICROS);
   }
 
   /**
-   * Lets time pass, so that records expire.
+   * Advances the clock, so that records expire.
    *
    * @throws IllegalArgumentException if {@code duration} is negative
    */
@@ -129,20 +132,21 @@ public final class InMemoryNetwork {
   }
 
   /**
-   * Lets the next request of any client fail, and change nothing. Failures are used up in the order
-   * of these calls, one for each request; a retry is a request, too. A timeout takes no time.
+   * Makes the next request of any client fail without taking effect. Failures are used up in the
+   * order of these calls, one for each request; a retry is a request, too. A timeout is reported
+   * immediately.
    *
    * @param kind {@code UNAUTHORIZED}, {@code INVALID}, {@code NETWORK}, {@code INTERNAL}, {@code
    *     KEYSPACE_VERSION_MISMATCH}, {@code CONNECTION} or {@code TIMEOUT}
-   * @throws IllegalArgumentException for another kind, which no request ends with
+   * @throws IllegalArgumentException for any other kind
    */
   public void failNext(OperationException.Kind kind) {
     stage(new Staged(failure(kind), /* appliesWrite= */ false));
   }
 
   /**
-   * Lets the next write take effect and fail all the same, as when its answer is lost. Reads before
-   * it succeed. A conditional write fails with {@code UNKNOWN_OUTCOME}.
+   * Makes the next write take effect but report a failure, as if its response were lost. Reads
+   * before it succeed. A conditional write fails with {@code UNKNOWN_OUTCOME}.
    *
    * @param kind as for {@link #failNext}
    */

@@ -4,12 +4,13 @@ import java.util.List;
 import network.wcn.domain.Bytes;
 
 /**
- * A page of the keys of a namespace. It may be empty although more follow.
+ * A page of the keys of a namespace. It may be empty even if more pages follow.
  *
- * @param cursor where the next page begins, for any client; 0 after the last page
+ * @param cursor where the next page begins, which any client can continue from; 0 after the last
+ *     page
  */
 public record KeyPage(List<Entry> keys, int cursor) {
-  /** The key of a single record or of a map. One name may come as both. */
+  /** The key of a single record or of a map. The same key can appear once as each. */
   public record Entry(Bytes key, boolean isMap) {}
 
   public KeyPage {

@@ -18,8 +18,8 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 
 /**
- * Reports a client's operations, requests and connections to Micrometer. The program brings {@code
- * io.micrometer:micrometer-core}; no other class needs it.
+ * Reports a client's operations, requests and connections to Micrometer. The application must
+ * provide {@code io.micrometer:micrometer-core}; no other class needs it.
  *
  * <pre>{@code
  * new MicrometerMetrics(client).bindTo(registry);
@@ -33,12 +33,12 @@ public final class MicrometerMetrics implements MeterBinder {
   private final WcnClient client;
   private final Tags tags;
 
-  /** Prepares the meters of the only client of a registry. */
+  /** Creates untagged meters, for a registry that has only one client. */
   public MicrometerMetrics(WcnClient client) {
     this(client, Tags.empty());
   }
 
-  /** Prepares meters with {@code tags}, which tell several clients apart. */
+  /** Creates meters with {@code tags}, which distinguish several clients in one registry. */
   public MicrometerMetrics(WcnClient client, Iterable<Tag> tags) {
     this.client = client;
     this.tags = Tags.of(tags);

@@ -10,8 +10,8 @@ import network.wcn.wire.identity.SecretKey;
 
 /**
  * Uses several clusters through one interface, for example a global one and one that lies within a
- * region. Each namespace belongs to one cluster. Its operations go there only, also when that
- * cluster is down. Safe for use by many threads.
+ * region. Each namespace belongs to one cluster. Its operations never go to another cluster, even
+ * when that cluster is down. Thread-safe.
  *
  * <pre>{@code
  * try (MultiClusterClient client =
@@ -40,22 +40,22 @@ public final class MultiClusterClient implements AutoCloseable {
     return new Builder(defaultCluster);
   }
 
-  /** As {@link WcnClient#namespace(Namespace)}, in the namespace's cluster. */
+  /** Like {@link WcnClient#namespace(Namespace)}, in the namespace's cluster. */
   public Records namespace(Namespace namespace) {
     return clientOf(namespace).namespace(namespace);
   }
 
-  /** As {@link WcnClient#namespace(SecretKey)}, in the namespace's cluster. */
+  /** Like {@link WcnClient#namespace(SecretKey)}, in the namespace's cluster. */
   public Records namespace(SecretKey key) {
     return clientOf(namespaceOf(key)).namespace(key);
   }
 
-  /** As {@link WcnClient#privateNamespace(SecretKey)}, in the namespace's cluster. */
+  /** Like {@link WcnClient#privateNamespace(SecretKey)}, in the namespace's cluster. */
   public Records privateNamespace(SecretKey key) {
     return clientOf(namespaceOf(key)).privateNamespace(key);
   }
 
-  /** As {@link WcnClient#privateNamespace(SecretKey, List)}, in the namespace's cluster. */
+  /** Like {@link WcnClient#privateNamespace(SecretKey, List)}, in the namespace's cluster. */
   public Records privateNamespace(SecretKey key, List<Bytes> secrets) {
     return clientOf(namespaceOf(key)).privateNamespace(key, secrets);
   }
@@ -85,7 +85,7 @@ public final class MultiClusterClient implements AutoCloseable {
     }
 
     /**
-     * Keeps {@code namespace} in the cluster of {@code cluster}.
+     * Routes {@code namespace} to {@code cluster}.
      *
      * @throws IllegalArgumentException if it has a route to another client already
      */
@@ -100,7 +100,7 @@ public final class MultiClusterClient implements AutoCloseable {
     }
 
     /**
-     * Keeps the private namespace of {@code key} in the cluster of {@code cluster}.
+     * Routes the private namespace of {@code key} to {@code cluster}.
      *
      * @throws IllegalArgumentException if it has a route to another client already
      */

@@ -11,18 +11,18 @@ import network.wcn.port.rpc.LinkException;
  * Why a client is not connected to a node.
  *
  * @param node the node that the client tried
- * @param reason the cause, for programs
- * @param message the cause and what to do about it, for people
+ * @param reason the machine-readable cause
+ * @param message a description of the cause and what to do about it
  * @see OperationException#nodeFailures
  */
 public record NodeFailure(ClientNode node, Reason reason, String message) {
-  /** What keeps a client from a node. */
+  /** The cause of a failed connection. */
   public enum Reason {
-    /** The node's host name has no address. */
+    /** The node's host name cannot be resolved. */
     UNKNOWN_HOST,
     /** Nothing listens at that port, or no answer came. */
     UNREACHABLE,
-    /** The server at that address has another peer ID. */
+    /** The server at that address has a different peer ID. */
     WRONG_PEER_ID,
     /** The server does not serve clients at that port. */
     WRONG_SERVICE,

@@ -23,7 +23,7 @@ import network.wcn.wire.onchain.PrivateSettings;
 
 /**
  * Checks single nodes, for example before a migration: whether they answer, have the listed
- * identity, and know the current view. Safe for use by many threads.
+ * identity, and know the current view. Thread-safe.
  *
  * @see "docs/internals/protocol.md#cluster-api"
  */
@@ -53,7 +53,7 @@ public final class NodeProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the view that a node serves from; blocks.
+   * Returns a node's current cluster view, blocking until it arrives.
    *
    * @param timeout for connecting and answering together
    * @throws LinkException if the node cannot be reached in that time, has another identity or gives
@@ -63,14 +63,14 @@ public final class NodeProbe implements AutoCloseable {
     return viewOf(locate(node), timeout);
   }
 
-  /** Returns the same of a node that the program names. */
+  /** Like {@link #view}, for a node that is given by its address and peer ID. */
   public ContractView viewOf(ClientNode node, Duration timeout) throws InterruptedException {
     return ask(node, timeout, ClusterReader::view);
   }
 
   /**
-   * Returns the names of what a node can do that not every node can, such as {@code placement};
-   * blocks. A node of the reference has none.
+   * Returns the optional features that a node supports, such as {@code placement}; blocks. A node
+   * of the reference implementation has none.
    *
    * @param timeout for connecting and answering together
    * @throws LinkException as {@link #view} does

@@ -7,9 +7,10 @@ import network.wcn.domain.operation.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the client gives up an operation, and says why. A write may have taken effect all the
- * same, since answers can get lost. Repeating it is safe, unless it is {@linkplain RecordHandle
- * conditional}.
+ * Thrown when an operation fails and the client stops retrying. {@link #kind} gives the reason.
+ *
+ * <p>A failed write may still have taken effect, because responses can be lost. Retrying it is
+ * safe, unless it is a {@linkplain RecordHandle compare-and-set}.
  */
 @SuppressWarnings("deprecation") // Programs may catch it by its former name.
 public abstract sealed class OperationException extends RuntimeException permits OperationFailed {
@@ -19,27 +20,30 @@ public abstract sealed class OperationException extends RuntimeException permits
   public enum Kind {
     /** The client may not use this namespace. */
     UNAUTHORIZED("Unauthorized"),
-    /** The request breaks a limit; no node will take it. */
+    /** The request exceeds a limit, so no node will accept it. */
     INVALID("Invalid"),
     /** Too few replicas could be reached. */
     NETWORK("Network"),
     /** The keyspace kept changing. */
     KEYSPACE_VERSION_MISMATCH("KeyspaceVersionMismatch"),
-    /** Nodes failed inside. */
+    /** A node reported an internal error. */
     INTERNAL("Internal"),
-    /** The connection broke, or the answer made no sense. */
+    /** The connection broke, or the response was malformed. */
     CONNECTION("Connection"),
     /** No node answered in time. */
     TIMEOUT("Timeout"),
     /** No node is connected; {@link OperationException#nodeFailures} says why. */
     NO_NODE("NoAvailableNodes"),
-    /** This client has as many operations in flight as it may. */
+    /** This client has reached its limit of concurrent operations. */
     OVERLOADED("Overloaded"),
     /** This client was closed. */
     CLOSED("Closed"),
-    /** Nodes give no token for a private namespace, as this client's key has asked for too many. */
+    /** Nodes are rate limiting this client's requests for private namespace tokens. */
     THROTTLED("Throttled"),
-    /** A conditional write may have been applied, or still be; the message has the cause. */
+    /**
+     * A compare-and-set may have been applied, or may still be applied. The message gives the
+     * cause.
+     */
     UNKNOWN_OUTCOME("UnknownOutcome");
 
     private final String label;
@@ -120,12 +124,15 @@ public abstract sealed class OperationException extends RuntimeException permits
     return kind;
   }
 
-  /** Returns how many requests were sent; 0 also if the client refused the operation or closed. */
+  /**
+   * Returns how many requests were sent. It is 0 if the client rejected the operation or was
+   * closed.
+   */
   public int attempts() {
     return attempts;
   }
 
-  /** Returns why each node is not connected, for {@link Kind#NO_NODE}; otherwise nothing. */
+  /** Returns why each node is not connected, for {@link Kind#NO_NODE}; otherwise an empty list. */
   public List<NodeFailure> nodeFailures() {
     return nodeFailures == null ? List.of() : nodeFailures;
   }

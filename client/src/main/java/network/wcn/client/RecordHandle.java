@@ -19,9 +19,8 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 
 /**
- * One record or field, with the operations that go by its version: conditional writes, for locks
- * and counters. Safe for use by many threads. Methods block and fail as those of {@link Records}
- * do.
+ * Compare-and-set operations on one record or map field, for example for locks and counters.
+ * Thread-safe. Methods block and fail as those of {@link Records} do.
  *
  * <pre>{@code
  * RecordHandle lock = records.at("lock");
@@ -29,9 +28,10 @@ import network.wcn.domain.record.RecordVersion;
  * held.ifPresent(lock::delIfVersion);
  * }</pre>
  *
- * <p>A conditional write that fails with {@link OperationException.Kind#UNKNOWN_OUTCOME} or {@link
- * OperationException.Kind#CLOSED} may take effect, once. After any other kind it never does. An
- * interrupt does not stop the write, so it gives {@code UNKNOWN_OUTCOME}, and the flag stays set.
+ * <p>A compare-and-set that fails with {@link OperationException.Kind#UNKNOWN_OUTCOME} or {@link
+ * OperationException.Kind#CLOSED} may still take effect, at most once. After any other kind it
+ * never does. An interrupt does not stop the write, so it results in {@code UNKNOWN_OUTCOME}, and
+ * the thread's interrupt flag stays set.
  *
  * @see "docs/use/compare-and-set.md"
  */
@@ -48,29 +48,33 @@ public final class RecordHandle {
     return key;
   }
 
-  /** Returns the record with its version, if it is alive. */
+  /** Returns the record with its version, or empty if it is absent or expired. */
   public Optional<LiveRecord> get() {
     return Futures.await(operations.get(key));
   }
 
-  /** Returns when the record expires, if it is alive. */
+  /** Returns when the record expires, or empty if it is absent or expired. */
   public Optional<Expiration> getExp() {
     return Futures.await(operations.getExp(key));
   }
 
-  /** Stores a value unless there is a live one, and returns its version if it did. */
+  /**
+   * Stores a value if the record is absent or expired. Returns the new version, or empty if the
+   * record exists.
+   */
   public Optional<RecordVersion> setIfAbsent(Bytes value, Duration ttl) {
     return versionWritten(writeIf(Optional.empty(), new Change.Set(value, ttl)));
   }
 
   /**
-   * Stores a value if the record lives and has {@code version}, and returns the new one if it did.
+   * Stores a value if the record exists and has {@code version}. Returns the new version, or empty
+   * on a conflict.
    */
   public Optional<RecordVersion> setIfVersion(RecordVersion version, Bytes value, Duration ttl) {
     return versionWritten(writeIf(Optional.of(version), new Change.Set(value, ttl)));
   }
 
-  /** Deletes the record if it lives and has {@code version}, and returns whether it did. */
+  /** Deletes the record if it exists and has {@code version}, and returns whether it did. */
   public boolean delIfVersion(RecordVersion version) {
     return writeIf(Optional.of(version), Change.DELETE).hasChanged();
   }
@@ -102,17 +106,17 @@ public final class RecordHandle {
   }
 
   /**
-   * Reads the record and changes it in one atomic step. This client's updates of one record take
-   * turns, and those that wait together cost one write.
+   * Atomically reads and modifies the record. This client's updates of the same record run one
+   * after another, and queued updates are combined into one write.
    *
-   * @param function is called again whenever another client was faster, so it has to be quick and
-   *     without effects. What it throws fails this update alone
+   * @param function computes the change from the current record. It is called again after each
+   *     conflict, so it must be fast and free of side effects. If it throws, only this update fails
    */
   public Updated update(Function<Optional<LiveRecord>, Change> function) {
     return await(begin(function));
   }
 
-  /** Begins {@link #update}; callbacks run as those of {@link AsyncRecords} do. */
+  /** Asynchronous form of {@link #update}; callbacks run as those of {@link AsyncRecords} do. */
   public CompletableFuture<Updated> updateAsync(Function<Optional<LiveRecord>, Change> function) {
     return CallbackFuture.of(begin(function), () -> false);
   }
@@ -158,26 +162,27 @@ public final class RecordHandle {
         : wanted;
   }
 
-  /** Stores a value by a plain write, and returns its version. */
+  /** Stores a value unconditionally, and returns its version. */
   @CanIgnoreReturnValue
   public RecordVersion set(Bytes value, Expiration expiration) {
     return write(operations.newSet(key, value, expiration));
   }
 
-  /** Changes the expiration of a live record by a plain write, and returns that write's version. */
+  /** Changes the expiration of a live record unconditionally, and returns that write's version. */
   @CanIgnoreReturnValue
   public RecordVersion setExp(Expiration expiration) {
     return write(new Operation.SetExp(key, expiration, operations.clock().nextVersion(key)));
   }
 
-  /** Deletes the record by a plain write. */
+  /** Deletes the record unconditionally. */
   public void del() {
     Futures.await(operations.del(key));
   }
 
   /**
-   * Lets the write of {@code version} expire now, and leaves any later one alone. It costs as much
-   * as {@link #setExp}, and does nothing in a verified namespace or on replicas of the reference.
+   * Expires the value that was written with {@code version}, without affecting any later write. It
+   * costs as much as {@link #setExp}, and does nothing in a verified namespace or on replicas of
+   * the reference implementation.
    */
   public void expire(RecordVersion version) {
     // Of two expirations with one version, replicas keep the earlier.

@@ -1,11 +1,11 @@
 package network.wcn.client;
 
 /**
- * How a client's operations have travelled since it connected.
+ * Counts how a client's operations were routed since it connected.
  *
  * @param direct operations that the client has completed by calling the replicas itself
- * @param fallback operations that it began so, and then gave to a coordinator
- * @param coordinator operations that it gave to a coordinator at once
+ * @param fallback operations that started as direct calls and fell back to a coordinator
+ * @param coordinator operations that it sent straight to a coordinator
  * @param forwardedCalls calls to replicas that it could not reach, and sent through another node
  * @see WcnClientBuilder#directCalls
  */

@@ -17,8 +17,8 @@ import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.identity.SecretKey;
 
 /**
- * Stores and reads values in a network. Start here: {@link #builder}. Safe for use by many threads;
- * one client serves a whole program.
+ * Stores and reads values in a network. Start here: {@link #builder}. Thread-safe; share one client
+ * across the application.
  *
  * <pre>{@code
  * try (WcnClient client = WcnClient.builder().secretKey(key).bootstrap(node).connect()) {
@@ -86,11 +86,11 @@ public final class WcnClient implements AutoCloseable {
   }
 
   /**
-   * Connects to the network of a {@code client.json}; {@link #records()} is its namespace. For more
-   * settings use {@link WcnClientBuilder#config}.
+   * Connects to the network of a {@code client.json}; {@link #records()} then uses the namespace in
+   * that file. For more settings use {@link WcnClientBuilder#config}.
    *
    * @throws java.io.UncheckedIOException if the file cannot be read
-   * @throws IllegalArgumentException if its content is wrong
+   * @throws IllegalArgumentException if its content is invalid
    * @throws OperationException if no node accepts this client
    */
   public static WcnClient connect(Path file) {
@@ -114,7 +114,8 @@ public final class WcnClient implements AutoCloseable {
   /**
    * Returns the operations of the namespace that this client's {@code client.json} names.
    *
-   * @throws IllegalStateException if it has no such file, or that names none
+   * @throws IllegalStateException if the client was not configured from such a file, or the file
+   *     names no namespace
    */
   public Records records() {
     return config
@@ -124,7 +125,7 @@ public final class WcnClient implements AutoCloseable {
                 "records() needs a client.json with \"namespace\" or \"namespace_key\""));
   }
 
-  /** Returns the operations of a namespace, which its operator must have opened to this client. */
+  /** Returns the operations of a namespace, which its operator must have granted to this client. */
   public Records namespace(Namespace namespace) {
     return privateNamespaces
         .keyOf(namespace)
@@ -146,7 +147,7 @@ public final class WcnClient implements AutoCloseable {
 
   /**
    * Returns the operations of the private namespace that belongs to the holders of {@code key},
-   * with encrypted values. The client gets the tokens that open it by itself, and may have any
+   * with encrypted values. The client obtains the access tokens automatically, and may use any
    * number of such namespaces.
    *
    * <p>Values are encrypted under a key derived from {@code key}, or from the secret of {@link
@@ -162,10 +163,11 @@ public final class WcnClient implements AutoCloseable {
   }
 
   /**
-   * As {@link #privateNamespace(SecretKey)}, with secrets of its own. So the secret can change
-   * while the namespace stays: name the new one first, and then {@link SecretKey#secretBytes}.
+   * Like {@link #privateNamespace(SecretKey)}, with explicit encryption secrets. Use it to rotate
+   * the secret without changing the namespace: list the new secret first, followed by {@link
+   * SecretKey#secretBytes}.
    *
-   * @param secrets the first encrypts, and all decrypt
+   * @param secrets the first secret encrypts, and all of them decrypt
    * @throws IllegalArgumentException if there is no secret, or one is empty
    */
   public Records privateNamespace(SecretKey key, List<Bytes> secrets) {
@@ -174,13 +176,13 @@ public final class WcnClient implements AutoCloseable {
 
   /**
    * Returns the operations of the verified namespace that belongs to the holders of {@code key}. It
-   * holds against one lying operator of a shard's five, and outlasts one fault instead of two. Its
-   * values are signed, and encrypted as in {@link #privateNamespace(SecretKey)}, which is another
-   * namespace.
+   * tolerates one Byzantine operator among a shard's five replicas, but only one failure in total
+   * instead of two. Its values are signed, and encrypted as in {@link
+   * #privateNamespace(SecretKey)}. The private namespace of the same key is a separate namespace.
    *
    * <p>The client needs the {@linkplain WcnClientBuilder#clusterKey cluster key}, and bootstrap
-   * nodes of several operators: name one node each of three or more. The first call waits until
-   * they agree on the network, for the connect timeout at most.
+   * nodes of several operators: configure one node from each of at least three. The first call
+   * waits until they agree on the network, for the connect timeout at most.
    *
    * @throws IllegalStateException if this client was built without a secret key, the cluster key,
    *     or a second bootstrap node
@@ -198,9 +200,9 @@ public final class WcnClient implements AutoCloseable {
   }
 
   /**
-   * As {@link #verifiedNamespace(SecretKey)}, with secrets of its own.
+   * Like {@link #verifiedNamespace(SecretKey)}, with explicit encryption secrets.
    *
-   * @param secrets the first encrypts, and all decrypt
+   * @param secrets the first secret encrypts, and all of them decrypt
    * @throws IllegalArgumentException if there is no secret, or one is empty
    */
   public Records verifiedNamespace(SecretKey key, List<Bytes> secrets) {
@@ -231,10 +233,10 @@ public final class WcnClient implements AutoCloseable {
 
   /**
    * Waits until every node has either accepted {@linkplain WcnClientBuilder#directCalls direct
-   * calls} for the namespaces that were opened so far, or cannot be asked. No program has to call
-   * this: operations go through coordinators meanwhile.
+   * calls} for the namespaces that were opened so far, or is unavailable. Calling this is optional:
+   * operations go through coordinators meanwhile.
    *
-   * @return whether more than half of the operators take direct calls
+   * @return whether more than half of the operators accept direct calls
    */
   public boolean awaitDirectCalls(Duration timeout) {
     if (direct.isEmpty()) {
@@ -251,21 +253,22 @@ public final class WcnClient implements AutoCloseable {
   }
 
   /**
-   * Returns what this client adds to the machine's clock for its writes. It is zero unless that
-   * clock is more than half a second from those of most operators, two at least, and negative if it
-   * is ahead.
+   * Returns the offset that this client adds to the local clock for its writes. It is zero unless
+   * the clock differs by more than half a second from a majority of the operators (at least two).
+   * It is negative if the local clock is ahead.
    */
   public Duration clockCorrection() {
     return time.correction();
   }
 
-  /** Returns how many nodes would take a request now. */
+  /** Returns how many nodes are currently available for requests. */
   public int openLinkCount() {
     return links.openCount();
   }
 
   /**
-   * Fails the operations in flight and closes every link. May be called twice, and from callbacks.
+   * Fails the operations in flight and closes every connection. May be called twice, and from
+   * callbacks.
    */
   @Override
   public void close() {

@@ -25,9 +25,10 @@ import network.wcn.wire.onchain.OnChainData;
 /**
  * Collects the settings of a {@link WcnClient} and connects it.
  *
- * <p>Needed: a {@linkplain #secretKey(SecretKey) key} and one {@linkplain #bootstrap(String...)
- * bootstrap node} or more. With a {@linkplain #clusterKey cluster key} the client learns all nodes
- * from the network and follows their changes; without one it asks the bootstrap nodes only.
+ * <p>A client requires a {@linkplain #secretKey(SecretKey) key} and one {@linkplain
+ * #bootstrap(String...) bootstrap node} or more. With a {@linkplain #clusterKey cluster key} the
+ * client learns all nodes from the network and follows their changes; without one it asks the
+ * bootstrap nodes only.
  */
 public final class WcnClientBuilder {
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
@@ -58,7 +59,7 @@ public final class WcnClientBuilder {
   WcnClientBuilder() {}
 
   /**
-   * Takes the nodes and keys of a {@code client.json}, and its namespace for {@link
+   * Uses the nodes and keys of a {@code client.json}, and its namespace for {@link
    * WcnClient#records}.
    */
   public WcnClientBuilder config(ClientConfig file) {
@@ -68,7 +69,7 @@ public final class WcnClientBuilder {
     return secretKey(file.secretKey());
   }
 
-  /** The client's identity, which operators list with the namespaces it may use. */
+  /** Sets the client's identity. Operators grant namespaces to the peer ID of this key. */
   public WcnClientBuilder secretKey(SecretKey key) {
     secretKey = Optional.of(Objects.requireNonNull(key, "the secret key"));
     return this;
@@ -86,9 +87,9 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * Nodes to begin with, each as {@code <peer ID>@<host>:<port>}. The client tries all addresses of
-   * a host name, and follows it when it moves. {@link #connect} does not wait for a name that is
-   * unknown.
+   * Specifies the bootstrap nodes, each as {@code <peer ID>@<host>:<port>}. The client tries all
+   * addresses of a host name, and follows DNS changes. {@link #connect} does not wait for a name
+   * that cannot be resolved.
    *
    * @throws IllegalArgumentException if one is malformed
    */
@@ -97,13 +98,16 @@ public final class WcnClientBuilder {
     return this;
   }
 
-  /** Nodes to begin with; one that answers is enough. */
+  /** Specifies the bootstrap nodes. One reachable node is enough. */
   public WcnClientBuilder bootstrap(ClientNode... nodes) {
     bootstrap.addAll(List.of(nodes));
     return this;
   }
 
-  /** The key of the nodes' addresses: lets the client find every node of the network. */
+  /**
+   * Sets the cluster key, which decrypts the nodes' addresses so that the client can discover all
+   * nodes.
+   */
   public WcnClientBuilder clusterKey(ClusterKey key) {
     clusterKey = Optional.of(Objects.requireNonNull(key, "the cluster key"));
     return contractData(new OnChainData(key));
@@ -120,23 +124,24 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * Operators whose nodes may tell who belongs to the network, once a bootstrap node has; all if
-   * none is named. {@link #connect} fails if none of them is in the network.
+   * Accepts updates of the cluster view only from these operators' nodes. The first view still
+   * comes from a bootstrap node. By default all operators are trusted. {@link #connect} fails if
+   * none of them is in the network.
    */
   public WcnClientBuilder trust(OperatorId... operators) {
     trusted.addAll(List.of(operators));
     return this;
   }
 
-  /** Operators whose nodes get no operation, not even those that are bootstrap nodes. */
+  /** Sends no operations to these operators' nodes, even if they are bootstrap nodes. */
   public WcnClientBuilder ignore(OperatorId... operators) {
     ignored.addAll(List.of(operators));
     return this;
   }
 
   /**
-   * How long an operation may take, attempts and pauses together; 10 seconds if not set. More than
-   * a year counts as a year.
+   * Sets the timeout of an operation, including all retries. The default is 10 seconds, and values
+   * are capped at one year.
    *
    * @throws IllegalArgumentException if it is not positive
    */
@@ -146,7 +151,7 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * How many more requests one operation may send after its first; 9 if not set.
+   * Sets the maximum number of retries per operation. The default is 9.
    *
    * @throws IllegalArgumentException if it is negative
    */
@@ -159,8 +164,8 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * How long {@link #connect} may take, and as long again to look host names up; 5 seconds if not
-   * set. More than a year counts as a year.
+   * Sets the timeout of {@link #connect}. Resolving host names may take the same time again. The
+   * default is 5 seconds, and values are capped at one year.
    *
    * @throws IllegalArgumentException if it is not positive
    */
@@ -184,7 +189,10 @@ public final class WcnClientBuilder {
     return timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
   }
 
-  /** How many operations may be in flight, more fail at once; 10,000 if not set. */
+  /**
+   * Sets the maximum number of operations in flight. Further ones fail immediately. The default is
+   * 10,000.
+   */
   public WcnClientBuilder maxConcurrentOperations(int count) {
     if (count < 1) {
       throw new IllegalArgumentException(
@@ -195,9 +203,10 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * Whether the client calls the replicas itself, so that a read or write takes one round trip to
-   * the nearest majority; off if not set. It needs the {@linkplain #clusterKey cluster key}. The
-   * guarantees are the same. What replicas cannot serve directly goes through a coordinator.
+   * Sets whether the client calls the replicas itself, so that a read or write takes one round trip
+   * to the nearest majority. It is off by default. It needs the {@linkplain #clusterKey cluster
+   * key}. The guarantees are the same. What replicas cannot serve directly goes through a
+   * coordinator.
    *
    * @see WcnClient#routeCounts
    */
@@ -207,10 +216,10 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * Whether writes to a {@linkplain WcnClient#verifiedNamespace(SecretKey) verified namespace}
-   * share one signature when they are made at the same time; off if not set. That saves most of
-   * their extra CPU time. Turn it on once all databases, and all clients of the namespace, run
-   * 0.5.0 or later: earlier ones take such a record for a forged one.
+   * Sets whether writes to a {@linkplain WcnClient#verifiedNamespace(SecretKey) verified namespace}
+   * share one signature when they are made at the same time. It is off by default. Sharing saves
+   * most of their extra CPU time. Turn it on once all databases, and all clients of the namespace,
+   * run 0.5.0 or later: earlier ones reject such a record as forged.
    */
   public WcnClientBuilder sharedSignatures(boolean enabled) {
     sharedSignatures = enabled;
@@ -228,9 +237,9 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * As {@link #encryptValues(Bytes)}, while the secret is being changed.
+   * Like {@link #encryptValues(Bytes)}, with several secrets for key rotation.
    *
-   * @param secrets the first encrypts, and all decrypt
+   * @param secrets the first secret encrypts, and all of them decrypt
    * @throws IllegalArgumentException if there is none, or one is empty
    */
   public WcnClientBuilder encryptValues(List<Bytes> secrets) {
@@ -239,7 +248,7 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * The formats of encrypted values in all namespaces. If not set, it is {@link
+   * Sets the formats of encrypted values in all namespaces. If not set, it is {@link
    * EncryptionMode#LENIENT} in private ones and {@link EncryptionMode#REFERENCE} in the others.
    */
   public WcnClientBuilder encryptionMode(EncryptionMode mode) {
@@ -247,14 +256,15 @@ public final class WcnClientBuilder {
     return this;
   }
 
-  /** Receives the result of every request. */
+  /** Sets an observer that receives the result of every request. */
   public WcnClientBuilder observer(AttemptObserver attemptObserver) {
     observer = Optional.of(Objects.requireNonNull(attemptObserver, "the observer"));
     return this;
   }
 
   /**
-   * How calls travel, instead of QUIC with {@link #secretKey(SecretKey)}; closed with the client.
+   * Sets a custom transport in place of the default, which is QUIC with the client's {@linkplain
+   * #secretKey(SecretKey) key}. The client closes the transport when it is closed.
    */
   public WcnClientBuilder transport(RpcTransport rpcTransport) {
     transport = Optional.of(Objects.requireNonNull(rpcTransport, "the transport"));
@@ -262,12 +272,12 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * Connects and waits until a node accepted us.
+   * Connects and waits until a node has accepted the client.
    *
    * @throws IllegalStateException if there is no key or no bootstrap node, or direct calls lack the
    *     cluster key
-   * @throws OperationException of kind {@link OperationException.Kind#NO_NODE} if none did in time,
-   *     all refused, or the cluster key is wrong
+   * @throws OperationException of kind {@link OperationException.Kind#NO_NODE} if no node accepted
+   *     it in time, all refused, or the cluster key is wrong
    */
   public WcnClient connect() {
     if (bootstrap.isEmpty()) {

@@ -9,7 +9,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.wire.identity.SecretKey;
 
-/** Opens the QUIC transport, through which clients reach nodes if a program brings no other. */
+/** Opens the QUIC transport, which clients use by default. */
 public final class QuicTransports {
   private static final Logger LOG = System.getLogger(QuicTransports.class.getName());
   private static final FallbackNotice NOTICE =
@@ -17,12 +17,12 @@ public final class QuicTransports {
 
   private QuicTransports() {}
 
-  /** Returns QUIC with the identity of {@code key}. */
+  /** Opens a QUIC transport that authenticates with {@code key}. */
   public static RpcTransport open(SecretKey key) {
     return open(key, Metrics.none());
   }
 
-  /** Returns the same, counted in {@code metrics}, which do not tell peers apart. */
+  /** Like {@link #open(SecretKey)}, and records {@code metrics} without per-peer labels. */
   public static RpcTransport open(SecretKey key, Metrics metrics) {
     QuicLibrary library = QuicLibrary.chosen();
     if (library == QuicLibrary.KWIK && !canUseKwik()) {
@@ -46,7 +46,7 @@ public final class QuicTransports {
   }
 
   /**
-   * Returns the same, counted in {@code metrics}.
+   * Opens a QUIC transport that records {@code metrics}.
    *
    * @deprecated use {@link #open(SecretKey, Metrics)}
    */

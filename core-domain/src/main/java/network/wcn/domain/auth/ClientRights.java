@@ -10,8 +10,8 @@ import network.wcn.domain.membership.ClusterView;
 /**
  * Decides what a client may do at one node. Rights are per namespace, never per shard.
  *
- * <p>A peer is a client if any operator lists it in the contract, or this node in a list of its
- * own. It may read and write
+ * <p>A peer is a client if any operator lists it in the contract, or if it is on this node's own
+ * client list. It may read and write
  *
  * <ul>
  *   <li>the namespaces that an operator gives it in the contract,
@@ -19,8 +19,8 @@ import network.wcn.domain.membership.ClusterView;
  *   <li>the shared namespace, if this node offers it.
  * </ul>
  *
- * <p>A client never copies shards. Rights are checked at each operation, so none outlives its
- * reason.
+ * <p>A client never copies shards. Rights are checked on every operation, so a revocation also
+ * affects open connections.
  *
  * @see "docs/internals/protocol.md#private-namespaces"
  */
@@ -37,7 +37,7 @@ public final class ClientRights {
   private final Predicate<TokenClaims> isRevoked;
 
   /**
-   * Makes the rules of one node.
+   * Creates the rules of one node.
    *
    * @param network address of the contract, as tokens name it
    * @param sharesNamespace whether every client may use {@link Namespace#SHARED}
@@ -82,7 +82,7 @@ public final class ClientRights {
         : refusalOfToken(view, client, token, nowUnixSeconds).isEmpty();
   }
 
-  /** Returns why a token, whose signature is right, does not count now, if so. */
+  /** Returns why a correctly signed token is not valid now, or empty if it is valid. */
   public Optional<AuthRefusal> refusalOfToken(
       ClusterView view, PeerId client, TokenClaims token, long nowUnixSeconds) {
     return token
@@ -92,9 +92,10 @@ public final class ClientRights {
   }
 
   /**
-   * Returns whether {@code client} may call this node as a replica for {@code namespace}. One that
-   * only another node lists may use the private namespaces of a token that admits it. Both may use
-   * every verified namespace, which no coordinator serves.
+   * Returns whether {@code client} may call this node as a replica for {@code namespace}. A client
+   * that is listed only by another node needs a recent token, and may use that token's private
+   * namespaces. Any admitted client may use verified namespaces, which are available only through
+   * direct calls.
    *
    * @param opened as for {@link #mayUse}
    */
@@ -105,7 +106,7 @@ public final class ClientRights {
       Map<Namespace, TokenClaims> opened,
       long nowUnixSeconds) {
     if (namespace.isVerified()) {
-      // Only its owner's signature grants a write, and its ID cannot be guessed.
+      // A write needs the owner's signature, and the namespace's ID cannot be guessed.
       return view.settings().allowsVerifiedNamespaces()
           && (isClient(view, client)
               || opened.values().stream()
@@ -119,7 +120,7 @@ public final class ClientRights {
     return token != null && refusalOfAdmission(view, client, token, nowUnixSeconds).isEmpty();
   }
 
-  /** Returns why a token, whose signature is right, does not admit to direct calls now, if so. */
+  /** Returns why a correctly signed token does not allow direct calls now, or empty if it does. */
   public Optional<AuthRefusal> refusalOfAdmission(
       ClusterView view, PeerId client, TokenClaims token, long nowUnixSeconds) {
     boolean isTooOld =

@@ -37,7 +37,7 @@ import network.wcn.domain.operation.Refusal;
 public final class NodeRights {
   private NodeRights() {}
 
-  /** Returns why {@code peer} may not read or write a record now, if so. */
+  /** Returns why {@code peer} may not read or write a record now, or empty if it may. */
   public static Optional<Refusal> refusalOfOperation(
       ClusterView view, PeerId peer, OptionalLong keyspaceVersion, long nowUnixNanos) {
     if (!view.isNode(peer)) {
@@ -50,16 +50,16 @@ public final class NodeRights {
   }
 
   /**
-   * Returns whether another node may make {@code operation} at all. With a write to {@link
-   * Namespace#OF_NODES} it could tell this operator's nodes that shards were copied which were not.
+   * Returns whether another node may request {@code operation} at all. Writes to {@link
+   * Namespace#OF_NODES} are forbidden, because they could forge this operator's migration progress.
    */
   public static boolean mayAsk(Operation operation) {
     return operation instanceof Operation.Read || !operation.namespace().equals(Namespace.OF_NODES);
   }
 
   /**
-   * Returns the slot of {@code replica} if an operation of {@code peer} may be forwarded there:
-   * only one that this node would serve itself, so that the caller gains no right.
+   * Returns the slot of {@code replica} if an operation of {@code peer} may be forwarded there.
+   * This node forwards only what it would serve itself, so forwarding grants no extra rights.
    */
   public static OptionalInt slotToForwardTo(
       ClusterView view,
@@ -72,7 +72,7 @@ public final class NodeRights {
         : OptionalInt.empty();
   }
 
-  /** Returns why {@code peer} may not copy {@code shards} now, if so. */
+  /** Returns why {@code peer} may not copy {@code shards} now, or empty if it may. */
   public static Optional<Refusal> refusalOfCopy(
       ClusterView view, PeerId peer, ShardSet shards, long keyspaceVersion, long nowUnixNanos) {
     List<Integer> slots = view.slotsOfNode(peer);
@@ -90,16 +90,19 @@ public final class NodeRights {
         : Optional.of(Refusal.unauthorized("the operator does not hold all of these shards"));
   }
 
-  /** Returns the same where all machines are one owner's: there any node may back up all shards. */
+  /**
+   * Like {@link #refusalOfCopy}, but for a private network, in which any node may copy every shard
+   * for a backup.
+   */
   public static Optional<Refusal> refusalOfBackup(
       ClusterView view, PeerId peer, long keyspaceVersion, long nowUnixNanos) {
     return refusalOfCopy(view, peer, ShardSet.EMPTY, keyspaceVersion, nowUnixNanos);
   }
 
   /**
-   * Returns why the operator of {@code ownSlot} must not send {@code shards} to anybody, if so.
-   * Once it has given them up it may be empty, and a node that has not heard so would count that as
-   * a vote against every old value.
+   * Returns why the operator in {@code ownSlot} must not send {@code shards}, or empty if it may.
+   * An operator that no longer holds the shards may have deleted them. A node with a stale view
+   * would take the empty result as evidence that every old value was deleted.
    */
   public static Optional<Refusal> refusalAsSource(
       ClusterView view, OptionalInt ownSlot, ShardSet shards) {

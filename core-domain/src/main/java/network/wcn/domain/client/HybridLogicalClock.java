@@ -10,18 +10,20 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 
 /**
- * Gives each write of a client a version that is greater than all that this client read of the
- * record.
+ * Generates the versions of a client's writes. Each is greater than every version of the same
+ * record that this client has read.
  *
- * <p>Versions are close to the time of day. The greatest version wins on every replica, so a client
- * always overrides what it has read, even if its clock is behind. A version from the future raises
- * only those of its own record: otherwise one fast clock would spread to every reader, and to all
- * that they write. Not safe for use by several threads at once.
+ * <p>Versions stay close to wall-clock time. The greatest version wins on every replica, so a
+ * client always overwrites what it has read, even if its clock is behind. Reading a version from
+ * the future affects only later writes of that record. Otherwise one fast clock would spread to
+ * every reader, and from there to everything they write.
+ *
+ * <p>Not thread-safe.
  *
  * @see "Kulkarni et al., Logical Physical Clocks, 2014"
  */
 public final class HybridLogicalClock {
-  /** Nodes refuse versions that are further ahead of the time of day, in microseconds. */
+  /** How far ahead of wall-clock time a version may be before nodes refuse it, in microseconds. */
   public static final long MAX_AHEAD_MICROS = 120_000_000L;
 
   /**
@@ -31,17 +33,19 @@ public final class HybridLogicalClock {
    */
   @Deprecated public static final long FURTHEST_AHEAD_MICROS = MAX_AHEAD_MICROS;
 
-  /** Beyond this, the record that was read longest ago is forgotten. */
+  /**
+   * How many records with future versions are tracked. The least recently read is evicted first.
+   */
   private static final int MAX_RECORDS_AHEAD = 100_000;
 
   /**
-   * The step above a version from the future. A conditional write takes the very next version, and
-   * must not tie with a plain write beside it. Writes of one record are further apart than this, so
-   * the time of day still catches up.
+   * The increment over a version from the future. A compare-and-set uses the very next version, and
+   * must not tie with a concurrent plain write. Writes to one record are further apart than this,
+   * so wall-clock time still catches up.
    */
   private static final long STEP_MICROS = 10;
 
-  /** Versions from the future by the hash of their record, as keys can be large. Latest last. */
+  /** Future versions, most recently read last. Indexed by key hash, because keys can be large. */
   private final SequencedMap<Long, Long> ahead = new LinkedHashMap<>();
 
   private long last;
@@ -65,7 +69,7 @@ public final class HybridLogicalClock {
     return new RecordVersion(raised == null ? last : raised);
   }
 
-  /** Notes the versions in an answer that came at {@code wallMicros}. */
+  /** Records the versions in a response that arrived at {@code wallMicros}. */
   public void observe(Operation asked, Answer answer, long wallMicros) {
     if (asked instanceof Operation.Get(var key) && answer instanceof Answer.Found(var found)) {
       found.ifPresent(record -> observe(key, record.version(), wallMicros));

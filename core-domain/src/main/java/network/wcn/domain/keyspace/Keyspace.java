@@ -9,17 +9,20 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /**
- * Tells which operators store each shard, so that nodes know whom to ask for a record.
+ * Maps each shard to the operators that replicate it.
  *
- * <p>Rendezvous hashing: every operator scores every shard, and those with the smallest scores hold
- * it, so that a change of one operator moves few shards. All scores are computed at once, into a
- * table of up to 320 KiB. For 256 operators that takes about 0.1 s of one core, and ten times as
- * long with a {@link Placement}. Make it off the path of requests and share it; it never changes.
+ * <p>The mapping uses rendezvous hashing: every operator gets a score for every shard, and those
+ * with the lowest scores hold it. Adding or removing one operator therefore moves few shards. An
+ * operator is identified by its slot, which is its index in the contract.
+ *
+ * <p>The whole mapping is computed up front, into a table of up to 320 KiB. For 256 operators that
+ * takes about 0.1 s of CPU time, and ten times as long with a {@link Placement}. Instances are
+ * immutable, so create one outside the request path and share it.
  *
  * @see "docs/internals/keyspace.md#replica-sets"
  */
 public final class Keyspace {
-  /** The fewest operators with which a network begins, and that strategy 0 needs. */
+  /** The minimum number of operators for the uniform layout (strategy 0) and for a new contract. */
   public static final int MIN_OPERATORS = UniformLayout.REPLICAS;
 
   public static final int MAX_OPERATORS = 256;
@@ -39,7 +42,7 @@ public final class Keyspace {
   }
 
   /**
-   * Computes the keyspace of strategy 0 for the operators in these contract slots.
+   * Computes the uniform keyspace (strategy 0) for the operators in these contract slots.
    *
    * @param slots in any order, each 0 to 255
    * @throws IllegalArgumentException if there are fewer than 5 different slots, or one is out of
@@ -55,8 +58,8 @@ public final class Keyspace {
   }
 
   /**
-   * Computes only some shards, for simulations of many small networks. Nobody may ask the result
-   * about others.
+   * Computes only the shards in {@code scope}, which speeds up simulations of many small networks.
+   * The result must not be queried for other shards.
    */
   public static Keyspace of(Layout layout, ShardSet scope) {
     ReplicaChooser chooser =
@@ -75,7 +78,7 @@ public final class Keyspace {
     return layout;
   }
 
-  /** Returns the placement; nothing under strategy 0. */
+  /** Returns the placement, or empty for the uniform layout. */
   public Optional<Placement> placement() {
     return layout instanceof Placement placement ? Optional.of(placement) : Optional.empty();
   }
@@ -99,7 +102,10 @@ public final class Keyspace {
     return shards.stream().allMatch(shard -> replicas(shard).contains(slot));
   }
 
-  /** Returns how many shards each operator holds, by slot, ascending; computed anew. */
+  /**
+   * Returns the number of shards that each operator holds, sorted by slot. The result is not
+   * cached.
+   */
   public SortedMap<Integer, Integer> shardCounts() {
     SortedMap<Integer, Integer> counts = new TreeMap<>();
     members.forEach(member -> counts.put(member, 0));
@@ -110,15 +116,15 @@ public final class Keyspace {
   }
 
   /**
-   * What it costs that some operators are down.
+   * The effect on availability when some operators are down.
    *
-   * @param shardsWithoutQuorum that can be neither read nor written meanwhile
-   * @param shardsWithoutSpare that work, but not if one more of their replicas fails
-   * @param shardsWithoutReplica of those without a quorum, the ones that have no replica left
+   * @param shardsWithoutQuorum shards that can be neither read nor written
+   * @param shardsWithoutSpare shards that are available, but would not survive another failure
+   * @param shardsWithoutReplica the shards without a quorum that have no running replica at all
    */
   public record Outage(int shardsWithoutQuorum, int shardsWithoutSpare, int shardsWithoutReplica) {}
 
-  /** Returns what it costs if the members in some slots are down; takes about a millisecond. */
+  /** Returns the effect of an outage of the given slots. Takes about a millisecond. */
   public Outage outage(IntPredicate isDown) {
     int[] isUp = new int[MAX_OPERATORS];
     members.forEach(slot -> isUp[slot] = isDown.test(slot) ? 0 : 1);
@@ -137,7 +143,9 @@ public final class Keyspace {
         shardsByReplicasUp[0]);
   }
 
-  /** Two keyspaces are equal if their layouts are: the rest follows. */
+  /**
+   * Two keyspaces are equal if their layouts are, because the layout determines everything else.
+   */
   @Override
   public boolean equals(Object other) {
     return other instanceof Keyspace keyspace && layout.equals(keyspace.layout);

@@ -4,9 +4,9 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.Checks;
 
 /**
- * The number of a shard: one of 65,536 groups of records, each stored by five operators.
+ * The number of a shard: one of 65,536 groups of records, each stored by one replica set.
  *
- * <p>A record belongs to the shard that the upper 16 bits of its {@link KeyPosition} name.
+ * <p>The upper 16 bits of a key's hash, its {@link KeyPosition}, select the shard.
  *
  * @param index shard number, 0 to 65,535 inclusive
  * @see "docs/internals/keyspace.md#positions-and-shards"

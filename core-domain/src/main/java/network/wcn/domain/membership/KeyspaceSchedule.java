@@ -7,13 +7,13 @@ import java.util.OptionalLong;
  * Decides when a new keyspace (which replicas hold which keys) takes effect, and when replicas
  * accept both the old and the new one.
  *
- * <p>Nodes hear of a change on chain at different moments and their clocks differ. So a change
- * counts only from a fixed latency after its block on, and around that instant replicas accept both
- * versions, for as long as clocks may differ.
+ * <p>Nodes learn of a change on chain at different moments and their clocks differ. So a change
+ * takes effect a fixed delay after the time of its block. Within the allowed clock skew around that
+ * instant, replicas accept both versions.
  *
- * <p>All times are nanoseconds since the Unix epoch; {@link #unixNanos} makes them.
+ * <p>All times are nanoseconds since the Unix epoch; {@link #unixNanos} converts from microseconds.
  *
- * @param switchNanos the instant from which the new version counts
+ * @param switchNanos the instant at which the new version takes effect
  * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public record KeyspaceSchedule(
@@ -38,7 +38,7 @@ public record KeyspaceSchedule(
     return new KeyspaceSchedule(version, version, false, 0, 0);
   }
 
-  /** Returns nanoseconds since the Unix epoch for microseconds since then. */
+  /** Converts a Unix time from microseconds to nanoseconds. */
   public static long unixNanos(long unixMicros) {
     return Math.multiplyExact(unixMicros, 1_000L);
   }
@@ -66,7 +66,7 @@ public record KeyspaceSchedule(
     return migrating && nowUnixNanos >= switchNanos - skewNanos;
   }
 
-  /** Returns when copying begins, nanoseconds since the Unix epoch; nothing unless migrating. */
+  /** Returns when copying begins, nanoseconds since the Unix epoch; empty unless migrating. */
   public OptionalLong copyStartUnixNanos() {
     return migrating ? OptionalLong.of(copyStart()) : OptionalLong.empty();
   }
@@ -77,8 +77,8 @@ public record KeyspaceSchedule(
   }
 
   /**
-   * Returns whether a replica lets an operator copy again what it holds in keyspace {@code
-   * version}: only while no keyspace replaces another. The reference never does.
+   * Returns whether a replica serves a rebuild under keyspace {@code version}. It does so only
+   * outside a migration. The reference implementation never does.
    */
   public boolean acceptsRefill(long version, long nowUnixNanos) {
     return !migrating && version == newVersion && acceptsOperation(version, nowUnixNanos);
@@ -88,12 +88,12 @@ public record KeyspaceSchedule(
     return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());
   }
 
-  /** Seconds up to the year 9999 are valid; those beyond 2262 become the last nanosecond. */
+  /** Converts seconds to nanoseconds, saturating in the year 2262. Valid input goes up to 9999. */
   private static long nanosOfSecond(long seconds) {
     return seconds >= Long.MAX_VALUE / 1_000_000_000L ? Long.MAX_VALUE : seconds * 1_000_000_000L;
   }
 
-  /** Adds what is not negative, up to the last nanosecond. */
+  /** Adds two non-negative numbers, saturating at {@link Long#MAX_VALUE}. */
   private static long plus(long left, long right) {
     long sum = left + right;
     return sum < 0 ? Long.MAX_VALUE : sum;

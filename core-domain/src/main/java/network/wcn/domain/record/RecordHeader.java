@@ -1,16 +1,16 @@
 package network.wcn.domain.record;
 
 /**
- * A stored record without its value, which is often enough: kind, expiration and versions.
+ * The metadata of a stored record: its kind, expiration and versions.
  *
- * <p>A record is two registers, each last-write-wins: the payload with its version and the
- * expiration with its own. A write or delete sets both with one version, a change of the expiration
- * only the second; so {@code expirationVersion >= payloadVersion} always holds.
+ * <p>A record consists of two last-write-wins registers, the payload and the expiration, each with
+ * its own version. A write or delete sets both to the same version. A TTL change sets only the
+ * expiration. Therefore {@code expirationVersion >= payloadVersion} always holds.
  *
  * @param kind what the payload register holds
  * @param payloadVersion version of the payload register; {@link RecordVersion#NONE} exactly when
  *     {@code kind} is {@link PayloadKind#NONE}
- * @param expiration when the record dies
+ * @param expiration when the record expires
  * @param expirationVersion version of the expiration register, also the version clients see; never
  *     {@link RecordVersion#NONE}
  */
@@ -44,22 +44,22 @@ public record RecordHeader(
     return expirationVersion;
   }
 
-  /** Returns whether a read at {@code nowUnixSeconds} answers this record. */
+  /** Returns whether a read at {@code nowUnixSeconds} returns this record. */
   public boolean isLive(long nowUnixSeconds) {
     return kind == PayloadKind.VALUE && !expiration.isPast(nowUnixSeconds);
   }
 
   /**
-   * Returns whether this record still counts in a merge at {@code nowUnixSeconds}: it is live, or
-   * so young that it may have to keep an older write from coming back.
+   * Returns whether this record still takes part in merges at {@code nowUnixSeconds}. It does if it
+   * is live, or recent enough that it may have to block a delayed older write.
    */
   public boolean isRemembered(long nowUnixSeconds) {
     return isLive(nowUnixSeconds) || !OldValues.isForgotten(version(), nowUnixSeconds);
   }
 
   /**
-   * Returns this header as a replica has it that forgot the payload of what expired. Replicas do so
-   * when they like, so two of them hold the same if these are equal.
+   * Returns this header as it looks after an expired payload has been garbage collected. Replicas
+   * collect at different times, so their headers must be compared in this form.
    */
   public RecordHeader withoutExpiredPayload(long nowUnixSeconds) {
     return kind == PayloadKind.VALUE && expiration.isPast(nowUnixSeconds)
@@ -82,8 +82,9 @@ public record RecordHeader(
   /**
    * Returns whether a merge replaces this header's expiration register with {@code other}'s.
    *
-   * <p>Of one version the earlier expiration wins. Were it the later one, an empty value with the
-   * version of an expired record would give that record a new expiration, and keep its payload.
+   * <p>If the versions are equal, the earlier expiration wins. If the later one won, an empty value
+   * with the version of an expired record would give that record a new expiration, and keep its
+   * payload.
    */
   private boolean yieldsExpirationTo(RecordHeader other) {
     int order = expirationVersion.compareTo(other.expirationVersion);

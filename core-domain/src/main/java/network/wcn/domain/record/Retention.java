@@ -1,50 +1,53 @@
 package network.wcn.domain.record;
 
 /**
- * Decides when a database may forget expired and deleted records.
+ * The rules of tombstone GC: decides when a database may remove expired and deleted records.
  *
- * <p>A dead record goes on blocking older writes that arrive late, so it is forgotten only when
- * none is expected any more:
+ * <p>Such a record still has to block older writes that arrive late, so it is kept until no such
+ * write is expected:
  *
  * <ul>
- *   <li>a tombstone or a bare expiration lives until {@link #TOMBSTONE_TTL_SECONDS} after its
- *       version;
- *   <li>an expired value keeps its payload for {@link #PAYLOAD_GRACE_SECONDS}, in which a change of
- *       its expiration that was in flight can still save it, and its header as long as a tombstone;
- *   <li>what cannot be right is forgotten at once: a version more than six minutes ahead of the
- *       clock, which nobody could overwrite, and a value that expires later than the longest
- *       lifetime and six minutes from now.
+ *   <li>A tombstone, or an expiration without a value, is kept for {@link #TOMBSTONE_TTL_SECONDS}
+ *       after its version.
+ *   <li>An expired value keeps its payload for {@link #PAYLOAD_GRACE_SECONDS}, because a TTL
+ *       extension may still be in flight. Its header is kept as long as a tombstone.
+ *   <li>An implausible record is removed immediately. That is one whose version is more than six
+ *       minutes ahead of the clock, which no client could overwrite, or whose expiration exceeds
+ *       the maximum TTL by more than six minutes.
  * </ul>
  *
- * <p>The reference forgets expired values and everything without a value at its first compaction,
- * and takes the last rule alike, with 120 s.
+ * <p>The reference implementation removes expired values and tombstones at its first compaction. It
+ * also applies the last rule, with a tolerance of 120 s.
  *
  * @param maxTtlSeconds how far ahead of the clock a value may expire
  * @see "docs/internals/design.md#consistency"
  * @see "docs/internals/protocol.md#stored-form"
  */
 public record Retention(long maxTtlSeconds) {
-  /** How long after its version a record without payload is remembered. */
+  /** How long a tombstone is kept, counted from its version. */
   public static final long TOMBSTONE_TTL_SECONDS = 86_400;
 
   /**
-   * The age from which a value is old. A younger one is copied to replicas that lack it: they would
-   * remember its deletion. Later a replica may lack it because it forgot the deletion, and the
-   * majority decides. It is an hour less because clocks differ and reads take time.
+   * The age from which a value counts as an <em>old value</em>.
+   *
+   * <p>A younger value can safely be copied to replicas that lack it: had it been deleted, they
+   * would still have the tombstone. For an old value the tombstone may already be gone, so the
+   * majority decides. The limit is an hour below the tombstone TTL to allow for clock skew and slow
+   * reads.
    */
   public static final long OLD_VALUE_AGE_SECONDS = TOMBSTONE_TTL_SECONDS - 3_600;
 
   /**
    * The former name of {@link #TOMBSTONE_TTL_SECONDS}.
    *
-   * @deprecated use that
+   * @deprecated use {@link #TOMBSTONE_TTL_SECONDS}
    */
   @Deprecated public static final long MEMORY_SECONDS = TOMBSTONE_TTL_SECONDS;
 
   /**
    * The former name of {@link #OLD_VALUE_AGE_SECONDS}.
    *
-   * @deprecated use that
+   * @deprecated use {@link #OLD_VALUE_AGE_SECONDS}
    */
   @Deprecated public static final long COPIED_SECONDS = OLD_VALUE_AGE_SECONDS;
 
@@ -52,36 +55,36 @@ public record Retention(long maxTtlSeconds) {
   public static final long PAYLOAD_GRACE_SECONDS = 3_600;
 
   /**
-   * How far ahead of a database's clock anything may lie while that clock is right: the two minutes
-   * that nodes grant to clients, and one by which the clocks of node and database may differ.
+   * How far a timestamp may be ahead of a correct database clock: two minutes of skew between
+   * client and node, plus one minute between node and database.
    */
   public static final long LEEWAY_SECONDS = 180;
 
-  /** The same for a clock that is itself behind by the leeway. */
+  /** The tolerance when the database's own clock is also behind by {@link #LEEWAY_SECONDS}. */
   private static final long MAX_AHEAD_SECONDS = 2 * LEEWAY_SECONDS;
 
   /**
-   * A database's rule. It keeps values of any lifetime, since only nodes know the network's limit.
+   * The rule that databases use. It accepts any TTL, because only nodes know the network's limit.
    */
   public static final Retention STANDARD = new Retention(Expiration.NEVER.unixSeconds());
 
-  /** A time at which nothing is forgotten. */
+  /** A special GC time which means that nothing may be removed. */
   public static final long FORGET_NOTHING = -1;
 
   private static final long MICROS = 1_000_000;
 
   /** What to do with a stored record. */
   public enum Verdict {
-    /** It stays as it is. */
+    /** Keep the record unchanged. */
     KEEP,
-    /** It becomes a tombstone: {@link Retention#withoutPayload}. */
+    /** Replace the record with a tombstone; see {@link Retention#withoutPayload}. */
     DROP_PAYLOAD,
-    /** It goes. */
+    /** Remove the record. */
     REMOVE
   }
 
   /**
-   * Checks the time to live.
+   * Checks the TTL.
    *
    * @throws IllegalArgumentException if it is not positive
    */
@@ -95,7 +98,7 @@ public record Retention(long maxTtlSeconds) {
   /**
    * Returns {@link #maxTtlSeconds} by its former name.
    *
-   * @deprecated use that
+   * @deprecated use {@link #maxTtlSeconds}
    */
   @Deprecated
   public long longestLifetimeSeconds() {
@@ -103,11 +106,12 @@ public record Retention(long maxTtlSeconds) {
   }
 
   /**
-   * Returns the time by which a database forgets: its clock, as far as the version of its newest
-   * write confirms it. So a clock that jumps makes it forget nothing too early.
+   * Returns the time to use for GC: the earlier of the database's clock and the version of its
+   * newest write. A clock that jumps ahead therefore removes nothing too early.
    *
-   * @param newestWriteSeconds 0 as long as there was none
-   * @return seconds since the Unix epoch, or {@link #FORGET_NOTHING}
+   * @param newestWriteSeconds the time of the newest write, or 0 if there has been none
+   * @return seconds since the Unix epoch, or {@link #FORGET_NOTHING} if the clock is behind or
+   *     there has been no write
    */
   public static long confirmedSeconds(long clockUnixSeconds, long newestWriteSeconds) {
     boolean isBehind = newestWriteSeconds - clockUnixSeconds > LEEWAY_SECONDS;
@@ -118,7 +122,7 @@ public record Retention(long maxTtlSeconds) {
 
   /**
    * Returns whether a write with this version counts as the newest write of {@link
-   * #confirmedSeconds}. Other implementations may send versions of the far future: those say
+   * #confirmedSeconds}. Other implementations may send versions far in the future, which say
    * nothing about the time.
    */
   public static boolean confirmsClock(long versionSeconds, long clockUnixSeconds) {
@@ -126,10 +130,10 @@ public record Retention(long maxTtlSeconds) {
   }
 
   /**
-   * Returns the time by which a database forgets, unless that has gone back: then either it or the
-   * time before was wrong, and good records could look like ones from the future.
+   * Pauses GC if its time has moved backwards. In that case either the current or the earlier time
+   * is wrong, and valid records could be mistaken for records from the future.
    *
-   * @param latestSeconds the latest time by which it has ever forgotten
+   * @param latestSeconds the latest time that GC has ever used
    * @return {@code nowUnixSeconds}, or {@link #FORGET_NOTHING}
    */
   public static long unlessSetBack(long nowUnixSeconds, long latestSeconds) {
@@ -137,7 +141,7 @@ public record Retention(long maxTtlSeconds) {
   }
 
   /**
-   * Judges a record with {@code header}.
+   * Decides what GC does with a record with {@code header}.
    *
    * @param nowUnixSeconds the clock of the database, not negative
    * @throws IllegalArgumentException if {@code nowUnixSeconds} is negative

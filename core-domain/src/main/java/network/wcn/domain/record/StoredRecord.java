@@ -6,7 +6,7 @@ import network.wcn.domain.Bytes;
  * A record as a replica stores it, including expired and deleted ones.
  *
  * <p>{@link #merge} is commutative, associative and idempotent: replicas that saw the same writes
- * hold the same record, in whatever order and however often the writes came.
+ * hold the same record, even if the writes were reordered or duplicated.
  *
  * @param header everything but the value: kind, expiration and versions
  * @param payload the value; empty unless the header's kind is {@link PayloadKind#VALUE}
@@ -16,7 +16,7 @@ public record StoredRecord(RecordHeader header, Bytes payload) {
   /**
    * Checks the payload.
    *
-   * @throws IllegalArgumentException if a record that is no value has one
+   * @throws IllegalArgumentException if the payload is not empty although the record is not a value
    */
   public StoredRecord {
     if (header.kind() != PayloadKind.VALUE && !payload.isEmpty()) {
@@ -48,15 +48,18 @@ public record StoredRecord(RecordHeader header, Bytes payload) {
   }
 
   /**
-   * Returns whether merging {@code incoming} into {@code stored} leaves it as it is, as far as
-   * headers tell: false also when only the payloads' bytes can decide.
+   * Returns whether the headers alone prove that merging {@code incoming} leaves {@code stored}
+   * unchanged. Returns false if the payloads would have to be compared.
    */
   public static boolean leavesUnchanged(RecordHeader stored, RecordHeader incoming) {
     return stored.choosePayload(incoming) == PayloadChoice.STORED
         && stored.mergedWith(incoming, stored).equals(stored);
   }
 
-  /** Returns the one record that holds the newer register of each. */
+  /**
+   * Merges two records by keeping the newer payload and the newer expiration. If two values have
+   * the same version, the one with the greater bytes wins.
+   */
   public StoredRecord merge(StoredRecord other) {
     StoredRecord kept =
         switch (header.choosePayload(other.header)) {
@@ -68,9 +71,9 @@ public record StoredRecord(RecordHeader header, Bytes payload) {
   }
 
   /**
-   * How long a delete is remembered, in seconds after its version.
+   * The tombstone TTL, in seconds after the delete's version.
    *
-   * @deprecated {@link Retention} decides that
+   * @deprecated use {@link Retention#TOMBSTONE_TTL_SECONDS}
    */
   @Deprecated public static final long TOMBSTONE_LIFETIME_SECONDS = Retention.MEMORY_SECONDS;
 }

@@ -6,15 +6,15 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Retention;
 
 /**
- * Decides when a database may vote in reads: only for shards of which it holds every write that it
- * has ever acknowledged.
+ * Keeps a database that may have lost data out of read quorums. A database serves reads of a shard
+ * ("votes") only if it still holds every write to that shard that it has acknowledged.
  *
  * <p>A read quorum and a write quorum always share a replica. If that replica has lost the write
- * and answers "nothing", the write is hidden. So a database that may have lost writes still takes
- * new ones, but refuses to read its {@linkplain #missing missing shards}. What it still holds of
- * them it sends only to those who ask for a partial copy. It votes again when it was filled, or
- * when its operator releases it. No transition depends on time passing: a database that was
- * switched off has lost nothing.
+ * and answers "nothing", the write is hidden. So a database that may have lost writes still accepts
+ * new ones, but refuses to read its {@linkplain #missing missing shards}. It sends their remaining
+ * records only on an explicit request for a partial copy. It serves reads again once it is rebuilt,
+ * or when its operator forces it online with {@code wcn db release}. No transition depends on time
+ * passing: a database that was switched off has lost nothing.
  *
  * <pre>
  *  from            event                                               to
@@ -30,14 +30,16 @@ import network.wcn.domain.record.Retention;
  *  not COMPLETE    the operator releases it                            RELEASED
  * </pre>
  *
- * <p>{@link TransferSchedule} decides when our nodes report a shard. Nodes of the reference report
- * nothing, so behind them the database has to tell a joining operator from a member that lost its
- * disk. A member gets requests before a migration starts, so it sees two keyspace versions. A
- * joiner sees only the new one. A joiner has never acknowledged anything, and its vote does no harm
- * while it is filled: the old replica set decides until the migration is over.
+ * <p>{@link TransferSchedule} decides when a node reports a shard as rebuilt. Nodes of the
+ * reference implementation send no such reports, so their database must itself distinguish a
+ * joining operator from a member that lost its disk. A member gets requests before a migration
+ * starts, so it sees two keyspace versions. A joining operator sees only the new one. It has never
+ * acknowledged anything, so its replies are harmless while it copies: the old replica set decides
+ * until the migration is over.
  *
- * @param missing the shards for which the database does not vote
- * @param keyspaceVersion of all requests so far; present only while {@link State#UNDECIDED}
+ * @param missing the shards for which the database refuses reads
+ * @param keyspaceVersion the keyspace version of all requests so far; present only while {@link
+ *     State#UNDECIDED}
  * @see "docs/operate/recovery.md#rebuilding-a-database"
  */
 public record Completeness(State state, MissingShards missing, OptionalLong keyspaceVersion) {
@@ -46,20 +48,24 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
   public enum State {
     /** It was created empty, and has had no request. */
     NEW,
-    /** It was created empty, and belongs either to a joiner or to a member that lost its disk. */
+    /**
+     * It was created empty, and belongs either to a joining operator or to a member that lost its
+     * disk.
+     */
     UNDECIDED,
     /** It may lack acknowledged writes of the missing shards. */
     INCOMPLETE,
     /** It holds all that it has acknowledged. */
     COMPLETE,
-    /** It may lack acknowledged writes, but its operator has decided that it votes. */
+    /** It may lack acknowledged writes, but its operator has forced it online. */
     RELEASED
   }
 
   /**
    * Checks that the parts agree.
    *
-   * @throws IllegalArgumentException if a database that votes has missing shards, or the reverse
+   * @throws IllegalArgumentException if a database that serves all reads has missing shards, or the
+   *     reverse
    */
   public Completeness {
     boolean votes = state == State.COMPLETE || state == State.RELEASED;
@@ -90,15 +96,15 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
     return isNew || isReleased ? of(state, missing) : lacking(missing);
   }
 
-  /** Returns the state after any write may have been lost. Reports of before no longer count. */
+  /** Returns the state after a possible loss of data. Earlier rebuild reports become invalid. */
   public Completeness afterLoss(long nowUnixMicros) {
     return lacking(MissingShards.all(Math.max(nowUnixMicros, missing.since() + 1)));
   }
 
   /**
-   * Returns whether a compaction may lose acknowledged writes if it goes by a clock that no write
-   * has confirmed. A long downtime cannot be told from a clock that is far ahead, by which live
-   * records look expired.
+   * Returns whether a compaction could lose acknowledged writes by trusting a clock that no write
+   * has confirmed. A long downtime looks the same as a clock that is far ahead, and such a clock
+   * makes live records look expired.
    */
   public static boolean compactionMayLoseWrites(long lastUsedUnixSeconds, long nowUnixSeconds) {
     return nowUnixSeconds - lastUsedUnixSeconds > Retention.TOMBSTONE_TTL_SECONDS;
@@ -113,7 +119,10 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
     };
   }
 
-  /** Returns the state after a node of the reference has delivered a shard of a migration. */
+  /**
+   * Returns the state after a node of the reference implementation has delivered a shard of a
+   * migration.
+   */
   public Completeness afterReferenceTransfer() {
     return switch (state) {
       case NEW, UNDECIDED -> afterImport();
@@ -121,7 +130,7 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
     };
   }
 
-  /** Returns the state after a node of ours has said what is still missing. */
+  /** Returns the state after a node has reported which shards are still missing. */
   public Completeness afterReport(MissingShards reported) {
     return saved(state == State.RELEASED ? state : State.INCOMPLETE, missing.merge(reported));
   }
@@ -131,7 +140,7 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
     return of(State.COMPLETE, nothingMissing());
   }
 
-  /** Returns the state after the operator has decided that the database votes with what it has. */
+  /** Returns the state after the operator has forced the database online with the data it has. */
   public Completeness afterRelease() {
     return state == State.COMPLETE ? this : of(State.RELEASED, nothingMissing());
   }
@@ -140,7 +149,7 @@ public record Completeness(State state, MissingShards missing, OptionalLong keys
     return new MissingShards(missing.since(), ShardSet.EMPTY);
   }
 
-  /** Returns whether the database votes for every shard. */
+  /** Returns whether the database serves reads of every shard. */
   public boolean votes() {
     return missing.shards().isEmpty();
   }

@@ -23,20 +23,18 @@ import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.domain.transfer.TransferSchedule.Miss;
 
 /**
- * Decides what one operator has to do when it gets new shards, or when its database has lost data:
- * which shards to copy from other operators, and when to tell the smart contract that they are
- * there.
+ * Drives one operator's part of a migration or rebuild. It decides which shards to copy from other
+ * operators, and when to report completion to the contract.
  *
- * <p>The driver is in one {@link MigrationState} at a time, which has the table of legal moves. The
- * next state follows from the view, the operator's {@link TransferRecord} and the time, so a node
- * that restarts comes to the same state.
+ * <p>{@link MigrationState} lists the states and their legal transitions. The next state is derived
+ * from the cluster view, the operator's {@link TransferRecord} and the time. Progress is stored in
+ * the database, so after a crash this node or another one resumes in the same state.
  *
- * <p>In every state it tells the database what has arrived, and asks {@linkplain Completeness what
- * is missing}.
+ * <p>In every state, the driver tells the database which shards have arrived, and asks it
+ * {@linkplain Completeness which are still missing}.
  *
- * <p>Deterministic: reports and the time go in, effects come out. What was done is in the database,
- * so that a node that crashed, or another one, goes on from there. Not safe for use by several
- * threads.
+ * <p>This class is deterministic and does no I/O. The caller runs the effects that {@link #next}
+ * returns, and reports their results through the other methods. Not thread-safe.
  *
  * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
@@ -53,8 +51,8 @@ public final class MigrationDriver {
   static final long CHECK_INTERVAL = 10 * SECOND;
 
   /**
-   * How long after forgetting shards to begin to copy them: a write of before has then reached the
-   * replicas that we copy from, or will never be acknowledged.
+   * The delay between deleting stale shards and copying them. By then, any write that the deletion
+   * removed has either reached the source replicas or will never be acknowledged.
    */
   static final long DELAY_AFTER_CLEANING = 5 * SECOND;
 
@@ -77,7 +75,7 @@ public final class MigrationDriver {
   private MigrationState state = MigrationState.LOADING;
   private boolean isClockWrong;
 
-  /** What was begun and not reported yet. */
+  /** The step in progress, whose result has not been reported yet. */
   private Optional<MigrationEffect.Step> step = Optional.empty();
 
   private long nextCheckAt = Long.MIN_VALUE;
@@ -98,13 +96,13 @@ public final class MigrationDriver {
   private Optional<String> problem = Optional.empty();
 
   /**
-   * Makes a driver that knows of nothing.
+   * Creates a driver that has not seen a cluster view yet.
    *
    * @param self this node
-   * @param signs whether it can tell the contract, and so takes part in migrations; others remove
-   *     nothing
-   * @param ownSlot the slot of its operator
-   * @param scope the shards that there are: all, but in tests of small networks
+   * @param signs whether this node has the operator's signing key. Only such a node takes part in
+   *     migrations and removes shards
+   * @param ownSlot finds the slot of this node's operator in a view
+   * @param scope all shards, except in tests of small networks
    */
   public MigrationDriver(
       PeerId self, boolean signs, Function<ClusterView, OptionalInt> ownSlot, ShardSet scope) {
@@ -114,17 +112,19 @@ public final class MigrationDriver {
     this.scope = scope;
   }
 
-  /** Has shards copied again that the operator's database has lost. */
+  /** Schedules a rebuild of shards that the operator's database has lost. */
   public void refill(MissingShards lost) {
     progress.miss(lost);
   }
 
-  /** Notes whether the node's clock is wrong. Then it only asks what the database has lost. */
+  /**
+   * Records whether the node's clock is wrong. While it is, the driver only checks for lost data.
+   */
   public void onClockChecked(boolean isWrong) {
     isClockWrong = isWrong;
   }
 
-  /** Notes the newest view. */
+  /** Updates the driver with the latest cluster view. */
   public void follow(ClusterView newest) {
     view = Optional.of(newest);
     Stage now = new Stage(newest.contract().migration().id(), newest.migration().isPresent());
@@ -137,14 +137,14 @@ public final class MigrationDriver {
   }
 
   /**
-   * Returns what is to be done now; ask after every report, and once a second.
+   * Returns the effects to run now. Call it after reporting a result, and once a second.
    *
-   * @throws InvariantException if the driver would make an illegal move
+   * @throws InvariantException if the driver would make an illegal transition
    */
   public List<MigrationEffect> next(long nowUnixNanos) {
     if (nowUnixNanos < latest - SECOND
         || Math.max(nextStepAt, nextCheckAt) > nowUnixNanos + MAX_BACKOFF) {
-      // The clock was ahead and was set right: what was planned by it would wait for too long.
+      // The clock was set back, so times planned with the old clock are too far away.
       nextStepAt = Long.MIN_VALUE;
       nextCheckAt = Long.MIN_VALUE;
       schedule = Optional.empty();
@@ -185,7 +185,7 @@ public final class MigrationDriver {
     return state;
   }
 
-  /** Returns the state that is due in a listed node: the first whose condition holds. */
+  /** Returns the state that the driver should be in. The first matching condition decides. */
   private MigrationState dueState(long now) {
     if (isClockWrong) {
       return MigrationState.SUSPENDED;
@@ -249,8 +249,8 @@ public final class MigrationDriver {
   }
 
   /**
-   * Returns {@code change}, or the reading that has to come before it: another node may have seen a
-   * later migration since the record was read.
+   * Returns {@code change} if the transfer record is fresh, and otherwise a step that reloads it.
+   * Another node may have seen a later migration since the record was read.
    */
   private Optional<MigrationEffect.Step> afterLoading(MigrationEffect.Step change, long now) {
     return Optional.of(Math.abs(now - loadedAt) <= SECOND ? change : new MigrationEffect.Load());
@@ -260,7 +260,7 @@ public final class MigrationDriver {
     return new OperatorShards(view.orElseThrow(), slot().orElseThrow(), scope);
   }
 
-  /** Returns whether others send shards now: for a while after an abort they refuse. */
+  /** Returns whether other replicas serve a rebuild now. They refuse for a while after an abort. */
   private boolean isRefillAccepted(long now) {
     ClusterView newest = view.orElseThrow();
     return newest.schedule().acceptsRefill(newest.contract().keyspaceVersion(), now);
@@ -294,13 +294,13 @@ public final class MigrationDriver {
     return ofNetwork == 0 ? ownLimit : Math.min(ofNetwork, ownLimit);
   }
 
-  /** The database has said what it lacks. */
+  /** Reports which shards the database is missing. */
   public void checked(MissingShards answer, long nowUnixNanos) {
     if (!succeeded(MigrationEffect.Check.class) || slot().isEmpty()) {
       return;
     }
     if (progress.missing().filter(known -> known.since() == answer.since()).isEmpty()) {
-      // It has lost everything since we asked before, our record included.
+      // The database has lost its data since the last check, including the transfer record.
       progress.reload();
       schedule = Optional.empty();
     }
@@ -310,11 +310,11 @@ public final class MigrationDriver {
     nextCheckAt = nowUnixNanos + (answer.shards().isEmpty() ? CHECK_INTERVAL : SECOND);
   }
 
-  /** The operator's record was read; nothing if there is none. */
+  /** Reports that the transfer record was read. {@code found} is empty if there is none. */
   public void loaded(Optional<TransferRecord> found, long nowUnixNanos) {
     if (succeeded(MigrationEffect.Load.class)) {
       loadedAt = nowUnixNanos;
-      // First comes what this was read for: after a slow question it would be too old.
+      // Delay the next check, so that the pending step uses this record while it is fresh.
       nextCheckAt = Math.max(nextCheckAt, nowUnixNanos + SECOND);
       if (progress.loaded(found)) {
         state = state.moveTo(MigrationState.LOADING);
@@ -323,7 +323,7 @@ public final class MigrationDriver {
     }
   }
 
-  /** The operator's record is on disk. */
+  /** Reports that the transfer record is on disk. */
   public void saved(long nowUnixNanos) {
     if (step.orElse(null) instanceof MigrationEffect.Save(TransferRecord written)
         && succeeded(MigrationEffect.Save.class)
@@ -332,14 +332,16 @@ public final class MigrationDriver {
     }
   }
 
-  /** The database holds nothing any more of the shards that it was to forget. */
+  /** Reports that the database has deleted the requested shards. */
   public void forgotten(long nowUnixNanos) {
     if (succeeded(MigrationEffect.Forget.class)) {
       progress.cleaned(nowUnixNanos);
     }
   }
 
-  /** The contract knows that the operator has its data; it will tell so in a view. */
+  /**
+   * Reports that the contract has accepted this operator's completion. A later view will show it.
+   */
   public void completed(long nowUnixNanos) {
     if (succeeded(MigrationEffect.Complete.class)) {
       nextStepAt = nowUnixNanos + MAX_BACKOFF;
@@ -356,7 +358,7 @@ public final class MigrationDriver {
     return true;
   }
 
-  /** A step failed: it is tried again after a while. */
+  /** Reports that a step failed. It is retried with backoff. */
   public void failed(String why, long nowUnixNanos) {
     step = Optional.empty();
     problem = Optional.of(why);
@@ -365,7 +367,7 @@ public final class MigrationDriver {
     nextCheckAt = Math.max(nextCheckAt, Math.min(nextStepAt, nowUnixNanos + checkInterval));
   }
 
-  /** A probe was answered. */
+  /** Reports the result of a probe. */
   public void probed(MigrationEffect.Probe probe, Finding finding) {
     if (probe.scheduleId() == FirstWrites.SCHEDULE_ID) {
       firstWrites.probed(probe.probe(), finding);
@@ -373,7 +375,7 @@ public final class MigrationDriver {
     scheduleOf(probe).ifPresent(running -> running.probed(probe.probe(), finding));
   }
 
-  /** A probe failed; it is repeated after a pause. */
+  /** Reports that a probe failed. It is retried after a pause. */
   public void probeMissed(MigrationEffect.Probe probe, String why, Miss miss, long nowUnixNanos) {
     if (probe.scheduleId() == FirstWrites.SCHEDULE_ID) {
       firstWrites.probeMissed(probe.probe(), why, miss, nowUnixNanos);
@@ -382,25 +384,28 @@ public final class MigrationDriver {
         .ifPresent(running -> running.probeMissed(probe.probe(), why, miss, nowUnixNanos));
   }
 
-  /** All passes of a copy are complete, and what they stored is on our disk. */
+  /** Reports that all passes of a copy are complete, and its records are on disk. */
   public void copied(MigrationEffect.Copy copy) {
     scheduleOf(copy).ifPresent(running -> running.copied(copy.attempt().id()));
   }
 
-  /** A copy failed because of the operator of slot {@code source}; those before it answered. */
+  /**
+   * Reports that a copy failed at the operator in slot {@code source}. Earlier sources succeeded.
+   */
   public void copyMissed(
       MigrationEffect.Copy copy, int source, String why, Miss miss, long nowUnixNanos) {
     scheduleOf(copy)
         .ifPresent(running -> running.missed(copy.attempt().id(), source, why, miss, nowUnixNanos));
   }
 
-  /** A copy failed through no fault of the operators that were asked. */
+  /** Reports that a copy failed for a reason unrelated to its sources. */
   public void copyPostponed(MigrationEffect.Copy copy) {
     scheduleOf(copy).ifPresent(running -> running.postponed(copy.attempt().id()));
   }
 
   /**
-   * Returns whether a report on {@code copy} still counts: not once the driver has planned anew.
+   * Returns whether the result of {@code copy} is still needed. It is not once the driver has
+   * replanned.
    */
   public boolean awaits(MigrationEffect.Copy copy) {
     return scheduleOf(copy).isPresent();
@@ -415,18 +420,18 @@ public final class MigrationDriver {
     return firstWrites.state() == MigrationStatus.Writes.TAKEN;
   }
 
-  /** Returns how many shards the database does not answer reads of, as far as we know. */
+  /** Returns the last known number of shards for which the database refuses reads. */
   private int missingCount() {
     if (view.isPresent() && slot().isEmpty()) {
       return 0;
     }
-    // The database votes only once it has been told that the last shard has come.
+    // The database serves reads only after it is told that the last shard has arrived.
     return progress.isRefilling()
         ? progress.missing().orElseThrow().shards().count()
         : refusedShards;
   }
 
-  /** Returns how far the operator has come. */
+  /** Returns the operator's progress. */
   public MigrationStatus status(long nowUnixNanos) {
     Optional<PeerId> other = progress.otherDriver(nowUnixNanos);
     SortedSet<Integer> awaited =

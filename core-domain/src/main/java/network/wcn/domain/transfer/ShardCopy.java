@@ -16,25 +16,25 @@ import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 
 /**
- * Decides what one copy stores in our database, of the records that its sources send.
+ * Decides which records a rebuild or migration stores in the local database.
  *
- * <p>That is everything, except for an {@linkplain OldValues old value} that a majority of the
- * replicas lack. It was deleted or never acknowledged, and a copy could bring it to a majority. So
- * it is not stored, and removed if our database has it.
+ * <p>Every record is stored, except an {@linkplain OldValues old value} that a majority of the
+ * replicas lack. Such a value was deleted or never acknowledged, and copying it could give it a
+ * majority again. It is skipped, and removed if the local database has it.
  *
- * <p>The replicas are read one after another, and for each old value it is noted which had it.
- * Example: four of five replicas are read, so a value needs two holders, and is stored from its
- * second holder on. Leaving out the first loses nothing: at most two replicas missed an
- * acknowledged write, so at least two of the four have it. With three replicas to read, one holder
- * is enough: in doubt a value is kept. So a partial copy, which has one source, takes everything.
+ * <p>The replicas are read one after another, and the holders of each old value are counted. For
+ * example, if four of five replicas are read, a value needs two holders, and is stored when the
+ * second one sends it. This loses nothing: at most two replicas missed an acknowledged write, so at
+ * least two of the four have it. If only three replicas are read, one holder is enough, because a
+ * value is kept when in doubt. A partial copy has a single source, and so stores everything.
  *
- * <p>An expired value is always stored. Else it could be left out as the first holder's, and the
- * second may have missed the change of its expiration.
+ * <p>An expired value is always stored. Otherwise the first holder's copy could be skipped, and the
+ * second holder may have missed the TTL change that made it expire.
  *
- * <p>There is no vote on the records of verified namespaces: their deletions outlive all values,
- * and a liar would have a say.
+ * <p>Records of verified namespaces are exempt from this count. Their tombstones outlive all
+ * values, and a Byzantine replica could influence the result.
  *
- * <p>Not safe for use by several threads at once.
+ * <p>Not thread-safe.
  *
  * @see "docs/internals/consistency.md#deletes-and-tombstone-gc"
  */
@@ -51,14 +51,14 @@ public final class ShardCopy {
    */
   private final Map<Long, Integer> holders = new HashMap<>();
 
-  /** One reading of the shards, from one database. */
+  /** One scan of the shards in one database. */
   public sealed interface Pass {
-    /** Returns the slot of the operator to read from; nothing for our own database. */
+    /** Returns the slot of the operator to read from; empty for our own database. */
     default OptionalInt source() {
       return this instanceof Copy(int slot) ? OptionalInt.of(slot) : OptionalInt.empty();
     }
 
-    /** Counts the vote of our own database, which has to be complete. */
+    /** Counts the old values in the local database, which must be complete. */
     record Vote() implements Pass {}
 
     /** Copies the records of another operator. */
@@ -78,18 +78,20 @@ public final class ShardCopy {
     this.isPartial = attempt.isPartial();
     this.minHolders = passes.size() - witnesses.size() - attempt.transfer().majority() + 1;
     this.nowUnixSeconds = nowUnixSeconds;
-    // A joiner has removed what it had of the shards.
+    // A joining replica has already deleted its stale copy of the shards.
     if (purpose != Purpose.JOIN && minHolders > 0) {
       passes.add(new Pass.Sweep());
     }
   }
 
-  /** Returns what is to be read, in this order. A pass begins when the one before is complete. */
+  /** Returns the passes in order. Each must finish before the next one starts. */
   public List<Pass> passes() {
     return List.copyOf(passes);
   }
 
-  /** Returns whether the one source sends what it has, because no majority is complete. */
+  /**
+   * Returns whether this copies from one possibly incomplete source, as no majority is complete.
+   */
   public boolean isPartial() {
     return isPartial;
   }
@@ -104,7 +106,10 @@ public final class ShardCopy {
     return pass instanceof Pass.Copy(int slot) && witnesses.contains(slot);
   }
 
-  /** Takes a record that {@code pass} has read, maybe twice, and returns what is to be stored. */
+  /**
+   * Returns what to store for a record that {@code pass} has read. Passing a record twice is
+   * harmless.
+   */
   public Optional<StoredRecord> toStore(Pass pass, RecordKey key, StoredRecord record) {
     boolean isVerified = key.namespace().isVerified();
     if (isWitness(pass) && !isVerified) {
@@ -136,7 +141,7 @@ public final class ShardCopy {
     return Integer.bitCount(holders.merge(hash(key), 1 << passes.indexOf(pass), (a, b) -> a | b));
   }
 
-  /** As in a read, a value stays for an hour after it became old: clocks differ. */
+  /** As in a read, a value is kept for an hour after it becomes old, to allow for clock skew. */
   private boolean isToBeRemoved(RecordKey key, RecordHeader header) {
     return Integer.bitCount(holders.getOrDefault(hash(key), 0)) < minHolders
         && OldValues.isForgotten(header.payloadVersion(), nowUnixSeconds);

@@ -7,16 +7,17 @@ import network.wcn.port.storage.SpaceUse;
 /** An open database that can be copied while it is in use, for backups. */
 public interface CopyableStore extends RecordStore {
   /**
-   * Writes a database to {@code directory} that holds everything whose {@link #apply} had returned
-   * before this call, and of what is applied meanwhile each batch whole or not at all.
+   * Writes a consistent snapshot of the database to {@code directory}. It contains every batch
+   * whose {@link #apply} returned before this call. A concurrent batch is included either
+   * completely or not at all.
    *
-   * <p>The copy may share files with this store that neither of them changes any more: do not write
-   * to it other than by opening it, and remove it soon.
+   * <p>The copy may share immutable files with this store. Modify it only by opening it as a store,
+   * and delete it soon.
    *
-   * @param directory does not exist, its parent does; on the same file system the copy needs {@link
-   *     #copyBytes}
-   * @throws network.wcn.port.storage.StoreException if it cannot be written; nothing is left of it
-   *     then
+   * @param directory must not exist, but its parent must. On the store's own file system, the copy
+   *     needs {@link #copyBytes} of space
+   * @throws network.wcn.port.storage.StoreException if the copy cannot be written; no partial copy
+   *     is left behind
    */
   void copyTo(Path directory);
 
@@ -27,9 +28,10 @@ public interface CopyableStore extends RecordStore {
   long copyBytes();
 
   /**
-   * Returns a number for what is on stable storage now, which {@link StoreEngine#findLoss} can look
-   * for. It is not negative, and grows with each batch that changes something, also from one
-   * opening to the next; a copy may begin anew. Called after every batch. By default it stays 0.
+   * Returns the position of the latest durable commit, which {@link StoreEngine#findLoss} checks
+   * later. The position is non-negative and grows with every batch that changes data, even across
+   * restarts. A copy may start again from a lower position. Called after every batch. The default
+   * is always 0.
    */
   default long commitPosition() {
     return 0;
@@ -41,11 +43,12 @@ public interface CopyableStore extends RecordStore {
   }
 
   /**
-   * Frees the space of expired records on a disk that is nearly full, and may take hours; closing
-   * ends it. An engine that soon frees such space anyway does nothing, which is the default.
+   * Frees the space of expired records on a disk that is nearly full. This may take hours, and
+   * closing the store stops it. An engine that soon frees such space anyway does nothing, which is
+   * the default.
    */
   default void reclaim() {}
 
-  /** Returns how many records this store has forgotten since it was opened, in whatever way. */
+  /** Returns how many records this store has removed since it was opened, by any mechanism. */
   long forgotten();
 }

@@ -1,6 +1,6 @@
 package network.wcn.port.cluster;
 
-/** Thrown when a transaction failed before it was sent: it changed nothing and will not. */
+/** Thrown when a transaction failed before it was sent, so it can never take effect. */
 @SuppressWarnings("deprecation") // It permits its former name.
 public sealed class CallNotSentException extends ChainException permits CallNotMade {
   private static final long serialVersionUID = 1L;
@@ -9,7 +9,7 @@ public sealed class CallNotSentException extends ChainException permits CallNotM
     super(message, cause);
   }
 
-  /** Returns the same fault with the knowledge that nothing was sent. */
+  /** Wraps {@code fault} to state that nothing was sent. */
   public static CallNotSentException before(ChainException fault) {
     return new CallNotSentException("nothing was sent: " + fault.getMessage(), fault);
   }

@@ -2,6 +2,6 @@ package network.wcn.port.cluster;
 
 /**
  * The blockchain's receipt for a transaction, which commands show: its hash and the gas used, which
- * is 0 where there is none.
+ * is 0 on a backend without gas.
  */
 public record CallReceipt(String transaction, long gasUsed) {}

@@ -1,6 +1,6 @@
 package network.wcn.port.cluster;
 
-/** Thrown when the blockchain cannot be reached or gives an answer that makes no sense. */
+/** Thrown when the blockchain cannot be reached or returns an invalid response. */
 @SuppressWarnings("deprecation") // It permits its former name.
 public sealed class ChainException extends RuntimeException
     permits ChainFault, CallNotSentException {

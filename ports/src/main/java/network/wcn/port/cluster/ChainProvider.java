@@ -8,11 +8,11 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.port.metrics.Metrics;
 
 /**
- * Adds a place where the cluster view is kept, by a jar on the class path.
+ * Adds a backend that stores the cluster view, through a jar on the class path.
  *
  * <p>Nodes and commands find providers with {@link ServiceLoader}, and choose by the scheme of
- * {@code RPC_PROVIDER_URL}. Every provider that is found is made and asked for its scheme, so
- * neither may load much. EVM chains are built in: {@code http}, {@code https}, {@code ws} and
+ * {@code RPC_PROVIDER_URL}. Every provider that is found is instantiated and asked for its scheme,
+ * so both steps must be cheap. EVM chains are built in: {@code http}, {@code https}, {@code ws} and
  * {@code wss}.
  *
  * @see "docs/develop/adapters.md#a-chain-adapter"
@@ -33,7 +33,7 @@ public interface ChainProvider {
       List<URI> urls, OperatorId network, Optional<AccountSigner> signer, Metrics metrics);
 
   /**
-   * Returns what makes a new network, for {@code wcn admin deploy}; nothing is sent yet.
+   * Returns a deployer for a new network, for {@code wcn admin deploy}; nothing is sent yet.
    *
    * @throws IllegalArgumentException if a URL is malformed, or has another scheme
    */

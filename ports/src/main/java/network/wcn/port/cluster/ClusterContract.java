@@ -12,7 +12,8 @@ import network.wcn.domain.membership.ContractView;
  *
  * <p>Trust the view, not the events: an adapter may lose or repeat them. A listener compares {@link
  * ContractView#version()} and reads the view again after a gap. Methods block, for use by virtual
- * threads, and throw {@link ChainException} when the chain cannot be reached or answers wrongly.
+ * threads, and throw {@link ChainException} when the chain cannot be reached or returns an invalid
+ * response.
  */
 public interface ClusterContract extends AutoCloseable {
   /** Reads the whole view as of the newest block. */
@@ -21,17 +22,18 @@ public interface ClusterContract extends AutoCloseable {
   /**
    * Reads only the version of the view: cheap, for polling.
    *
-   * @throws ChainException also if what is reached has stopped following the chain
+   * @throws ChainException also if the provider is no longer in sync with the chain
    */
   BigInteger version();
 
   /**
-   * Subscribes to changes, in the order of their versions as far as the chain tells.
+   * Subscribes to changes, in the order of their versions as far as the chain reports it.
    *
-   * <p>Changes made after this method returned are heard, those of an outage after it; if there
-   * were too many, at least the newest. Read the view after subscribing.
+   * <p>The listener receives the changes made after this method returns. Changes made during an
+   * outage are delivered when it ends; if there were too many, at least the newest is. Read the
+   * view after subscribing.
    *
-   * @return closes the subscription
+   * @return a handle that closes the subscription
    */
   Subscription subscribe(EventListener listener);
 
@@ -39,13 +41,12 @@ public interface ClusterContract extends AutoCloseable {
   Optional<OperatorId> signer();
 
   /**
-   * Makes a call as {@link #signer()} and waits until it is part of the chain. Safe for use by many
-   * threads.
+   * Makes a call as {@link #signer()} and waits until it is part of the chain. Thread-safe.
    *
-   * @return what the chain says of it
+   * @return the transaction's receipt
    * @throws ContractRefusedException if a rule of the contract forbids it; nothing changed
    * @throws CallNotSentException if the chain or the signer failed before anything was sent
-   * @throws ChainException if the chain does not answer: the call may have been made or not
+   * @throws ChainException if the chain does not answer: the call may or may not have been made
    * @throws IllegalStateException if there is no signer
    */
   CallReceipt submit(ContractCall call);
@@ -71,7 +72,7 @@ public interface ClusterContract extends AutoCloseable {
      */
     default void onReorganisation() {}
 
-    /** There may be changes whose events the chain does not tell: read the version again. */
+    /** Called when events may have been missed. Read the version again. */
     default void onMissedEvents() {}
   }
 

@@ -6,7 +6,8 @@ import network.wcn.domain.membership.Genesis;
 
 /**
  * Deploys the smart contract of a new network on a blockchain. Methods block, for use by virtual
- * threads, and throw {@link ChainException} when the chain cannot be reached or answers wrongly.
+ * threads, and throw {@link ChainException} when the chain cannot be reached or returns an invalid
+ * response.
  */
 public interface ContractDeployment extends AutoCloseable {
   /** Returns the account that pays, and owns the contract from then on. */
@@ -18,7 +19,7 @@ public interface ContractDeployment extends AutoCloseable {
   long chainId();
 
   /**
-   * Returns what a deployment, or the rest of it, takes and what the account has; nothing is sent.
+   * Returns the cost of the remaining deployment steps, and the account's balance; nothing is sent.
    *
    * @throws IllegalArgumentException if the genesis names another owner than {@link #account()}
    */
@@ -33,13 +34,12 @@ public interface ContractDeployment extends AutoCloseable {
    * @throws IllegalArgumentException if the genesis names another owner than {@link #account()}
    * @throws ContractRefusedException if a rule of the contract forbids this genesis
    * @throws CallNotSentException if the chain or the signer failed before the contract was sent
-   * @throws ChainException if the chain does not answer: there may be a contract or not
+   * @throws ChainException if the chain does not answer: the contract may or may not have been
+   *     deployed
    */
   OperatorId deploy(Genesis genesis);
 
-  /**
-   * Like {@link #deploy(Genesis)}, and tells {@code progress} of each step, in words for people.
-   */
+  /** Like {@link #deploy(Genesis)}, and passes a description of each step to {@code progress}. */
   default OperatorId deploy(Genesis genesis, Consumer<String> progress) {
     return deploy(genesis);
   }

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * The price of deploying a smart contract, shown to the future owner before anything is sent.
  *
- * @param dataFeeWei what a chain like OP Mainnet asks, besides gas, for storing its data on
- *     Ethereum; empty if it does not tell
+ * @param dataFeeWei what a chain like OP Mainnet charges, besides gas, for storing its data on
+ *     Ethereum; empty if the chain does not report it
  */
 public record DeploymentCost(
     BigInteger codeGas,

@@ -14,11 +14,11 @@ import network.wcn.port.cluster.ChainException;
 /**
  * A connection to the contracts of the incentive layer, or to those of staking alone.
  *
- * <p>Methods here and in the readers block, tell the state of the newest block, and throw {@link
- * ChainException} when the chain cannot be reached or answers nonsense.
+ * <p>Methods here and in the readers block, return the state of the newest block, and throw {@link
+ * ChainException} when the chain cannot be reached or returns an invalid response.
  */
 public interface IncentiveContracts extends AutoCloseable {
-  /** A call as a wallet or a timelock takes it. */
+  /** A call, encoded for submission by a wallet or a timelock. */
   record EncodedCall(OperatorId to, Bytes data) {}
 
   long chainId();
@@ -26,15 +26,18 @@ public interface IncentiveContracts extends AutoCloseable {
   /** Returns the time of the newest block. */
   long now();
 
-  /** Returns where the contracts are; those of staking are always among them. */
+  /** Returns the contracts' addresses, which always include the staking contracts. */
   Map<IncentiveContract, OperatorId> addresses();
 
   StakingReader staking();
 
-  /** Returns nothing if the network has only the contracts of staking. */
+  /** Returns the reader of performance rewards, or empty if the network has only staking. */
   Optional<PerformanceReader> performance();
 
-  /** Returns nothing unless the network is open. If it was not, each call looks again. */
+  /**
+   * Returns the reader of an open network, or empty if the network is not open. An empty result is
+   * not cached.
+   */
   default Optional<OpenNetworkReader> open() {
     return Optional.empty();
   }
@@ -49,7 +52,7 @@ public interface IncentiveContracts extends AutoCloseable {
    *
    * @throws IncentiveRefusedException if a rule forbids it; nothing changed
    * @throws CallNotSentException if the chain or the signer failed before anything was sent
-   * @throws ChainException if the chain does not answer: the call may have been made or not
+   * @throws ChainException if the chain does not answer: the call may or may not have been made
    * @throws IllegalStateException if the connection has no key
    */
   CallReceipt submit(IncentiveCall call);

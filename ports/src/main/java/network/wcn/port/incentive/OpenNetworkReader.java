@@ -20,7 +20,10 @@ public interface OpenNetworkReader {
   /** Returns the address of the cluster's contract. */
   OperatorId cluster();
 
-  /** Returns members and candidates. They take several calls, and may change between those. */
+  /**
+   * Returns the members and candidates. Reading them takes several calls, so the result is not an
+   * atomic snapshot.
+   */
   Roster roster();
 
   /** Returns which of a roster's members have shown that they hold their data. */
@@ -28,13 +31,19 @@ public interface OpenNetworkReader {
     return Holders.UNKNOWN;
   }
 
-  /** Returns the weight behind an owner at a time in the past, or to come if nothing changes. */
+  /**
+   * Returns the stake weight that backs an owner at {@code time}. A future time assumes that
+   * nothing changes.
+   */
   Backing backing(OperatorId owner, long time);
 
   /** Returns the owner that a holder backs in an epoch. */
   Optional<OperatorId> backed(OperatorId holder, Epoch epoch);
 
-  /** Returns the owner with which a holder has lost its place, and waits to get it back. */
+  /**
+   * Returns the owner from whose backers {@code holder} was displaced, and for whom it is waiting
+   * to get a place again.
+   */
   default Optional<OperatorId> awaited(OperatorId holder) {
     return Optional.empty();
   }
@@ -47,14 +56,15 @@ public interface OpenNetworkReader {
   /** Returns all proposals that were ever made, oldest first. */
   List<Proposal> proposals();
 
-  /** Returns those that may still be executed. */
+  /** Returns the proposals that may still be executed. */
   List<Proposal> openProposals();
 
   /** Returns the ID that a proposal has or would get. */
   ProposalId idOf(OpenCall.Propose proposal);
 
   /**
-   * Returns what a call means; {@link OpenCall.Other} if it is none that a proposal usually has.
+   * Decodes a raw call. Returns {@link OpenCall.Other} if it is not one of the known proposal
+   * calls.
    */
   IncentiveCall decode(OpenCall.Other call);
 }

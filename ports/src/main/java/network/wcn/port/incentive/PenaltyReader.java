@@ -9,7 +9,7 @@ import network.wcn.domain.incentive.Penalty;
 import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.Suspension;
 
-/** Reads what failed audits cost, how many oracles a report needs, and its accounts' hash. */
+/** Reads the penalties for failed audits, the oracle quorum, and the hashes of usage accounts. */
 public interface PenaltyReader {
   PenaltyRules rules(Epoch epoch);
 
@@ -26,7 +26,9 @@ public interface PenaltyReader {
   /** Returns the hash that the chain keeps of a report's accounts; also computed here. */
   Bytes accountsHash(AuditedReport report);
 
-  /** Returns that hash as the chain has it; empty if the epoch has no report with accounts. */
+  /**
+   * Returns the accounts hash stored on the chain; empty if the epoch has no report with accounts.
+   */
   Optional<Bytes> acceptedAccountsHash(Epoch epoch);
 
   /** Returns the 32 bytes that an oracle signs for a revision of a report; also computed here. */

@@ -30,7 +30,10 @@ public interface PerformanceReader {
 
   Optional<AcceptedReport> accepted(Epoch epoch);
 
-  /** Returns from when on an epoch pays; 0 while it has no report, or a voided one. */
+  /**
+   * Returns the time from which an epoch's rewards can be claimed; 0 while it has no report, or a
+   * voided one.
+   */
   default long claimableAt(Epoch epoch) {
     return accepted(epoch).map(AcceptedReport::claimableAt).orElse(0L);
   }
@@ -53,7 +56,7 @@ public interface PerformanceReader {
   /** Returns where an owner's rewards go: to itself, unless it named another account. */
   OperatorId recipient(OperatorId owner);
 
-  /** Returns the flag of the registry, the performance manager or the rewards. */
+  /** Returns whether the registry, the performance manager or the rewards contract is paused. */
   boolean isPaused(IncentiveContract contract);
 
   boolean hasRole(IncentiveContract contract, Role role, OperatorId account);
@@ -64,7 +67,9 @@ public interface PerformanceReader {
   /** Returns the 32 bytes that keys and accounts sign for this registry; also computed here. */
   Bytes digest(RegistryMessage message);
 
-  /** Returns nothing if the performance manager is of a release without penalties. */
+  /**
+   * Returns the reader of penalties, or empty if the deployed performance manager predates them.
+   */
   default Optional<PenaltyReader> penalties() {
     return Optional.empty();
   }

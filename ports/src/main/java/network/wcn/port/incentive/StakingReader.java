@@ -28,7 +28,10 @@ public interface StakingReader {
     return BigInteger.ZERO;
   }
 
-  /** Returns an account's weight at a time in the past, or to come if its lock stays as it is. */
+  /**
+   * Returns an account's stake weight at {@code time}. A future time assumes that its lock does not
+   * change.
+   */
   BigInteger weightAt(OperatorId account, long time);
 
   BigInteger totalWeight();
@@ -36,7 +39,7 @@ public interface StakingReader {
   /** Returns how far ahead a lock may end. */
   long maxLockSeconds();
 
-  /** Returns what all stakers share for a week. */
+  /** Returns the total staking rewards of a week. */
   BigInteger weeklyRewards(Epoch week);
 
   /**
@@ -47,7 +50,7 @@ public interface StakingReader {
   BigInteger claimable(OperatorId staker);
 
   /**
-   * Returns all weeks that a staker was not paid for, also during a pause.
+   * Returns all weeks that a staker was not paid for, even while the distributor is paused.
    *
    * @throws UnsupportedOperationException unless the adapter implements it
    */
@@ -55,7 +58,7 @@ public interface StakingReader {
     throw new UnsupportedOperationException(getClass().getName() + " cannot read unpaid weeks");
   }
 
-  /** Returns the week at which the next claim goes on; empty before the first claim. */
+  /** Returns the week at which the next claim starts; empty before the first claim. */
   Optional<Epoch> firstUnpaidWeek(OperatorId staker);
 
   /** Returns where a staker's rewards go: to itself, unless it named another account. */

@@ -1,5 +1,5 @@
 /**
- * What the incentive layer needs of the outside: its contracts on a chain. Start reading at {@link
+ * Access to the staking and rewards contracts on a chain. Start reading at {@link
  * network.wcn.port.incentive.IncentiveContracts}.
  */
 @NullMarked

@@ -18,7 +18,10 @@ public final class CallMetrics {
   private final Metrics.Summary duration;
   private final Metrics.Summary cancelledDuration;
 
-  /** Makes the metrics of the work {@code name}; {@code labels} are names and values in turn. */
+  /**
+   * Creates the metrics for calls of the kind {@code name}; {@code labels} are alternating names
+   * and values.
+   */
   public CallMetrics(Metrics metrics, String name, String... labels) {
     String[] all = java.util.Arrays.copyOf(labels, labels.length + 2);
     all[labels.length] = "future_name";

@@ -6,15 +6,18 @@ import java.util.function.DoubleSupplier;
  * Creates the counters, gauges and summaries by which operators monitor a process.
  *
  * <p>Names follow the Prometheus rules. Labels are alternating names and values, in the order in
- * which they are exported; the same name and labels answer the same series. Safe for use by many
- * threads, and cheap enough for every call once a series is held in a field.
+ * which they are exported; the same name and labels return the same series. Thread-safe, and cheap
+ * enough for every call once a series is held in a field.
  */
 public interface Metrics {
   Counter counter(String name, String... labels);
 
   Summary summary(String name, String... labels);
 
-  /** Exports what {@code value} answers at the time of each export, replacing an earlier one. */
+  /**
+   * Registers a gauge that reads {@code value} at each export. Replaces a gauge with the same name
+   * and labels.
+   */
   void gauge(String name, DoubleSupplier value, String... labels);
 
   /** A number that only grows. */
@@ -31,7 +34,7 @@ public interface Metrics {
     void observe(double value);
   }
 
-  /** Returns metrics that are kept nowhere. */
+  /** Returns an implementation that discards all metrics. */
   static Metrics none() {
     return new Metrics() {
       @Override

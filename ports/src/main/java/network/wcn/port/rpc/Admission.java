@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** A server's answer to a peer that connects: accepted, with the limits that hold, or rejected. */
 public sealed interface Admission {
-  /** The peer may not call this API; every API has the same number for that. */
+  /** The peer may not call this API; every API uses the same code for this. */
   Admission UNAUTHORIZED = new Rejected(1);
 
   /** Lets a peer call as a node, but only if it is known as one. */
@@ -13,14 +13,14 @@ public sealed interface Admission {
   }
 
   /**
-   * The peer may call.
+   * The peer is accepted.
    *
-   * @param peerClass whose budget its calls use
-   * @param handler answers the calls of this connection, if the service itself does not: a place
-   *     for what belongs to one connection only
+   * @param peerClass the class whose budget the peer's calls use
+   * @param handler an optional handler for this connection alone, which can hold per-connection
+   *     state. If empty, the service handles the calls
    */
   record Accepted(PeerClass peerClass, Optional<CallHandler> handler) implements Admission {
-    /** Lets the service itself answer. */
+    /** Accepts a peer whose calls the service handles itself. */
     public Accepted(PeerClass peerClass) {
       this(peerClass, Optional.empty());
     }
@@ -44,6 +44,6 @@ public sealed interface Admission {
     }
   }
 
-  /** The peer may not; {@code reason} is the API's own number, 0 to 255. */
+  /** The peer is rejected. {@code reason} is an API-specific code, 0 to 255. */
   record Rejected(int reason) implements Admission {}
 }

@@ -15,14 +15,14 @@ public interface CallHandler {
   void serve(InboundCall call);
 
   /**
-   * Returns how long a unary call may take from its first byte to its answer; what takes longer is
-   * ended without one. A caller that gives up sooner may say so.
+   * Returns the time limit of a unary call, from its first byte to its response. A call that takes
+   * longer is aborted. The caller may set a shorter deadline.
    */
   default Duration timeLimit(RpcMethod method) {
     return Duration.ofSeconds(10);
   }
 
-  /** Serves a call with many frames on a virtual thread of its own, which may block. */
+  /** Serves a streaming call on a virtual thread of its own, which may block. */
   default void serveStream(InboundStream stream) {
     stream.frames().close();
   }

@@ -9,10 +9,16 @@ import network.wcn.domain.Bytes;
 public interface CallOutcome {
   void answered(Bytes response);
 
-  /** There is no answer; whether the peer acted on the request is unknown. */
+  /**
+   * Called when the call fails without a response; whether the peer acted on the request is
+   * unknown.
+   */
   void failed(LinkException fault);
 
-  /** Returns what completes {@code answer} with the response, or with the {@link LinkException}. */
+  /**
+   * Returns a callback that completes {@code answer} with the response, or with the {@link
+   * LinkException}.
+   */
   static CallOutcome completing(CompletableFuture<Bytes> answer) {
     return new CallOutcome() {
       @Override

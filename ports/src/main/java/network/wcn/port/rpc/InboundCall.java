@@ -6,8 +6,8 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.port.time.Deadline;
 
 /**
- * A call that a server has received and must answer. The first of {@code answer} and {@code fail}
- * counts.
+ * A call that a server has received and must answer. Only the first call of {@code answer} or
+ * {@code fail} has an effect.
  */
 public interface InboundCall {
   PeerId peer();
@@ -21,10 +21,13 @@ public interface InboundCall {
 
   Bytes request();
 
-  /** Returns when the caller has given up: what is not done by then need not be done. */
+  /** Returns the caller's deadline. Work that is unfinished by then can be dropped. */
   Deadline deadline();
 
-  /** Returns whether the caller is known to have left before the deadline; from any thread. */
+  /**
+   * Returns whether the caller is known to have given up before the deadline. May be called from
+   * any thread.
+   */
   default boolean isAbandoned() {
     return false;
   }
@@ -33,8 +36,8 @@ public interface InboundCall {
   void answer(Bytes response);
 
   /**
-   * Sends the answer, and runs {@code whenSent} once it no longer waits for a slow caller or path,
-   * or is given up. That happens once, on any thread, and must not block.
+   * Sends the response, and runs {@code whenSent} once the response has left the send queue or was
+   * dropped. The callback runs exactly once, on any thread, and must not block.
    */
   default void answer(Bytes response, Runnable whenSent) {
     answer(response);

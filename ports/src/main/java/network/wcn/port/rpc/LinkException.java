@@ -40,7 +40,7 @@ public sealed class LinkException extends RuntimeException permits LinkFault {
       return metricName;
     }
 
-    /** Returns whether a server answered, and one end would not go on with the other. */
+    /** Returns whether the server was reachable, but one side rejected the other. */
     public boolean isRefusal() {
       return switch (this) {
         case EXTRACT_PEER_ID, WRONG_PEER_ID, REJECTED -> true;

@@ -10,9 +10,9 @@ import java.util.function.Function;
 
 /**
  * Keeps a node or client connected to a changing set of peers, so that calls can be sent at once.
- * Safe for use by many threads.
+ * Thread-safe.
  *
- * @param <P> what names a peer; compared by {@code equals}
+ * @param <P> the type that identifies a peer; compared by {@code equals}
  */
 public final class LinkPool<P> implements AutoCloseable {
   private final RpcTransport transport;

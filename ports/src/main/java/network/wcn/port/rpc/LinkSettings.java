@@ -3,11 +3,11 @@ package network.wcn.port.rpc;
 import java.time.Duration;
 
 /**
- * Time limits and other settings of a connection to a peer. The limits on silence are those for a
- * peer next door: a transport adds a few of the round trips that it measures.
+ * Time limits and other settings of a connection to a peer. The timeouts assume a nearby peer; the
+ * transport adds a few measured round-trip times.
  *
- * @param connectTimeout silence of the peer that ends an attempt to connect; ten times that ends it
- *     in any case
+ * @param connectTimeout how long the peer may be silent during a connection attempt. The whole
+ *     attempt is limited to ten times this value
  * @param reconnectInterval longest pause before the first new attempt to connect; it doubles with
  *     each failure, up to eight times that, and is cut by up to half at random
  * @param maxConcurrentRpcs calls beyond it fail immediately with {@link

@@ -8,7 +8,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.port.time.Deadline;
 
-/** Sends calls to one API of a peer, and reconnects by itself. Safe for use by many threads. */
+/** Sends calls to one API of a peer, and reconnects by itself. Thread-safe. */
 public interface RpcLink extends AutoCloseable {
   LinkTarget target();
 
@@ -19,7 +19,7 @@ public interface RpcLink extends AutoCloseable {
   boolean isOpen();
 
   /**
-   * Returns why the link is not connected, if that is known. A peer's refusal stays the answer
+   * Returns why the link is not connected, if that is known. A refusal by the peer is reported
    * until the link opens or is refused again, because servers stop answering those they refuse.
    */
   default Optional<LinkException> lastFailure() {
@@ -61,7 +61,7 @@ public interface RpcLink extends AutoCloseable {
   }
 
   /**
-   * Opens a call with many frames; blocks, for use by virtual threads.
+   * Opens a streaming call; blocks, for use by virtual threads.
    *
    * @throws LinkException if the link is not open or the call cannot begin before {@code deadline}
    */

@@ -8,6 +8,6 @@ import network.wcn.domain.identity.PeerId;
 public interface RpcService extends CallHandler {
   Api api();
 
-  /** Decides whether {@code peer}, whose key is proven, may connect. Must not block. */
+  /** Decides whether {@code peer}, which is already authenticated, may connect. Must not block. */
   Admission admit(PeerId peer, InetAddress address);
 }

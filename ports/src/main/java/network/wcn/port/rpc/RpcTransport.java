@@ -23,7 +23,8 @@ public interface RpcTransport extends AutoCloseable {
 
   /**
    * Like {@link #dial}, but the link may have a connection for each of the transport's threads, so
-   * that calls need no hand-off between threads. For a peer that gets a large part of all calls.
+   * that calls need no hand-off between threads. Use it for a peer that gets a large part of all
+   * calls.
    */
   default RpcLink dialPerThread(LinkTarget target, LinkSettings settings) {
     return dial(target, settings);

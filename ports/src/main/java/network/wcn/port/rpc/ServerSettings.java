@@ -12,11 +12,10 @@ import java.time.Duration;
  * @param name {@code primary} or {@code secondary}, as in metrics and logs
  * @param port UDP port, 0 for any free one
  * @param handshakeTimeout longest time from a peer's first packet until it is accepted
- * @param maxConnections more are closed as soon as they have shown who they are
- * @param maxConnectionsPerIp further ones get no reply
+ * @param maxConnections connections over this limit are closed once the peer is authenticated
+ * @param maxConnectionsPerIp connections from one address over this limit get no reply
  * @param maxConnectionRatePerIp new connections per second and address; further ones get no reply
- * @param maxConcurrentRpcs more are ended without an answer; calls with many frames count
- *     separately
+ * @param maxConcurrentRpcs calls over this limit are aborted; streaming calls count separately
  * @param idleTimeout a connection silent for that long is closed; zero for never
  * @param priority how the operating system treats the packets
  * @param address one address of this machine, {@link #ALL_IPV4} or {@link #ALL_ADDRESSES}
@@ -38,7 +37,7 @@ public record ServerSettings(
   /** Every address of the machine: those of IPv4, and those of IPv6 if it has any. */
   public static final InetAddress ALL_ADDRESSES = InetAddress.ofLiteral("::");
 
-  /** Makes the settings of a server on {@link #ALL_IPV4}. */
+  /** Creates the settings of a server on {@link #ALL_IPV4}. */
   public ServerSettings(
       String name,
       int port,

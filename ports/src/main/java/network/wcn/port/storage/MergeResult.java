@@ -18,13 +18,11 @@ public sealed interface MergeResult {
     public static final Stored INSTANCE = new Stored();
   }
 
-  /** What is stored already holds everything the merge could bring. */
+  /** The merge did not change the stored record. */
   record Unchanged() implements MergeResult {
     public static final Unchanged INSTANCE = new Unchanged();
   }
 
-  /**
-   * The engine cannot hold this record, for that reason; the rest of the batch is not concerned.
-   */
+  /** The engine cannot store this record. The rest of the batch is not affected. */
   record Refused(String reason) implements MergeResult {}
 }

@@ -21,7 +21,7 @@ public final class NotInMemory extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Makes one without a stack trace: it happens often, and where tells nothing. */
+  /** Creates the exception without a stack trace, because it is frequent and expected. */
   public NotInMemory() {
     super("not in memory", null, false, false);
   }

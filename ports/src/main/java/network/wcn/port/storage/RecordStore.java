@@ -13,21 +13,23 @@ import network.wcn.domain.record.StoredRecord;
  *
  * <p>The engine stores what {@link StoredRecord#merge} decides and nothing else: it has no opinion
  * on which write wins or which record is alive. All methods block, and may be called by many
- * platform threads at once; not by virtual threads, since a native call blocks the thread that
- * carries them. Once {@link #apply} returns, all later calls see its batch. An engine is opened by
- * its own factory, which refuses a directory that it did not make, one of a newer format and one
- * that is open elsewhere.
+ * platform threads at once. Do not call them on virtual threads, because a native call pins the
+ * carrier thread. Once {@link #apply} returns, all later calls see its batch. An engine is opened
+ * by its own factory, which refuses a directory that it did not create, one of a newer format and
+ * one that is open elsewhere.
  *
  * <p>Every method throws {@link StoreException} when it fails (disk full, file damaged, engine
  * closed).
  */
 public interface RecordStore extends RecordReader, AutoCloseable {
-  /** Returns the largest size of {@code key} plus {@code field} in bytes that this engine takes. */
+  /**
+   * Returns the largest size of {@code key} plus {@code field} in bytes that this engine accepts.
+   */
   int longestKeyBytes();
 
   /**
-   * Returns a reader for threads that may not wait, if the engine has one. It reads single records
-   * that are in memory, and throws {@link NotCachedException} for everything else.
+   * Returns a reader for threads that must not block, if the engine has one. It reads single
+   * records that are in memory, and throws {@link NotCachedException} for everything else.
    */
   default Optional<RecordReader> cached() {
     return Optional.empty();
@@ -50,10 +52,10 @@ public interface RecordStore extends RecordReader, AutoCloseable {
   List<MergeResult> apply(List<Merge> merges);
 
   /**
-   * Opens a cursor over one consistent state of all records whose key position lies in {@code
+   * Opens a cursor over a consistent snapshot of all records whose key position lies in {@code
    * range}: the single records first, then the maps' fields, each in the order of the stored key.
    *
-   * @param from record of the range with which to begin, or with the next one; empty for the first
+   * @param from the key in the range at or after which to start; empty to start at the beginning
    */
   ExportCursor export(PositionRange range, Optional<RecordKey> from);
 
@@ -63,20 +65,21 @@ public interface RecordStore extends RecordReader, AutoCloseable {
   }
 
   /**
-   * Removes every record whose key position lies in one of {@code ranges}, dead ones included, as
-   * if there had never been one. Exports that are open still see them.
+   * Removes every record whose key position lies in one of {@code ranges}, including expired
+   * records and tombstones, and leaves no tombstones behind. Exports that are open still see them.
    */
   void forget(List<PositionRange> ranges);
 
   /**
-   * Forgets every record that {@link network.wcn.domain.record.Retention} lets go, at once.
+   * Runs a full GC now, removing every record that {@link network.wcn.domain.record.Retention}
+   * allows.
    *
-   * <p>Engines also do this on their own in the background; this call makes it complete.
+   * <p>Engines also do this incrementally in the background.
    */
   void purge();
 
   /**
-   * Tests whether a batch could be written: writes something that is no record to stable storage.
+   * Tests whether a batch could be written, by writing test data to stable storage.
    *
    * <p>After a fault an engine may refuse all writes although the disk works again: then it has to
    * be opened again.

@@ -7,7 +7,7 @@ package network.wcn.port.storage;
  * @param unflushedBytes what the engine still has to write before it can free any space
  */
 public record SpaceUse(long reusableBytes, long unflushedBytes) {
-  /** Of an engine that has as much room as its disk. */
+  /** The value for an engine whose available space equals the disk's free space. */
   public static final SpaceUse NONE = new SpaceUse(0, 0);
 
   /** Returns the room for writes on a disk with {@code usableBytes} free; never negative. */

@@ -7,15 +7,15 @@ public sealed class StoreException extends RuntimeException permits StoreFault {
 
   /** What kind of failure, and so what an operator can do. */
   public enum Kind {
-    /** No space is left; reads go on. */
+    /** The disk is full. Reads still work. */
     DISK_FULL,
-    /** The disk can be read only; reads go on. */
+    /** The disk is read-only. Reads still work. */
     READ_ONLY,
     /** Files cannot be written or read. */
     IO,
     /** Stored bytes are not what was written. */
     CORRUPT,
-    /** The directory is no database of this engine, or of a newer format. */
+    /** The directory is not a database of this engine, or has a newer format. */
     FOREIGN,
     /** Another process has the directory open. */
     LOCKED,
@@ -37,7 +37,7 @@ public sealed class StoreException extends RuntimeException permits StoreFault {
     this.kind = kind;
   }
 
-  /** Returns the fault of stored bytes that cannot be read, met while {@code doing}. */
+  /** Returns the exception for corrupt data that was found during the activity {@code doing}. */
   public static StoreException ofDamage(String doing, Throwable cause) {
     return new StoreException(
         Kind.CORRUPT, "found corruption while " + doing + ": " + cause, cause);

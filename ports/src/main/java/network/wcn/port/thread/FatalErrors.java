@@ -3,8 +3,8 @@ package network.wcn.port.thread;
 /**
  * Reports errors of tasks that an executor runs; without this they would be lost.
  *
- * <p>After an error such as exhausted memory nobody knows what else is broken. Servers end when one
- * reaches the handler of uncaught exceptions.
+ * <p>After an error such as exhausted memory the state of the process is unknown. Servers exit when
+ * one reaches the handler of uncaught exceptions.
  */
 public final class FatalErrors {
   private FatalErrors() {}

@@ -1,6 +1,4 @@
-/**
- * What threads need beside the domain: reports of errors that would be lost, and a shared limit.
- */
+/** Helpers for threads: reporting of fatal errors, and a shared limit on repairs. */
 @NullMarked
 package network.wcn.port.thread;
 

@@ -23,10 +23,10 @@ public record Deadline(long tickNanos) {
   }
 
   /**
-   * Blocks until {@code condition} holds, this deadline has passed, or the thread is interrupted,
-   * which it then stays.
+   * Blocks until {@code condition} holds, this deadline has passed, or the thread is interrupted.
+   * The interrupt flag is preserved.
    *
-   * @param pollInterval how long to pause after each look
+   * @param pollInterval how long to pause after each check
    * @return whether the condition holds
    */
   public boolean await(Ticker ticker, Duration pollInterval, BooleanSupplier condition) {

@@ -52,7 +52,10 @@ final class CounterCommands {
         (field, end) -> add(field, amount, end, "ERR hash value is not an integer"));
   }
 
-  /** No script is run. But django-redis hides the refusal of its counter's, and loses steps. */
+  /**
+   * Emulates the INCRBY script of django-redis, and refuses all other scripts. If that script were
+   * refused too, django-redis would swallow the error and then lose increments.
+   */
   static Reply eval(Store store, Arguments arguments) {
     Matcher script = INCRBY_SCRIPT.matcher(arguments.at(1).toUtf8().replaceAll("\\s", ""));
     if (arguments.count() != 5 || arguments.integer(2) != 1 || !script.matches()) {

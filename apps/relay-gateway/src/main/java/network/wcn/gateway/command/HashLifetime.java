@@ -14,7 +14,7 @@ import network.wcn.domain.Bytes;
  * again afterwards. So one of the two sees the other. Its methods block.
  */
 final class HashLifetime {
-  /** After that, it is so busy that the next change will reach the fields. */
+  /** Retry limit. With more contention, the next EXPIRE updates the fields anyway. */
   private static final int MAX_CATCH_UPS = 3;
 
   private final Store store;

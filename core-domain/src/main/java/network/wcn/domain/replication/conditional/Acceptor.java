@@ -19,14 +19,15 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
- * A replica's vote on a ballot.
+ * The Paxos acceptor of a compare-and-set: one replica's response to a prepare or accept request.
  *
- * <p>What it has to remember is an ordinary record in the same shard, so that it is copied and
- * forgotten like any other. The payload's register holds the accepted log under its ballot, and the
- * version of the expiration is the promise.
+ * <p>The acceptor's state is stored as an ordinary record in the same shard, so migrations,
+ * rebuilds and GC handle it like any other. The payload holds the accepted {@link DecisionLog},
+ * with its ballot as the version. The version of the expiration is the promised ballot.
  *
- * @param record that the ballot is about
- * @param isComplete whether the database holds all that it has acknowledged of the shard
+ * @param record the key of the record that the compare-and-set targets
+ * @param isComplete whether the database still holds every write to the shard that it has
+ *     acknowledged
  * @see "docs/use/compare-and-set.md"
  */
 public record Acceptor(RecordKey record, RequestTrailer.Ballot ballot, BooleanSupplier isComplete)
@@ -48,7 +49,7 @@ public record Acceptor(RecordKey record, RequestTrailer.Ballot ballot, BooleanSu
     return (long) record.sizeBytes() + ballot.log().map(Bytes::size).orElse(0);
   }
 
-  /** Returns why the database does not vote, if so: it would forget a ballot from the future. */
+  /** Returns a refusal if the ballot is out of range. GC would remove a ballot from the future. */
   public Optional<Refusal> refusal(long nowUnixSeconds) {
     return RequestLimits.OF_DATABASE.check(
         new Operation.Del(record, ballot.number()), nowUnixSeconds);

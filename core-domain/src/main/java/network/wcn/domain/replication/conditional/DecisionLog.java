@@ -14,11 +14,12 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
 
 /**
- * What the replicas of a record agree on by Paxos: its latest conditional write, and the outcomes
- * of its latest requests.
+ * The value that a record's replicas agree on through Paxos: the latest compare-and-set write, and
+ * the outcomes of recent requests. A retry finds its earlier outcome here, so it is applied at most
+ * once.
  *
- * @param decisions in the order of their requests' times
- * @param horizon requests up to this time may have been decided, and are not listed
+ * @param decisions recent outcomes, ordered by request time
+ * @param horizon requests up to this time may have been decided, but are no longer listed
  * @see "docs/internals/compare-and-set.md#the-algorithm"
  */
 public record DecisionLog(
@@ -32,10 +33,12 @@ public record DecisionLog(
 
   static final int MAX_DECISIONS = 256;
 
-  /** How long a decision is listed: longer than the times of two admitted requests can differ. */
+  /**
+   * How long a decision is kept. This exceeds the possible clock difference between two requests.
+   */
   private static final long DECISION_SECONDS = 900;
 
-  /** A write's version is so much older than its request, so that plain writes beside it win. */
+  /** How far a write's version is backdated, so that a concurrent plain write wins. */
   private static final long VERSION_LAG_MICROS = 300_000_000;
 
   /**
@@ -65,7 +68,9 @@ public record DecisionLog(
         : record;
   }
 
-  /** Returns this log without a write that could outlast the tombstone of a later deletion. */
+  /**
+   * Drops this log's write once it is old, so that it cannot outlive a later delete's tombstone.
+   */
   public DecisionLog withoutOldWrite(long nowUnixSeconds) {
     return withWrite(
         write.filter(
@@ -76,7 +81,7 @@ public record DecisionLog(
     return new DecisionLog(next, decisions, horizon);
   }
 
-  /** Returns this log's write, unless {@code digest} is of that or of a later one. */
+  /** Returns this log's write, or empty if {@code digest} already reflects it or a later write. */
   public Optional<StoredRecord> writeMissingIn(Optional<StoredRecord> digest) {
     RecordVersion held =
         digest.map(record -> record.header().payloadVersion()).orElse(RecordVersion.NONE);
@@ -92,9 +97,9 @@ public record DecisionLog(
   }
 
   /**
-   * Decides a request, unless it was decided before.
+   * Evaluates a request's condition, or returns its earlier outcome if the request is a retry.
    *
-   * @param digest of the record on a quorum, dead or alive
+   * @param digest the digest of the record that a quorum holds, even if it is expired or deleted
    */
   public Proposal decide(
       Operation.Conditional request, Optional<StoredRecord> digest, long nowUnixSeconds) {
@@ -123,10 +128,10 @@ public record DecisionLog(
     }
     RecordVersion expected = request.condition().version();
     if (!expected.isNone() && base.isAfter(expected)) {
-      // Every retry fails as well, so the losers of a race need no room in the list.
+      // Any retry would also conflict, so this outcome does not have to be logged.
       return new Proposal(this, Answer.Decided.CONFLICT);
     }
-    // A coordinator with a slower clock must not find it alive again.
+    // Delete an expired record, so that a coordinator with a slower clock cannot see it as live.
     boolean hasExpired = live.isEmpty() && base.equals(expected);
     return withWrite(hasExpired ? Optional.of(StoredRecord.tombstone(next)) : write)
         .adding(new Decision(request.id(), requested, RecordVersion.NONE));

@@ -25,7 +25,12 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.ReadPlan;
 
 /**
- * Coordinates a conditional write, as a proposer of CASPaxos.
+ * Coordinates a compare-and-set, in the role of a CASPaxos proposer.
+ *
+ * <p>It collects promises from a quorum, and reads the record if those replicas disagree. It then
+ * evaluates the condition and has a quorum accept the new {@link DecisionLog}. If the log contains
+ * a write that a quorum lacks, that write is stored before the client gets its response. When a
+ * higher ballot interferes, the proposer backs off and starts again.
  *
  * <pre>
  *  Preparing ─▶ (Reading) ─▶ Accepting ─▶ (Committing) ─▶ answer
@@ -37,10 +42,10 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * @see "docs/use/compare-and-set.md"
  */
 final class ConditionalCoordination extends Coordination {
-  /** Then the client asks another node. */
+  /** After this many ballots the request fails, and the client tries another node. */
   private static final int MAX_BALLOTS = 24;
 
-  /** The longest pause is so many doublings of the shortest. */
+  /** How many times the backoff may double. */
   private static final int MAX_DOUBLINGS = 6;
 
   /** About how many ballots fit into the time after which a replica counts as slow. */
@@ -57,7 +62,7 @@ final class ConditionalCoordination extends Coordination {
   /** The replicas that have promised hold different records. */
   private record Reading(MergedRecordRead read) implements State {}
 
-  /** {@code uncommitted} is the proposal's write, unless a quorum has that. */
+  /** {@code uncommitted} is the proposal's write, or empty if a quorum already has it. */
   private record Accepting(BallotRound votes, Answer answer, Optional<StoredRecord> uncommitted)
       implements State {}
 
@@ -135,7 +140,10 @@ final class ConditionalCoordination extends Coordination {
     return Optional.empty();
   }
 
-  /** The reference hides tombstones, whose versions a write has to exceed. */
+  /**
+   * Rejects replies of the reference implementation. It does not report tombstones, and a new write
+   * must exceed their versions.
+   */
   private static ReplicaReply unlessInexact(ReplicaReply reply) {
     return reply
                 instanceof
@@ -178,7 +186,10 @@ final class ConditionalCoordination extends Coordination {
     read.begin();
   }
 
-  /** {@code digests} are a quorum's, and differ at most in having the write of {@code log}. */
+  /**
+   * {@code digests} come from a quorum, and differ only in whether they include the write in {@code
+   * log}.
+   */
   private void propose(
       DecisionLog log, List<Optional<StoredRecord>> digests, Set<Integer> promised) {
     DecisionLog.Proposal proposal =
@@ -219,8 +230,9 @@ final class ConditionalCoordination extends Coordination {
   }
 
   /**
-   * A ballot that was only out of date is raised at once. Otherwise another node is at work, and
-   * gets time to finish; ballots follow the time, so the pause is added.
+   * Retries with a higher ballot. If the ballot was merely stale, the retry is immediate. Otherwise
+   * a competing proposer gets time to finish. Ballots are timestamps, so the pause is added to the
+   * new ballot.
    */
   private void retryAbove(RecordVersion higher) {
     boolean wasOutOfDate = hasJustPaused && state instanceof Preparing;
@@ -235,7 +247,7 @@ final class ConditionalCoordination extends Coordination {
     }
   }
 
-  /** The request's ID is random, so nodes draw different pauses from it. */
+  /** Returns a backoff with jitter, which is derived from the request's random ID. */
   private Duration nextPause() {
     long shortestNanos =
         Math.max(1, context.plan().hedgeDelay().toNanos() / BALLOTS_PER_HEDGE_DELAY);

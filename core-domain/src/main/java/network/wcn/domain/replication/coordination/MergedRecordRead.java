@@ -20,14 +20,15 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.Quorum;
 
 /**
- * Coordinates a read of one record when its replicas differ: merges the first quorum of answers.
- * While they agree, {@link RecordReadCoordination} answers by itself.
+ * The slow path of a single-record read, used when the replicas disagree. It merges the replies of
+ * the first quorum. {@link RecordReadCoordination} is the fast path.
  *
- * <p>Where less than a quorum holds the merged record it is written back first, so that no later
- * read returns an older record. Replicas that answer late are repaired after the answer.
+ * <p>If fewer than a quorum of replicas hold the merged record, it is written back before the read
+ * returns (read repair), so that no later read returns an older record. Replicas that reply late
+ * are repaired afterwards.
  *
- * <p>If the answers do not decide on an old value, the replicas are asked once more, for
- * {@linkplain Scope#RETAINED all that they retain}.
+ * <p>If the replies do not show whether an old value was deleted, the replicas are asked once more,
+ * this time for {@linkplain Scope#RETAINED all tombstones they still have}.
  */
 final class MergedRecordRead {
   private final RecordKey key;
@@ -48,7 +49,7 @@ final class MergedRecordRead {
   private final Set<Integer> holders = new HashSet<>();
   private final Map<Integer, Optional<StoredRecord>> sent = new HashMap<>();
 
-  /** {@code whenRead} gets the record that a quorum holds, dead or alive. */
+  /** {@code whenRead} receives the record that a quorum holds, even if it is expired or deleted. */
   MergedRecordRead(
       RecordKey key,
       PendingCalls calls,
@@ -106,7 +107,9 @@ final class MergedRecordRead {
     }
   }
 
-  /** Decides what all replicas should hold and brings them there, if enough have answered. */
+  /**
+   * Computes the merged record and repairs the replicas. Returns false if more replies are needed.
+   */
   private boolean resolve() {
     Optional<ReplicaState.Resolution> resolution =
         ValueVote.settle(states, context.quorum().primary())
@@ -118,7 +121,7 @@ final class MergedRecordRead {
     return resolution.isPresent();
   }
 
-  /** Sends a replica what it lacks; each time that something newer turns up again. */
+  /** Repairs a replica that lacks the merged record, and again whenever that record changes. */
   private void bringUpToDate(int replica, ReplicaState state) {
     if (merged.isEmpty() || state.holds(merged, context.nowUnixSeconds())) {
       holders.add(replica);

@@ -20,10 +20,10 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates a read of one record: one replica sends the value, the others only versions.
+ * The fast path of a single-record read: one replica sends the value, the others only versions.
  *
- * <p>If a quorum agrees, that is the answer. If replicas differ, the whole record is read from all
- * of them, merged and repaired ({@link MergedRecordRead}).
+ * <p>If a quorum agrees, the read returns that record. If replicas differ, the whole record is read
+ * from all of them, merged and repaired ({@link MergedRecordRead}).
  *
  * <p>Databases of the reference implementation send no versions. Their answers are compared by what
  * a client would see.
@@ -35,7 +35,7 @@ final class RecordReadCoordination extends Coordination {
   private static final int WAKE_SETTLED = 0;
   private static final int WAKE_HEDGE = 1;
 
-  // Apart from the rounds that PendingCalls numbers.
+  // Round numbers are negative here, so that they cannot collide with those of PendingCalls.
   private static final int FOR_HEADER = -1;
   private static final int FOR_VALUE = -2;
 
@@ -65,7 +65,10 @@ final class RecordReadCoordination extends Coordination {
     }
   }
 
-  /** Asks replicas until it were {@code count}: the next one for the value if it is not known. */
+  /**
+   * Asks more replicas, up to {@code count} in total. The first is asked for the value if it is
+   * missing.
+   */
   private void ask(int count) {
     StorageRequest forHeader = calls.request(read, Detail.HEADERS, Scope.LIVE);
     boolean needsValue = wantsValue() && value().isEmpty();
@@ -106,8 +109,8 @@ final class RecordReadCoordination extends Coordination {
     } else {
       failures.add(reply);
     }
-    // A replica that told its header and then not its value counts twice, which only the whole
-    // read can put right.
+    // A replica that sent its header but then failed to send its value is counted twice. Only the
+    // slow path can correct that.
     boolean countsOnce = held.size() + failures.count() <= replicas.size();
     if (agrees && countsOnce) {
       answerIfPossible();
@@ -120,7 +123,7 @@ final class RecordReadCoordination extends Coordination {
     return call.round() == FOR_VALUE ? Detail.FULL : Detail.HEADERS;
   }
 
-  /** Compares what one replica told; the others agreed before. */
+  /** Compares a new reply with the earlier ones, which already agree with each other. */
   private boolean agreesWithAll(ComparableAnswer told) {
     for (ComparableAnswer other : held.values()) {
       if (!told.agreesWith(other)) {

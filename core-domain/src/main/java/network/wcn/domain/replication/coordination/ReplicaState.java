@@ -16,11 +16,13 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 
 /**
- * What one replica has stored under a key, so that reads can merge and repair those that differ.
+ * One replica's copy of a record, and the rules that resolve differences between replicas. Start
+ * reading at {@link #resolve}.
  *
- * @param record nothing if the replica has neither a record nor a tombstone
- * @param exact whether the answer had the versions of both payload and expiration. Replicas of the
- *     reference send one version, which then counts for both, and do not show deleted records
+ * @param record empty if the replica has neither a value nor a tombstone
+ * @param exact whether the reply had separate versions for the payload and the expiration. The
+ *     reference implementation sends a single version, which is used for both, and does not report
+ *     tombstones
  */
 record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   /** A replica that has neither a record nor a tombstone. */
@@ -29,7 +31,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   /**
    * Reads the answer to a {@code get} or {@code hget} with full detail.
    *
-   * @return nothing if the metadata contradicts the answer: such a replica told nothing
+   * @return empty if the metadata contradicts the answer: such a reply is ignored
    */
   static Optional<ReplicaState> of(
       Optional<LiveRecord> answer,
@@ -49,9 +51,9 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   }
 
   /**
-   * Returns what a record's header, answer and hidden payload say together.
+   * Combines a reply's header, visible record and expired payload into a state.
    *
-   * @return nothing if they contradict each other
+   * @return empty if they contradict each other
    */
   static Optional<ReplicaState> exact(
       RecordHeader header,
@@ -77,7 +79,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
     return new ReplicaState(Optional.of(record), true);
   }
 
-  /** Returns whether a record with {@code header} is answered like this. */
+  /** Returns whether {@code answer} is consistent with {@code header}. */
   static boolean agree(RecordHeader header, Optional<LiveRecord> answer, long nowUnixSeconds) {
     if (answer.isEmpty() || !header.isLive(nowUnixSeconds)) {
       return answer.isEmpty() && !header.isLive(nowUnixSeconds);
@@ -97,16 +99,18 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   }
 
   /**
-   * Returns what all replicas should hold, given what some of them do.
+   * Returns the record that all replicas should hold, given the replies so far.
    *
-   * <p>As a rule that is the newest of everything. The exception is an old value: one written so
-   * long ago that replicas may have forgotten its deletion. It counts only if the replicas that may
-   * lack it are too few to have acknowledged a deletion. If a majority has nothing under the key,
-   * the value was deleted or never acknowledged, and is removed. Replicas of the reference hide
-   * deletions of any age, so they are counted like this for a young value too.
+   * <p>Normally the newest version wins. The exception is an old value: one written so long ago
+   * that tombstone GC may have removed the evidence of its deletion. It is kept only if the
+   * replicas that may lack it are too few to have acknowledged a deletion. If a majority has
+   * nothing under the key, the value was deleted or never acknowledged, and is removed. The
+   * reference implementation never reports tombstones, so for its replicas this rule also applies
+   * to recent values.
    *
    * <p>Example: replicas A to E; {@code v} is a live value, {@code x} a later tombstone, {@code -}
-   * nothing, {@code r} nothing on a replica of the reference, and {@code ?} has not answered.
+   * nothing, {@code r} nothing on a replica of the reference implementation, and {@code ?} has not
+   * answered.
    *
    * <pre>
    * A B C D E   age of v   result     why
@@ -120,15 +124,15 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
    * v - - - ?   2 days     tombstone  were v acknowledged and not deleted, B, C or D would have it
    * </pre>
    *
-   * <p>If the shard moves, only the old replica set tells whether an old value counts: the new one
-   * may not have copied the shard yet, or hold what it had long ago. It may know of a newer
-   * expiration, though. And nothing is removed, since this node may be the last to hear that the
-   * move is over.
+   * <p>During a migration, only the old replica set decides whether an old value is kept. The new
+   * set may not have copied the shard yet, or may hold stale data, although it can contribute a
+   * newer expiration. Nothing is removed during a migration, because it may have ended without this
+   * node knowing.
    *
-   * @param heard by replica
-   * @param forgottenBy the time at which the age of values and tombstones is taken: now, unless the
-   *     replicas have {@linkplain PausedReplicas paused}
-   * @return nothing if it takes the answers of more replicas to decide
+   * @param heard the replies so far, by replica slot
+   * @param forgottenBy the time at which the age of values and tombstones is measured: now, unless
+   *     the replicas have {@linkplain PausedReplicas paused tombstone GC}
+   * @return empty if more replies are needed to decide
    */
   static Optional<Resolution> resolve(
       Map<Integer, ReplicaState> heard, Quorum quorum, long nowUnixSeconds, long forgottenBy) {
@@ -167,17 +171,19 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   }
 
   /**
-   * Decides on a live value whose deletion our replicas would still remember. Those of the
-   * reference do not show deletions, so each of them that has nothing may have deleted it. If they
-   * are a majority the value is absent. It is not removed: its write may still be in flight.
+   * Resolves a live value that is recent enough for any tombstone to still exist. The reference
+   * implementation does not report tombstones, so each of its replicas that lacks the value may
+   * have deleted it. If they are a majority the value is absent. It is not removed: its write may
+   * still be in flight.
    *
-   * <p>While a shard moves, the old set decides first, since a joiner may still hold a value from
-   * before its deletion. The new set matters too, because a node that knows that the migration has
-   * ended writes only there:
+   * <p>While a shard moves, the old set decides first, since a joining replica may still hold a
+   * value from before its deletion. The new set matters too, because a node that knows that the
+   * migration has ended writes only there:
    *
    * <ul>
    *   <li>If the old set finds no deletion, the read waits while the new set may still show one. A
-   *       new majority that has nothing is no deletion: its joiners may not have copied the value.
+   *       new majority that has nothing does not prove a deletion: its joining replicas may not
+   *       have copied the value.
    *   <li>If the old set finds the value absent, it still counts if a new majority holds it.
    * </ul>
    */
@@ -200,7 +206,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
         : Optional.empty();
   }
 
-  /** Returns whether replicas that may hide a deletion are a majority only with unheard ones. */
+  /** Returns whether the outstanding replies determine if a majority may have deleted the value. */
   private static boolean isDeletionUndecided(MajorityQuorum set, Map<Integer, ReplicaState> heard) {
     int uncertain = count(set, heard, ReplicaState::mayHideDeletion);
     int unheard = set.replicas().size() - count(set, heard, _ -> true);
@@ -233,8 +239,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   }
 
   /**
-   * Returns whether only replicas that have not answered may hold a live value: of the others some
-   * missed a change of its expiration, and so dropped the value, and some never had it.
+   * Returns whether a replica that has not replied may still hold a live value. That is possible if
+   * some of the others missed a TTL extension and dropped the value, and some never had it.
    */
   private static boolean mayLiveElsewhere(
       RecordHeader merged, List<ReplicaState> states, int replicas, long nowUnixSeconds) {
@@ -253,8 +259,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   }
 
   /**
-   * Returns {@code record} with the expiration of {@code other} if that is newer. One that was
-   * written together with the value of {@code other} does not count, like that value.
+   * Returns {@code record} with the expiration of {@code other} if that is newer. An expiration
+   * that was written together with the value of {@code other} is ignored, as that value is.
    */
   private static StoredRecord withExpiration(StoredRecord record, StoredRecord other) {
     RecordHeader header = other.header();
@@ -267,14 +273,13 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   /**
    * What all replicas of a record should hold.
    *
-   * @param record nothing if there is nothing to remember
+   * @param record empty if there is nothing to store
    */
   record Resolution(Optional<StoredRecord> record) {}
 
   /**
-   * Returns whether this replica never had a payload, or forgot that it was deleted. A tombstone
-   * says no more than that once it is so old that replicas forget it: only a change of the
-   * expiration has kept it.
+   * Returns whether this replica has neither a value nor a current tombstone. A tombstone that is
+   * past its TTL is treated as absent, because only a later TTL change has kept it from GC.
    */
   private boolean hasNoPayload(long nowUnixSeconds) {
     if (record.isEmpty()) {
@@ -293,10 +298,10 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   }
 
   /**
-   * Returns the record that holds the newer register of each state, if there is any record.
+   * Merges the records of all states, or returns empty if there are none.
    *
-   * <p>A record that only shows what the exact ones amount to adds nothing: its one version would
-   * make the payload look newer than it is.
+   * <p>An inexact record that matches the merge of the exact ones is skipped. Its single version
+   * would make the payload look newer than it is.
    */
   private static Optional<StoredRecord> merge(Collection<ReplicaState> states) {
     Optional<StoredRecord> merged = Optional.empty();
@@ -321,7 +326,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
     return left.equals(right) ? left : Optional.of(left.get().merge(right.get()));
   }
 
-  /** Returns whether this replica needs nothing to hold {@code merged}. */
+  /** Returns whether this replica already holds {@code merged}, and so needs no repair. */
   boolean holds(Optional<StoredRecord> merged, long nowUnixSeconds) {
     if (exact) {
       return record.equals(merged)
@@ -345,7 +350,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
             .equals(merged.get().header().withoutExpiredPayload(nowUnixSeconds));
   }
 
-  /** Returns whether a client could tell this replica's inexact record from {@code other}. */
+  /** Returns whether this replica's inexact record and {@code other} look the same to a client. */
   private boolean showsSameAs(Optional<StoredRecord> other) {
     if (record.isEmpty() || other.isEmpty()) {
       return record.isEmpty() && other.isEmpty();

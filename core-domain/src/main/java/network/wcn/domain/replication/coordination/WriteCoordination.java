@@ -20,7 +20,7 @@ final class WriteCoordination extends Coordination {
   private final Operation.Write write;
   private final List<Votes> sets = new ArrayList<>(2);
 
-  /** How far one replica set is. */
+  /** Counts the acknowledgements and failures in one replica set. */
   private static final class Votes {
     private final MajorityQuorum set;
     private final Failures failures;

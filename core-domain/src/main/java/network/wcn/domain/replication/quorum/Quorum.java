@@ -9,11 +9,11 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 
 /**
- * The replicas that take part in an operation, and which of them are enough: a majority of the
- * shard's replica set, or of both its old and its new set while a migration moves it.
+ * Decides whether enough replicas have responded to an operation. That takes a majority of the
+ * shard's replica set or, during a migration, a majority of both the old and the new set.
  *
- * <p>Any two quorums of a shard share a replica. That is why a read meets every acknowledged write.
- * A replica is named by the slot of its operator.
+ * <p>Any two quorums of a shard overlap in at least one replica, so a read sees every acknowledged
+ * write. A replica is identified by its operator's slot in the contract.
  *
  * @see "docs/internals/consistency.md#quorums"
  */
@@ -37,9 +37,9 @@ public sealed interface Quorum permits MajorityQuorum, JointQuorum {
   /** Returns the replica set that has the whole shard now: during a migration the old one. */
   MajorityQuorum primary();
 
-  /** Returns the replica sets of which each has to give a majority, the primary one first. */
+  /** Returns the replica sets that must each reach a majority, starting with the primary set. */
   List<MajorityQuorum> majorities();
 
-  /** Returns whether {@code some} replicas are enough. */
+  /** Returns whether the replicas in {@code some} form a quorum. */
   boolean isReachedBy(Set<Integer> some);
 }

@@ -15,12 +15,12 @@ import network.wcn.port.time.Ticker;
 
 /**
  * Keeps peers from overloading a server with connections: limits how many each class of peers and
- * each address has, and how fast new ones come. Not safe for use by several threads at once.
+ * each address has, and how fast new ones come. Not thread-safe.
  *
- * <p>Until a peer has shown who it is, its connection counts as a handshake. An address is known
- * for an hour after the last node or client there has left. All others together may have few
- * handshakes, because each costs one or two milliseconds of the event thread; but one that comes
- * for the first time need not wait for those that come again and again.
+ * <p>Until a peer is authenticated, its connection counts as a handshake. An address counts as
+ * known until an hour after its last node or client disconnects. Unknown addresses share a small
+ * handshake budget, because each costs one or two milliseconds of the event thread. Addresses that
+ * connect repeatedly cannot starve one that connects for the first time.
  */
 public final class ConnectionLimits {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -29,7 +29,9 @@ public final class ConnectionLimits {
   private static final long IGNORED_NANOS = TimeUnit.SECONDS.toNanos(10);
   public static final int MAX_HANDSHAKES = 256;
 
-  /** New connections per second of unknown addresses that had one lately, all together. */
+  /**
+   * The combined limit of new connections per second for unknown addresses that connected recently.
+   */
   public static final int MAX_REPEATED_RATE = 10;
 
   /** An unknown address that was refused this often is ignored for a while. */

@@ -9,11 +9,11 @@ import network.wcn.port.rpc.ServerSettings;
  * group can block the others.
  *
  * @param calls unary calls in flight
- * @param streams calls with many frames in flight
- * @param memory requests and answers that wait here
+ * @param streams streaming calls in flight
+ * @param memory the limits for buffered requests and responses
  * @param openStreams QUIC streams that one connection may have open, and may open in a second
- * @param maxStreamFrameBytes largest frame that a peer may send in a call with many frames
- * @param timeout how long a peer may leave its answers unread before it is cut off
+ * @param maxStreamFrameBytes largest frame that a peer may send in a streaming call
+ * @param timeout how long a peer may leave its answers unread before it is disconnected
  */
 public record PeerBudget(
     SharedLimit calls,
@@ -22,7 +22,7 @@ public record PeerBudget(
     int openStreams,
     int maxStreamFrameBytes,
     Duration timeout) {
-  /** Nodes may make so many times more calls than unknown peers, and so may clients. */
+  /** The ratio between the call budget of nodes, or of clients, and that of unknown peers. */
   public static final int PART_OF_UNKNOWN = 20;
 
   private static final int SMALL_FRAME_BYTES = 16 * 1024;

@@ -7,8 +7,8 @@ import network.wcn.port.rpc.PeerClass;
 /**
  * Keeps one class of peers, such as clients, from filling a server's memory with waiting messages.
  *
- * @param requests that arrive or are being served
- * @param answers that the peers have not taken yet
+ * @param requests the limit for requests that are arriving or are being served
+ * @param answers the limit for responses that the peers have not read yet
  */
 public record PeerMemory(SharedLimit requests, SharedLimit answers) {
   private static final int PARTS = 8;

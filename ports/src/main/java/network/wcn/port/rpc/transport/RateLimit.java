@@ -10,12 +10,14 @@ public final class RateLimit {
     bucket = new TokenBucket(nowNanos);
   }
 
-  /** Counts one more; false, and not counted, if that is too often. */
+  /**
+   * Counts an event and returns true, or returns false without counting it if the limit is reached.
+   */
   public boolean take(long nowNanos, int perSecond) {
     return bucket.tryTake(1, perSecond, perSecond, nowNanos);
   }
 
-  /** Returns when it was last asked. */
+  /** Returns the time of the last call of {@link #take}. */
   public long lastNanos() {
     return bucket.lastNanos();
   }

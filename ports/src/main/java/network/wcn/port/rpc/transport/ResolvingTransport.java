@@ -35,7 +35,7 @@ public final class ResolvingTransport implements RpcTransport {
     this(transport, resolver, CHECK_INTERVAL, ticker);
   }
 
-  /** Does the same, and looks the name of each link up so often. */
+  /** Creates a transport that resolves each link's host name again at the given interval. */
   public ResolvingTransport(
       RpcTransport transport,
       Function<String, List<InetAddress>> resolver,

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * A limit of calls or bytes that many peers share fairly: none can use it up alone.
  *
- * <p>With fairness 4, a peer gets more only while four times what it holds is free. So a peer alone
- * gets a fifth of the limit, and among many the one that holds little is served first. Safe for use
- * by many threads: {@link #tryTake} checks and counts in one atomic step.
+ * <p>With fairness 4, a peer may acquire more only while the free amount is four times what it
+ * already holds. A single peer can therefore use a fifth of the limit, and among many the one that
+ * holds little is served first. Thread-safe: {@link #tryTake} checks and counts in one atomic step.
  */
 public final class SharedLimit {
   private final long limit;
@@ -32,7 +32,10 @@ public final class SharedLimit {
     return free > 0 && held * fairness <= free;
   }
 
-  /** Counts {@code amount} if a user that holds {@code held} may take more; returns whether. */
+  /**
+   * Acquires {@code amount} if a peer that holds {@code held} may take more, and returns whether it
+   * did.
+   */
   public boolean tryTake(long held, long amount) {
     for (long before = taken.get(); hasRoomFor(held, before); before = taken.get()) {
       if (taken.compareAndSet(before, before + amount)) {
@@ -42,7 +45,7 @@ public final class SharedLimit {
     return false;
   }
 
-  /** Counts {@code amount}, with or without room. */
+  /** Acquires {@code amount}, even if that exceeds the limit. */
   public void take(long amount) {
     taken.addAndGet(amount);
   }

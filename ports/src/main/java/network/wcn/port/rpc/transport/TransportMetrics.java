@@ -96,7 +96,7 @@ public final class TransportMetrics {
     return metrics.counter("wcn_rpc_server_rpcs_dropped", "server_name", serverName);
   }
 
-  /** Counts answers that found too many bytes waiting before them. */
+  /** Counts responses that were dropped because the send queue was full. */
   public Metrics.Counter answersDropped(String serverName) {
     return metrics.counter("wcn_rpc_server_answers_dropped", "server_name", serverName);
   }
@@ -111,7 +111,7 @@ public final class TransportMetrics {
     return metrics.counter("wcn_rpc_server_reading_pauses", "server_name", serverName);
   }
 
-  /** Shows how much waits for peers of that class. */
+  /** Exports the number of bytes buffered for a class of peers. */
   public void waitingBytes(PeerClass peerClass, PeerMemory memory) {
     metrics.gauge(
         "wcn_rpc_server_unsent_answer_bytes",
@@ -125,7 +125,7 @@ public final class TransportMetrics {
         name(peerClass));
   }
 
-  /** Shows how many calls peers of that class may still begin. */
+  /** Exports how many more calls a class of peers may start. */
   public void permits(String serverName, PeerClass peerClass, SharedLimit calls) {
     metrics.gauge(
         "wcn_rpc_server_available_rpc_permits",

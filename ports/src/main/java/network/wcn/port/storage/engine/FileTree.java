@@ -45,7 +45,9 @@ public final class FileTree {
     }
   }
 
-  /** Returns the size of all files below {@code directory}; what vanishes meanwhile is 0. */
+  /**
+   * Returns the size of all files below {@code directory}; files deleted concurrently count as 0.
+   */
   public static long sizeBytes(Path directory) {
     return sizeBytes(directory.toFile());
   }
@@ -71,7 +73,7 @@ public final class FileTree {
   /**
    * Replaces a small file, so that even a power cut leaves the old content or the new one.
    *
-   * @param attributes that the new file has before its content, such as who may read it
+   * @param attributes set on the new file before its content is written, such as permissions
    */
   public static void replace(Path file, Bytes content, FileAttribute<?>... attributes)
       throws IOException {
@@ -83,7 +85,10 @@ public final class FileTree {
     sync(file.resolveSibling("")); // The directory, which holds the name.
   }
 
-  /** Puts {@code bytes} zeros on stable storage, in a file that loses its name at once. */
+  /**
+   * Tests the disk by writing and syncing {@code bytes} zeros to a file that is unlinked
+   * immediately.
+   */
   public static void tryWriting(Path directory, int bytes) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
@@ -99,7 +104,7 @@ public final class FileTree {
     }
   }
 
-  /** Puts a file, or the names in a directory, on stable storage. */
+  /** Syncs a file, or the entries of a directory, to stable storage. */
   public static void sync(Path place) throws IOException {
     try (FileChannel channel = FileChannel.open(place, StandardOpenOption.READ)) {
       channel.force(true);

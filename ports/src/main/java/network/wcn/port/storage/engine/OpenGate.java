@@ -11,8 +11,7 @@ import network.wcn.port.storage.StoreException;
 /**
  * Makes sure that a native database is not closed while calls or exports still use it.
  *
- * <p>Once closed, it stays closed. A call may enter again while it is inside (a visitor that
- * reads).
+ * <p>Once closed, it stays closed. The gate is reentrant, so a visitor may read from the store.
  */
 public final class OpenGate {
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
@@ -35,7 +34,7 @@ public final class OpenGate {
 
   /**
    * Returns {@code cursor} in a form that can be used and closed at any time: {@link #close} closes
-   * it before the database. The caller is inside.
+   * it before the database. The caller must have entered the gate.
    */
   public ExportCursor guard(ExportCursor cursor) {
     GuardedCursor guarded = new GuardedCursor(cursor);
@@ -136,7 +135,8 @@ public final class OpenGate {
   }
 
   /**
-   * Waits for all calls inside, then runs {@code work} while others wait. The caller is outside.
+   * Waits for all calls inside, then runs {@code work} while others wait. The caller must not have
+   * entered the gate.
    *
    * @deprecated use a lock of the engine's own
    */

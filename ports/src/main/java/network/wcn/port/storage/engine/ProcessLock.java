@@ -30,9 +30,9 @@ public final class ProcessLock implements AutoCloseable {
   }
 
   /**
-   * Takes the lock of the file {@code name} in {@code directory}, which is made if it is missing;
-   * or returns nothing if it is locked. {@link StoreDirectory#LOCK_FILE} stands for the whole
-   * directory, and holds even if the file is deleted.
+   * Locks the file {@code name} in {@code directory}, creating it if necessary. Returns empty if it
+   * is already locked. A lock on {@link StoreDirectory#LOCK_FILE} covers the whole directory, and
+   * holds even if that file is deleted.
    */
   public static Optional<ProcessLock> take(Path directory, String name) throws IOException {
     Optional<ProcessLock> lock = takeInThisProcess(directory, name);

@@ -11,15 +11,14 @@ import network.wcn.domain.record.Retention;
 import network.wcn.port.time.WallClock;
 
 /**
- * Tells a database the time by which it may remove old records, or to remove none while the
- * machine's clock is wrong.
+ * Provides the time for tombstone GC, and pauses GC while the machine's clock is wrong.
  *
  * <p>A wrong clock can make every record look outdated. So the latest time ever seen is stored
  * beside the database, and nothing is deleted while the clock is far behind it. Reads and writes do
  * not depend on this.
  *
- * <p>If a clock once was far ahead, nothing is removed until the real time gets there. To begin
- * anew, delete the file while the database is closed.
+ * <p>If a clock once was far ahead, nothing is removed until the real time gets there. To reset it,
+ * delete the file while the database is closed.
  */
 public final class RetentionClock {
   /** The file that holds the latest time. */
@@ -38,7 +37,7 @@ public final class RetentionClock {
     this.latest = new AtomicLong(latest);
   }
 
-  /** Takes over what an earlier process left in {@code directory}, if it is readable. */
+  /** Loads the time that an earlier process saved in {@code directory}, if it is readable. */
   public static RetentionClock load(Path directory, WallClock clock) throws IOException {
     return new RetentionClock(clock, directory.resolve(FILE), savedSeconds(directory));
   }
@@ -72,7 +71,7 @@ public final class RetentionClock {
     }
   }
 
-  /** Keeps what was seen for the next process. Losing the latest seconds does no harm. */
+  /** Saves the latest time for the next process. Losing the latest seconds does no harm. */
   public void save() {
     behind(clock.unixSeconds());
     saved = latest.get();
@@ -84,7 +83,7 @@ public final class RetentionClock {
   }
 
   /**
-   * A reading by which nothing is forgotten.
+   * A special time which means that nothing may be removed.
    *
    * @deprecated use {@link Retention#FORGET_NOTHING}
    */

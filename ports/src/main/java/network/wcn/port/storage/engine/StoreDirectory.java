@@ -27,7 +27,7 @@ import network.wcn.port.storage.StoreException;
  * </pre>
  *
  * @param root the directory itself
- * @param isFresh whether no database was completely made here yet
+ * @param isFresh whether the directory does not contain a fully created database yet
  */
 public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, ProcessLock lock)
     implements AutoCloseable {
@@ -52,10 +52,11 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   }
 
   /**
-   * Locks {@code directory}, which is made (but not its parents) if it is missing, and opens the
+   * Locks {@code directory}, which is created (but not its parents) if it is missing, and opens the
    * database in it. Nothing stays locked if that fails.
    *
-   * @throws StoreException if it is not ours to take: {@code LOCKED}, {@code FOREIGN} or {@code IO}
+   * @throws StoreException if the directory cannot be used: {@code LOCKED}, {@code FOREIGN} or
+   *     {@code IO}
    */
   public static <T> T open(Path directory, StoreFormat format, Opening<T> opening) {
     try {
@@ -121,7 +122,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   }
 
   /**
-   * Returns unless {@code directory} is one of the reference implementation.
+   * Checks that {@code directory} is not a database of the reference implementation.
    *
    * @throws StoreException of kind {@code FOREIGN}, which says how to import it
    */
@@ -155,7 +156,8 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   }
 
   /**
-   * Makes {@code directory}, whose data {@code write} writes. If that fails, nothing is left of it.
+   * Creates {@code directory} and lets {@code write} fill in its data. If that fails, the directory
+   * is removed.
    */
   public static void make(Path directory, StoreFormat format, Consumer<Path> write) {
     try {
@@ -185,7 +187,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
     FileTree.sync(directory);
   }
 
-  /** Returns the fault of a file that could not be used while {@code doing}. */
+  /** Returns the exception for an I/O error during the activity {@code doing}. */
   public static StoreException failed(String doing, IOException cause) {
     String text =
         switch (cause) {
@@ -201,7 +203,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
         ofSystem(String.valueOf(cause.getMessage())), doing + " failed, " + text, cause);
   }
 
-  /** Returns the kind of a failure of which only the system's words are known. */
+  /** Classifies a failure by the operating system's error message. */
   public static StoreException.Kind ofSystem(String words) {
     if (words.contains("No space left on device") || words.contains("Disk quota exceeded")) {
       return StoreException.Kind.DISK_FULL;
@@ -250,7 +252,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   }
 
   /**
-   * Locks {@code directory}, which is made if it is missing.
+   * Locks {@code directory}, which is created if it is missing.
    *
    * @deprecated use {@link #open}, which also unlocks it if the database cannot be opened
    */
