@@ -99,7 +99,8 @@ public final class Keyspace {
 
   /** Returns whether the operator of {@code slot} holds all of {@code shards}. */
   public boolean holdsAll(int slot, ShardSet shards) {
-    return shards.stream().allMatch(shard -> replicas(shard).contains(slot));
+    boolean holdsEveryShard = members.size() == replicaCount && members.contains(slot);
+    return holdsEveryShard || shards.stream().allMatch(shard -> replicas(shard).contains(slot));
   }
 
   /**

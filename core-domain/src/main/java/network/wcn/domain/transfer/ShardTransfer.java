@@ -1,6 +1,7 @@
 package network.wcn.domain.transfer;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.keyspace.Keyspace;
@@ -184,10 +184,8 @@ public record ShardTransfer(
         lost,
         shard -> {
           ReplicaSet holders = keyspace.replicas(shard);
-          List<Integer> joiners =
-              othersThan(operator, target.replicas(shard)).stream()
-                  .filter(slot -> !holders.contains(slot))
-                  .toList();
+          List<Integer> joiners = othersThan(operator, target.replicas(shard));
+          joiners.removeIf(holders::contains);
           return Optional.of(
               new Sources(
                   OptionalInt.empty(), othersThan(operator, holders), Purpose.REFILL, joiners));
@@ -195,7 +193,10 @@ public record ShardTransfer(
   }
 
   private static List<Integer> othersThan(int one, ReplicaSet holders) {
-    return holders.slots().stream().filter(slot -> slot != one).toList();
+    // No stream: this runs for every shard while a new node is not yet compiled.
+    List<Integer> others = new ArrayList<>(holders.slots());
+    others.remove(Integer.valueOf(one));
+    return others;
   }
 
   /** Who sends a shard; the order of the others does not matter. */
@@ -205,8 +206,14 @@ public record ShardTransfer(
       this(replaced, others, purpose, List.of());
     }
 
-    List<Set<Integer>> anyOrder() {
-      return List.of(Set.copyOf(others), Set.copyOf(joiners));
+    List<BitSet> anyOrder() {
+      return List.of(asSet(others), asSet(joiners));
+    }
+
+    private static BitSet asSet(List<Integer> slots) {
+      BitSet set = new BitSet();
+      slots.forEach(set::set);
+      return set;
     }
   }
 
@@ -221,9 +228,13 @@ public record ShardTransfer(
                 .ifPresent(found -> {
                   Object together =
                       List.of(shard.index() / NEIGHBOURS, found.replaced(), found.anyOrder());
-                  sources.putIfAbsent(together, found);
                   shards
-                      .computeIfAbsent(together, _ -> new ArrayList<>())
+                      .computeIfAbsent(
+                          together,
+                          _ -> {
+                            sources.put(together, found);
+                            return new ArrayList<>();
+                          })
                       .add(new ShardSet.Range(shard, shard));
                 }));
     List<ShardTransfer> transfers = new ArrayList<>();
