@@ -1,5 +1,6 @@
 package network.wcn.arch.packaging;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks how {@code ./wcn} gets its tools on a machine that has none, with fake installers. */
 class ToolsTest {
@@ -76,6 +79,23 @@ class ToolsTest {
     assertTrue(result.output().contains("Node.js 20 or newer is missing"), result::output);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "uname, echo Darwin arm64, Darwin arm64 is not supported",
+    "uname, echo MINGW64_NT-10.0 x86_64, MINGW64_NT-10.0 x86_64 is not supported",
+    "uname, echo Linux riscv64, Linux riscv64 is not supported",
+    "grep, exit 2, GNU grep is missing"
+  })
+  void anUnsupportedSystemIsToldWhatWorks(String program, String script, String cause)
+      throws Exception {
+    shell.standIn(program, script);
+
+    Shell.Result result = shell.tried("\"$project/wcn\" test --help");
+
+    assertEquals(69, result.status(), result::output);
+    assertThat(result.output()).contains(cause, "needs Linux", "WSL", "docker run");
+  }
+
   @Test
   void installingCanBeForbidden() throws Exception {
     shell.standIn("micromamba", INSTALLS_JDK);
@@ -109,7 +129,7 @@ class ToolsTest {
 
     Shell.Result result =
         shell.tried(
-            shell.onlyWith("bash dirname grep mkdir readlink sort touch")
+            shell.onlyWith("bash dirname flock grep mkdir readlink sort touch uname")
                 + "WCN_INSTALL=no JAVA_HOME='%s' \"$project/wcn\" package"
                     .formatted(System.getProperty("java.home")));
 
