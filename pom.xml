@@ -60,7 +60,9 @@
     <!-- Where tests and benchmarks keep their data. -->
     <wcn.test.tmpdir>${java.io.tmpdir}</wcn.test.tmpdir>
     <!-- Seconds after which a test JVM is killed; 0 for no limit. -->
-    <wcn.test.timeout>1800</wcn.test.timeout>
+    <wcn.test.timeout>2700</wcn.test.timeout>
+    <!-- More options for the test JVMs of one module, when testing/harness starts them. -->
+    <wcn.test.options></wcn.test.options>
     <!-- Set by the profile "coverage". -->
     <wcn.test.agent></wcn.test.agent>
     <!-- Most tests are over before the full compiler (4) pays. -->
@@ -73,7 +75,8 @@
     <wcn.it.forks.waiting>2</wcn.it.forks.waiting>
 
     <!-- Off: InvalidBlockTag repeats what -Xdoclint checks; ImmutableEnumChecker cannot see List.of; the scripts in packaging have no package. -->
-    <wcn.compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:InvalidBlockTag:OFF -Xep:ImmutableEnumChecker:OFF -Xep:DefaultPackage:OFF -XepOpt:NullAway:AnnotatedPackages=network.wcn,com.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</wcn.compiler.checks>
+    <wcn.error-prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:InvalidBlockTag:OFF -Xep:ImmutableEnumChecker:OFF -Xep:DefaultPackage:OFF -XepOpt:NullAway:AnnotatedPackages=network.wcn,com.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</wcn.error-prone>
+    <wcn.compiler.checks>${wcn.error-prone}</wcn.compiler.checks>
     <!-- Javadoc has to be well formed, and its links and tags right. Not every member needs it. -->
     <wcn.javadoc.checks>-Xdoclint:all,-missing</wcn.javadoc.checks>
 
@@ -731,6 +734,8 @@
             </excludes>
             <systemPropertyVariables>
               <wcn.root>${maven.multiModuleProjectDirectory}</wcn.root>
+              <wcn.maven.home>${maven.home}</wcn.maven.home>
+              <wcn.maven.repository>${settings.localRepository}</wcn.maven.repository>
               <wcn.vectors>${wcn.vectors}</wcn.vectors>
             </systemPropertyVariables>
           </configuration>
@@ -871,6 +876,9 @@
       <properties>
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
+        <!-- JavaLintTest runs these instead, in a fraction of the time. -->
+        <wcn.compiler.checks>-Xdiags:compact</wcn.compiler.checks>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <plugins>

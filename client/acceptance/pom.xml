@@ -162,16 +162,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <wcn.maven.home>${maven.home}</wcn.maven.home>
-            <wcn.maven.repository>${settings.localRepository}</wcn.maven.repository>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 

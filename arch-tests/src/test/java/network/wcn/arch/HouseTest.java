@@ -18,6 +18,8 @@ class HouseTest {
   private static final JavaClasses HOUSE =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
+          // Test code, although it lies in a main folder.
+          .withImportOption(location -> !location.contains("/network/wcn/harness/"))
           // Made by JMH from its annotations.
           .withImportOption(location -> !location.contains("/jmh_generated/"))
           // Part of the client: only its deprecated name lies in the domain.

@@ -1,6 +1,7 @@
 package network.wcn.arch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,12 +14,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.ContractPackages;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Checks the code that is not Java or Solidity: shell, JavaScript, Go and the formal models. */
+@Extended
 class LintIT {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules", ".build", ".git");
@@ -26,6 +29,8 @@ class LintIT {
 
   @Test
   void shellCheckHasNoFinding() throws Exception {
+    assumeTrue(ChildProcess.isOnPath("shellcheck"), "needs ShellCheck");
+
     ChildProcess.run(command(LintIT::isShell, "shellcheck", "--external-sources"));
   }
 

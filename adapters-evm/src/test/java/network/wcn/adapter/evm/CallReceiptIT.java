@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a call to the smart contract returns its transaction and the gas that it used. */
+@Extended
 class CallReceiptIT extends EvmFaultFixture {
   @Test
   void aReceiptNamesTheTransactionAndItsGas() {

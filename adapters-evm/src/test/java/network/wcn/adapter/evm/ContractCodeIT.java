@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import network.wcn.domain.Bytes;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.ContractPackages;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that the checked-in bytecode of the smart contract matches its source code, and that its
  * interface is that of the deployed contract.
  */
+@Extended
 class ContractCodeIT {
   private static final Path CONTRACTS = TestChain.ROOT.resolve("adapters-evm/contracts");
 

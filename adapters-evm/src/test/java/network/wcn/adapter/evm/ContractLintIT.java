@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.ContractPackages;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks our Solidity with solhint and Slither, as {@code contracts/lint} pins and sets them. */
+@Extended
 class ContractLintIT {
   private static final Path ROOT = TestChain.ROOT.toAbsolutePath().normalize();
   private static final Path CONTRACTS = ROOT.resolve("adapters-evm/contracts");

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.chain.DevelopmentChain;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks that credentials reach the provider and the proxy, and nobody else. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Extended
 class CredentialsAndProxyIT extends EvmFaultFixture {
   private static final String API_KEY = "0123456789abcdefKEY";
 

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.anvil.Anvil;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.RecordedEvents;
 import network.wcn.tck.process.TestPorts;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks which events listeners get when the blockchain restarts, is reorganised or lacks logs. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Extended
 class EventFaultsIT extends EvmFaultFixture {
   @Test
   void chainThatRestartsWithItsStateLosesNothing(@TempDir Path directory) {

@@ -16,6 +16,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.DeploymentCost;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that the gas estimated for deploying the smart contract is enough, and who can deploy it.
  */
+@Extended
 class EvmContractDeploymentIT {
   /** How much more gas may be predicted than is used. */
   private static final double TOLERANCE = 1.03;

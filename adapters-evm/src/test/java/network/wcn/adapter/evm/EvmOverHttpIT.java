@@ -1,6 +1,7 @@
 package network.wcn.adapter.evm;
 
 import network.wcn.domain.membership.Genesis;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.ClusterContractSuite;
 import network.wcn.tck.cluster.Deployment;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of {@link ClusterContractSuite} on a local blockchain, reached over HTTP. */
 @Tag("view-on-chain")
+@Extended
 class EvmOverHttpIT extends ClusterContractSuite {
   private static DevelopmentChain chain;
 

@@ -23,6 +23,7 @@ import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.StakingReader;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks the adapter against the habits of hosted providers: lag, limits and dead backends. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Extended
 class HostedProvidersIT extends EvmFaultFixture {
   private static final String RECEIPT = "eth_getTransactionReceipt";
   private static final String SEND = "eth_sendRawTransaction";

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.RecordedEvents;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks what happens when a blockchain provider is down, frozen, too busy or wrong. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Extended
 class ProviderFaultsIT extends EvmFaultFixture {
   @Test
   void secondProviderServesWhileTheFirstIsDown() {

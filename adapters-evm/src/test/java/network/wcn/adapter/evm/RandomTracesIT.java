@@ -10,10 +10,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the smart contract and its rules in Java agree on many random calls. */
+@Extended
 class RandomTracesIT {
   private static final long FIRST_SEED = Seeds.first(1);
   private static final int TRACES = Integer.getInteger("wcn.traces", 60);

@@ -14,9 +14,11 @@ import java.util.TreeMap;
 import network.wcn.adapter.evm.TestChain.Answer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.Test;
 
 /** Checks that our smart contract answers recorded calls exactly as the deployed one did. */
+@Extended
 class RecordedTracesIT {
   private static final String NOBODY = "0x8626f6940e2eb28930efb4cef49b2d1f2c9c1199";
 

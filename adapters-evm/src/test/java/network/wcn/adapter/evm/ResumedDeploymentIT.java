@@ -21,6 +21,7 @@ import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.Ledger;
 import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.tck.cluster.TestAccount;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks that a deployment of any size works, and that no step of it is paid for twice. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Extended
 class ResumedDeploymentIT extends EvmFaultFixture {
   private static final ContractSettings SETTINGS = new ContractSettings(512, 5, Bytes.of((byte) 1));
 

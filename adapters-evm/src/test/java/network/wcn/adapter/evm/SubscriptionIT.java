@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.RecordedEvents;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Checks that a subscription replaces polling while it works, and only then. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Extended
 class SubscriptionIT extends EvmFaultFixture {
   private static final Duration TICK = Duration.ofMillis(20);
   private static final Duration NEVER = Duration.ofDays(1);

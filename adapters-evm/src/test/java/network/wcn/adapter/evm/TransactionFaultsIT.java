@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * is dropped.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Extended
 class TransactionFaultsIT extends EvmFaultFixture {
   @Test
   void callThatAReorganisationDropsIsMadeAgain() throws Exception {

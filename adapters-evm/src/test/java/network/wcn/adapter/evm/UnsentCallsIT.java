@@ -12,6 +12,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.Genesis;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that a call to the smart contract which fails before it is sent is reported as not sent.
  */
+@Extended
 class UnsentCallsIT extends EvmFaultFixture {
   private static final String SIGN = "eth_signTransaction";
 

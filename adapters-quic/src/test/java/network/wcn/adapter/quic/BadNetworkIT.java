@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.tck.rpc.RecordedOutcome;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks calls over a network that loses, delays, repeats and changes packets, or falls silent. */
 @ParameterizedClass
 @EnumSource(StackPair.class)
+@Extended
 class BadNetworkIT extends RpcFixture {
   private static final int CALLS = 100;
   private static final double TROUBLE = 0.05;

@@ -14,6 +14,7 @@ import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ParameterizedClass
 @EnumSource(QuicLibrary.class)
+@Extended
 class PeerDeathIT extends RpcFixture {
   private static final Pattern PORT = Pattern.compile("^\\d+$");
   private static final SecretKey KWIK_KEY = key(3);

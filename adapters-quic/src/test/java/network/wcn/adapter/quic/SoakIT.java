@@ -16,6 +16,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ParameterizedClass
 @MethodSource("pairs")
+@Extended
 class SoakIT extends RpcFixture {
   private static final Duration TIME = Duration.ofMinutes(TestTier.size(0, 2));
   private static final int CALLS = TestTier.size(4_000, 10_000);

@@ -13,6 +13,7 @@ import network.wcn.adapter.quic.netty.RawConnection.RawStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that a server's garbage collections do not break its connections with impatient peers.
  * Nodes of the reference ping every 100 ms and give up after half a second of silence.
  */
+@Extended
 class StrictPeerIT extends RpcFixture {
   private static final Pattern PORT = Pattern.compile("^\\d+$");
   private static final Pattern COLLECTED = Pattern.compile("collected");

@@ -12,12 +12,14 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what stays in the block cache, and what leaves it. */
+@Extended
 class BlockCacheIT {
   private static final long NOW = 1_770_000_000L;
   private static final int BATCHES = 1_600;

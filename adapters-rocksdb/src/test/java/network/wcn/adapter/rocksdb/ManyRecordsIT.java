@@ -21,6 +21,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that expired records leave the disk, and that no other record is lost. Stores many records
  * of an hour to thirty days, and moves the clock past most of them.
  */
+@Extended
 final class ManyRecordsIT {
   private static final long NOW = 1_770_000_000L;
   private static final int DAY = 86_400;

@@ -41,6 +41,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkSettings;
@@ -61,6 +62,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how a database server starts, fails and ends, in a process of its own. */
+@Extended
 class DatabaseProcessIT {
   private static final SecretKey KEY =
       SecretKey.parse("e9wl0WlO+YR4Khb28XEMHGvIO6ehMbUVuvUyvqAh0BE=");

@@ -18,6 +18,7 @@ import network.wcn.client.WcnClient;
 import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a server with a verified namespace before most of its bootstrap nodes. */
 @Timeout(120)
+@Extended
 class VerifiedStartIT {
   private final Readiness readiness = new Readiness();
   private final Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the usual clients of Redis, and runs them against a gateway on a real network. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
+@Extended
 class RedisClientsIT {
   private static final Path SOURCES = Path.of("src/test/redis-clients");
   private static final Path INSTALLED = Path.of("target/redis-clients").toAbsolutePath();

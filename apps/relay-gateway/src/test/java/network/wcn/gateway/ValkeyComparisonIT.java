@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(600)
+@Extended
 class ValkeyComparisonIT {
   private static final int SEEDS = 20;
   private static final int COMMANDS = 2000;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import network.wcn.client.WcnClient;
 import network.wcn.clientapp.AppNetwork;
+import network.wcn.harness.Extended;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two relays on real nodes and databases, in a private namespace with encrypted values. */
 @Timeout(180)
+@Extended
 class RelayNetworkIT {
   private static final String TOPIC = "c".repeat(64);
 

@@ -35,6 +35,7 @@ import network.wcn.clientapp.AppNetwork;
 import network.wcn.clientapp.TestCertificate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Base58;
+import network.wcn.harness.Extended;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Relays with real sockets, on a network in memory. */
 @Timeout(120)
+@Extended
 class RelayServerIT {
   private static final String TOPIC = "a".repeat(64);
   private static final String OTHER = "b".repeat(64);

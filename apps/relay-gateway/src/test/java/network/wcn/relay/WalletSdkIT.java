@@ -8,6 +8,7 @@ import java.util.List;
 import network.wcn.anvil.NpmPackages;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.clientapp.AppNetwork;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs WalletConnect's JavaScript SDK against a relay. Both are in a network namespace that has
  * only loopback, because the SDK's defaults name public servers.
  */
+@Extended
 class WalletSdkIT {
   private static final List<String> ONLY_LOOPBACK =
       List.of(

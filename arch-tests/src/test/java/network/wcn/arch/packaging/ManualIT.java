@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.wcn.cli.Main;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Checks the help, the man pages and the completion that packages hold. */
+@Extended
 class ManualIT {
   @Test
   void theHelpListsTheServers() {

@@ -12,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Packs an empty program as {@code packaging/build} packs the real ones. The real dpkg installs it
  * into the test's directory, where systemctl is a stand-in.
  */
+@Extended
 class PackageFormatsIT {
   private static final String DPKG =
       "dpkg --root=$PWD/machine --log=dpkg.log"

@@ -1,5 +1,6 @@
 package network.wcn.arch.packaging;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -28,6 +29,44 @@ class TestsScriptTest {
   private String changedFiles(String ref) throws Exception {
     return new Shell(directory)
         .run(CLONE + "changed_files '%s' | sort -z | tr '\\0' ,".formatted(ref));
+  }
+
+  /** Runs a script in a project of one module, and returns which steps "wcn test" took. */
+  private String steps(String script) throws Exception {
+    return new Shell(directory)
+        .run(
+            """
+            mkdir -p a/src a/target; touch a/target/test.classpath; echo '<module>a</module>' >pom.xml
+            root=$PWD
+            source "$project/packaging/tools"
+            source "$project/packaging/tests"
+            maven() { echo compile; }
+            harness() { echo "$1"; }
+            verify() { echo "verify $*"; }
+            use_extended_tools() { echo tools; }
+            use_long_tools() { :; }
+            { %s; } | grep -vE '^(Compiling|wcn:)' | paste -sd ,
+            """
+                .formatted(script));
+  }
+
+  @Test
+  void bothTiersCompileOnceAndOnlyTheSecondInstallsTools() throws Exception {
+    assertEquals("compile,default,tools,extended", steps("run_tests; run_tests --extended"));
+  }
+
+  @Test
+  void aChangedSourceIsCompiledAgain() throws Exception {
+    assertEquals(
+        "compile,default,compile,default",
+        steps("run_tests; touch -d tomorrow a/src/New.java; run_tests"));
+  }
+
+  @Test
+  void theLongTierDrawsSeedsUnlessItIsGivenSome() throws Exception {
+    assertThat(steps("run_tests --long"))
+        .matches("tools,verify -Dwcn.long=true -Dwcn.seed.offset=\\d+");
+    assertThat(steps("run_tests --long -Dwcn.seed.offset=7")).endsWith("=true -Dwcn.seed.offset=7");
   }
 
   @Test

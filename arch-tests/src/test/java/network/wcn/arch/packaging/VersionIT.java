@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import network.wcn.app.base.environment.BuildVersion;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Extended
 class VersionIT {
   @ParameterizedTest
   @CsvSource({

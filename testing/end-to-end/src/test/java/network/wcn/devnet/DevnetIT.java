@@ -23,6 +23,7 @@ import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterAll;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Extended
 class DevnetIT {
   private static final Duration TTL = Duration.ofHours(1);
   private static final Bytes MAP = Bytes.utf8("map");

@@ -17,6 +17,7 @@ import network.wcn.cli.Main;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.CommandRun;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Carries a view from a real contract to voters, and from a backup to new voters. */
+@Extended
 class MovedViewIT {
   private static final int RECORDS = 20;
 

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.db.Main;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * @see "docs/reference/compatibility.md"
  */
+@Extended
 class ReleasedCallsIT {
   private static final Path RECORDS = Path.of("src/test/resources/released");
   private static final Duration SETTLING_TIME = Duration.ofMinutes(1);

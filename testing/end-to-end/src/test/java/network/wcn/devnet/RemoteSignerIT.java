@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import network.wcn.anvil.Anvil;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.Main;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the private keys.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Extended
 class RemoteSignerIT {
   private static final ServerName NODE = ServerName.node(1, 1);
   private static final Pattern METRICS_PORT =

@@ -19,6 +19,7 @@ import network.wcn.app.node.shell.NodeCommand;
 import network.wcn.app.oracle.rewards.OracleClient;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole epoch on a devnet, with a dead database, a killed oracle and late receipts. */
+@Extended
 class RewardEpochIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int VICTIM = 3;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that the simulator finds bugs: puts one at a time into the code, and a simulation must
  * fail. Each takes seconds, so only the long tier runs all of them.
  */
+@Extended
 class SeededBugsIT {
   private static final SeededBug.Sources SOURCES =
       new SeededBug.Sources(

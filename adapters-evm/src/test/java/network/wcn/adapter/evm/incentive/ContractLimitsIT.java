@@ -36,12 +36,14 @@ import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What random histories do not reach: gas at the limits, roles, pauses and emergencies. */
+@Extended
 class ContractLimitsIT {
   @AutoClose private static final IncentiveChain CHAIN = new IncentiveChain();
   private static final OperatorId OWNER = account(1);

@@ -31,6 +31,7 @@ import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AutoClose;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The vectors that the domain's tests check in Java, checked in Solidity. */
+@Extended
 class ContractVectorsIT {
   @AutoClose private static final IncentiveChain CHAIN = new IncentiveChain();
   private static final JsonNode VECTORS = read();

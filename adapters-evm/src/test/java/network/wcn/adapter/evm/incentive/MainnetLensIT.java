@@ -10,6 +10,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.UnpaidWeeks;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * The lens on answers in the form of WalletConnect's contracts. The share is what those paid for
  * 500,000 WCT locked for 104 weeks, beside 250,000 locked permanently for 52.
  */
+@Extended
 class MainnetLensIT {
   /** Answers any call with the three words stored from the hash of its data on, and a zero word. */
   private static final String FAKE_CODE =

@@ -27,12 +27,14 @@ import network.wcn.domain.incentive.RegistryMessage;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One example for each basic rule of the contracts. {@link RandomHistoriesIT} combines them. */
+@Extended
 class RewardRulesIT {
   @AutoClose private static final IncentiveChain CHAIN = new IncentiveChain();
   private static final OperatorId ALICE = account(1);

@@ -34,6 +34,7 @@ import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.open.Exit;
 import network.wcn.domain.open.Holders;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.AutoClose;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What strangers try against the members of an open network. */
+@Extended
 class StrangersIT {
   @AutoClose private static final OpenChain open = new OpenChain(8);
   private static final IncentiveChain chain = open.chain;

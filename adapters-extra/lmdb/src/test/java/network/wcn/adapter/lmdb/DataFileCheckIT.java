@@ -22,6 +22,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.StoreException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that damage to any page of the file is found before LMDB meets it, and that whole files
  * are accepted.
  */
+@Extended
 final class DataFileCheckIT {
   private static final long NOW = 1_770_000_000L;
   private static final int PAGE = 4_096;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.StoreException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that an examination sees one state of the database, whoever writes to it meanwhile. */
+@Extended
 final class LmdbExaminationIT {
   private static final int RECORDS_BETWEEN_WRITES = 100;
   private static final int GENERATIONS_AT_ONCE = 5;

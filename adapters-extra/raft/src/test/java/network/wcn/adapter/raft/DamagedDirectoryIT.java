@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it has to hold every change, or refuse to start.
  */
 @Timeout(240)
+@Extended
 class DamagedDirectoryIT {
   @TempDir static Path home;
   private static LocalVoters voter;

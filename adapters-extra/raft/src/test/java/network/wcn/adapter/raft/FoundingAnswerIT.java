@@ -12,6 +12,7 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.membership.Ledger;
 import network.wcn.domain.membership.LedgerOutcome;
+import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.TestPorts;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes the steps of a voter with a genesis one by one. */
 @Timeout(60)
+@Extended
 class FoundingAnswerIT {
   @Test
   void aVoterThatIsFoundingDoesNotSayThatThereIsNoNetwork(@TempDir Path home) throws IOException {

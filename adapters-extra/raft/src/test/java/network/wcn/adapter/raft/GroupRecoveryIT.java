@@ -13,6 +13,7 @@ import java.util.List;
 import network.wcn.adapter.raft.VoterStatus.Phase;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.identity.SecretKey;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters, and what their operators and disks do to them. */
 @Timeout(300)
+@Extended
 class GroupRecoveryIT {
   @TempDir Path directory;
   private LocalVoters voters;

@@ -25,6 +25,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.Ledger;
 import network.wcn.domain.membership.LedgerOutcome;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.ContractRefusedException;
 import network.wcn.tck.cluster.RecordedValues;
 import network.wcn.tck.process.TestTier;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that a group answers recorded calls as the deployed contract did. Times of blocks are not
  * compared.
  */
+@Extended
 class RecordedTracesIT {
   private static final List<TestSigner> ACCOUNTS = TestSigner.derived(14);
   private static final Bytes GROUP = Bytes.fromHex("aa");

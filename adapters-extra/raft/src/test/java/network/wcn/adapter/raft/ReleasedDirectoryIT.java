@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.group.Founding;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.harness.Extended;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * hold.
  */
 @Timeout(120)
+@Extended
 class ReleasedDirectoryIT {
   private static final Path FIXTURES = Path.of("src/test/resources/directories");
 

@@ -21,6 +21,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks a voter's guards: its ports, its directory, and who may found a network. */
+@Extended
 class VoterIT {
   @TempDir Path directory;
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import network.wcn.adapter.quic.QuicStack;
 import network.wcn.adapter.quic.udp.Route;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.rpc.Priority;
 import network.wcn.tck.process.TestTier;
@@ -22,6 +23,7 @@ import tech.kwik.core.common.EncryptionLevel;
  *
  * <p>{@code -Dwcn.fuzz.rounds=N} and {@code -Dwcn.seed=N} try more and others.
  */
+@Extended
 class FrameFuzzIT {
   private static final long SEED = Seeds.first(20_260_211);
   private static final int ROUNDS =

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.concurrent.TimeUnit;
 import network.wcn.app.db.backup.DumpDirectory;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.ProcessLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * Checks that the admin port refuses wrong passwords and paths, malformed requests, and too many
  * requests.
  */
+@Extended
 class AdminRefusalsIT extends AdminPortFixture {
   @Tag("admin-password")
   @Test

@@ -20,11 +20,13 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.db.backup.DumpDirectory;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.shell.DatabaseCommand;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.ProcessLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks what operators can do through the admin port, over HTTP and with {@code wcn db}. */
+@Extended
 class BackupApiIT extends AdminPortFixture {
   @Test
   void roundTrip() throws Exception {

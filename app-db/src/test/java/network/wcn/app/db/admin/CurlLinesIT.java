@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * Runs the curl commands of {@code docs/reference/http.md} in a shell. Only port, password and path
  * are replaced. Features 003-029, 003-031 and 003-032.
  */
+@Extended
 class CurlLinesIT extends AdminPortFixture {
   private static final Path MANUAL = Path.of("../docs/reference/http.md");
 

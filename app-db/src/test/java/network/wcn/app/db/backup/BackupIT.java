@@ -25,16 +25,21 @@ import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
 import network.wcn.domain.ops.DumpStatus;
 import network.wcn.domain.ops.GcPolicy;
+import network.wcn.harness.CachedKeyDerivation;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Checks backups of a real RocksDB: what they hold, when they are made, what is left of failed
  * ones.
  */
+@ExtendWith(CachedKeyDerivation.class)
+@Extended
 class BackupIT extends BackupFixture {
   @Tag("restore")
   @Test

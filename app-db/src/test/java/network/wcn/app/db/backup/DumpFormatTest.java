@@ -24,12 +24,15 @@ import java.util.zip.ZipOutputStream;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.ops.DumpProblem;
+import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(CachedKeyDerivation.class)
 class DumpFormatTest {
   private static final TransferPace UNLIMITED = TransferPace.of(0);
   private static final DumpSecret SECRET = new DumpSecret(Bytes.utf8("correct horse"));

@@ -21,6 +21,8 @@ import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
+import network.wcn.harness.CachedKeyDerivation;
+import network.wcn.harness.Extended;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.StoreException;
@@ -28,6 +30,7 @@ import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.storage.engine.StoreDirectory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that backups can be restored into a real RocksDB, and that failures and crashes meanwhile
  * do no harm.
  */
+@ExtendWith(CachedKeyDerivation.class)
+@Extended
 class RestoreIT extends BackupFixture {
   @Test
   void whoeverCallsDuringARestoreIsToldSoAndNothingElse() throws Exception {

@@ -21,6 +21,7 @@ import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
 import network.wcn.domain.ops.DumpStatus;
 import network.wcn.domain.ops.GcPolicy;
+import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.engine.FileTree;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that backups and clean-ups go on after a wrong clock, a full disk and a hanging backup.
  */
+@Extended
 class ScheduleIT extends BackupFixture {
   private static final long DAY = 86_400;
 

@@ -30,17 +30,22 @@ import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.harness.CachedKeyDerivation;
+import network.wcn.harness.Extended;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that databases and dumps of every released format can still be opened. */
+@ExtendWith(CachedKeyDerivation.class)
+@Extended
 class ReleasedFormatsIT {
   @TempDir Path directory; // set by JUnit
 

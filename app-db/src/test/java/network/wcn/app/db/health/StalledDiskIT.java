@@ -16,6 +16,7 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.store.RestorableStore;
+import network.wcn.harness.Extended;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a database notices calls of its engine that do not return. */
 @Timeout(120)
+@Extended
 class StalledDiskIT {
   @TempDir private Path directory;
   private final AtomicLong nanos = new AtomicLong();

@@ -19,12 +19,17 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.harness.CachedKeyDerivation;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.RetentionClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of {@code wcn db} on a real database. */
+@ExtendWith(CachedKeyDerivation.class)
+@Extended
 class DatabaseCommandIT {
   @TempDir Path directory; // set by JUnit
 

@@ -23,6 +23,7 @@ import network.wcn.app.db.backup.SizedDisk;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.switching.Checkpoint;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code wcn db backup restore} on damaged directories, with dumps from other places. */
+@Extended
 class RecoveryIT {
   @TempDir Path directory; // set by JUnit
 

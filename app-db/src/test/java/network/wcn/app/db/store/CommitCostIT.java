@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.harness.Extended;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.Merge;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Measures what {@link CommitFile} adds to a commit of one small record, and prints the medians.
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+@Extended
 class CommitCostIT {
   private static final int ROUNDS = 40;
   private static final int COMMITS_PER_ROUND = 100;

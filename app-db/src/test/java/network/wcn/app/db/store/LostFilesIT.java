@@ -24,6 +24,7 @@ import java.util.Random;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.TestTier;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a database never votes without a write that it has acknowledged. */
+@Extended
 class LostFilesIT {
   private static final boolean IS_LONG = TestTier.isLong();
 

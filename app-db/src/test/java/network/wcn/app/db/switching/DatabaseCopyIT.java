@@ -26,6 +26,7 @@ import network.wcn.app.db.wiring.CommandTransport;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.storage.Merge;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies between RocksDB and a database that behaves like the reference's, over QUIC. */
+@Extended
 class DatabaseCopyIT {
   private static final int SHARDS_PER_STEP = 8_192;
 

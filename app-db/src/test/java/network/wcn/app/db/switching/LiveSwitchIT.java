@@ -31,6 +31,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.switching.SwitchState.Phase;
+import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.storage.Merge;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The phases of a switch when something goes wrong, with RocksDB and QUIC. */
 @Timeout(120)
+@Extended
 class LiveSwitchIT {
   private final ReferenceStandIn reference = new ReferenceStandIn();
   private final RpcTransport transport = CommandTransport.open(SecretKey.random());

@@ -37,6 +37,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.switching.SwitchState;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows docs/deploy/switching.md with the real commands and a real server, while a node writes.
  */
 @Timeout(600)
+@Extended
 class SwitchWhileServingIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int RECORDS = 60;

@@ -37,6 +37,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcLink;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows docs/deploy/switching.md with the real commands and a real server. */
 @Timeout(300)
+@Extended
 class SwitchingCommandsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

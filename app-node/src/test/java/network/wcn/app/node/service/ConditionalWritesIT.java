@@ -22,6 +22,7 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Conditional writes, listing and long lifetimes, through the client, on real nodes and databases.
  */
+@Extended
 class ConditionalWritesIT {
   private static final int STEPS = 60;
 

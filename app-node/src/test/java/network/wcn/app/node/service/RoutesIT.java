@@ -42,6 +42,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
@@ -66,6 +67,7 @@ import org.junit.jupiter.api.io.TempDir;
  * machine any operation may fall back to a coordinator, so tests repeat until one takes its route.
  */
 @Timeout(120)
+@Extended
 class RoutesIT {
   private static final int OPERATORS = 5;
   private static final Duration HOUR = Duration.ofHours(1);

@@ -43,6 +43,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.verified.SignatureCheck;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.InboundStream;
@@ -71,6 +72,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks verified namespaces with the real client, five nodes and five databases. */
 @Timeout(120)
+@Extended
 class VerifiedNamespaceIT {
   private static final int OPERATORS = 5;
   private static final Duration HOUR = Duration.ofHours(1);

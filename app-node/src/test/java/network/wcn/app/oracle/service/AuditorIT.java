@@ -21,6 +21,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An oracle with nothing but a client's key audits five real operators. */
 @Timeout(180)
+@Extended
 class AuditorIT {
   private static final int OUT = 0;
   private static final int FORWARDED = 1;

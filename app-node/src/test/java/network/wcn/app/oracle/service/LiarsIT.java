@@ -33,6 +33,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcTransport;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Four honest operators, a client and an oracle, against a member and a candidate that lie. */
 @Timeout(180)
+@Extended
 class LiarsIT {
   private static final int HONEST = 4;
   private static final int MEMBER = 4;

@@ -15,6 +15,7 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Extended
 class OperatorProbeIT {
   @TempDir private Path directory;
 

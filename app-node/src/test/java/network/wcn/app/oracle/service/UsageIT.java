@@ -23,6 +23,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.StorageRequest;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An oracle with nothing but a client's key asks real operators what they have served. */
 @Timeout(120)
+@Extended
 class UsageIT {
   private static final Ticker TICKER = Ticker.system();
   private static final int WRITES = 40;

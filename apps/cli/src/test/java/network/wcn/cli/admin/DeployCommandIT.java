@@ -20,6 +20,7 @@ import network.wcn.cli.ContractFixture;
 import network.wcn.cli.Main;
 import network.wcn.cli.contract.ContractText;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.CommandRun;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that {@code wcn admin deploy} puts a working smart contract on a local blockchain. */
+@Extended
 class DeployCommandIT {
   private static final Path ROOT = Path.of(System.getProperty("wcn.root", "../.."));
   private static final String ENCRYPTION_KEY = "42".repeat(32);

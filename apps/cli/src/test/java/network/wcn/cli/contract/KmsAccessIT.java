@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.ChildProcess;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The key is read in a process that resolves no names, and has instance metadata off.
  */
+@Extended
 class KmsAccessIT {
   private static final String PROFILES =
       """

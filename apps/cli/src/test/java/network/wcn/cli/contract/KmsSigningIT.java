@@ -14,6 +14,7 @@ import java.util.Map;
 import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.Main;
+import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.ChildProcess;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each command is a process with an environment of its own: its only AWS endpoint is the
  * stand-in, its credentials are given, and instance metadata is off.
  */
+@Extended
 class KmsSigningIT {
   private static final String VARIABLE = "WCN_CLUSTER_SMART_CONTRACT_OWNER_KMS_KEY_ARN";
   private static final String AWS_SECRET = "secret-of-this-test";

@@ -43,6 +43,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.open.Backing;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.OpenNetworkReader;
@@ -58,6 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Backers and candidates of an open network, as the commands show them. Alice owns operator 11 and
  * has locked 250,000 WCT. Every lock is permanent, so weights relate as amounts do.
  */
+@Extended
 class DelegationCommandsIT {
   private static final String BACK = "operator delegation back ";
   private static final String CLUSTER_KEY = "05".repeat(32);

@@ -29,6 +29,7 @@ import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.open.Roster;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PerformanceReader;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may do what, how that changes hands, and the upgrade of released contracts. */
+@Extended
 class GovernanceCommandsIT {
   private static final String STATUS = "admin incentives status";
   private static final String RELEASE_0_3_0 = "bb616871";

@@ -21,6 +21,7 @@ import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Opens a network of five by the commands, and governs it. Alice has all stake; Bob is the
  * guardian.
  */
+@Extended
 class OpenCommandsIT {
   private static final String OPEN = "admin open --guardian " + address(BOB);
 

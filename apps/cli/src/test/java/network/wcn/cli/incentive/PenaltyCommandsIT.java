@@ -11,12 +11,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator goes through each step of the penalties. */
+@Extended
 class PenaltyCommandsIT {
   private static final String STATUS = "admin incentives status";
 

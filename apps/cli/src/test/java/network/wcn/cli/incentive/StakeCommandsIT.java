@@ -21,6 +21,7 @@ import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import org.junit.jupiter.api.AutoClose;
@@ -32,6 +33,7 @@ import org.web3j.crypto.Hash;
  * The commands of staking. Every figure and error here is what the same commands gave on a local
  * chain with the published StakeWeight, distributor and token (WalletConnect/contracts 0a9a726).
  */
+@Extended
 class StakeCommandsIT {
   @AutoClose private final CommandChain chain = new CommandChain();
   @AutoClose private final EvmConnection admin = chain.connect(ADMIN);

@@ -9,6 +9,7 @@ import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.harness.Extended;
 import network.wcn.port.incentive.IncentiveContracts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The sums here are what WalletConnect's published contracts (0a9a726) paid for the same histories
  * on a local chain, with a checkpoint of their StakeWeight before each change.
  */
+@Extended
 class StakingHistoriesIT {
   @Test
   void fourYearsPayWhatThePublishedContractsPaid() {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses a real SeaweedFS on loopback, which checks signatures. */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+@Extended
 class S3StoreIT {
   private final int port = TestPorts.reserve(8);
 

@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.client.WcnClient;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adds, replaces and removes machines, also after mistakes and while some are down. */
+@Extended
 class ChangedMachinesIT {
   private static final int RECORDS = 100;
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows a network from one machine, through new addresses, to the loss of all its disks. */
 @Timeout(600)
+@Extended
 class GrowingNetworkIT {
   private static final Duration DAY = Duration.ofDays(1);
   private static final List<String> NAMES = List.of("kv1.test", "kv2.test", "kv3.test");

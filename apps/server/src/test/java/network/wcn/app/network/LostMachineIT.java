@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A new network of three loses one machine at once, and then the database of another. */
 @Timeout(240)
+@Extended
 class LostMachineIT {
   @TempDir private Path directory;
 

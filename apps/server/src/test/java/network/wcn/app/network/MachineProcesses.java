@@ -65,7 +65,9 @@ final class MachineProcesses implements AutoCloseable {
 
   private ProcessBuilder java(Class<?> main, String words) {
     ProcessBuilder command = ChildProcess.java(main, words.split(" ", -1));
-    command.command().addAll(0, List.of("faketime", "-m", "-f", "+" + ahead.toSeconds()));
+    if (!ahead.isZero()) {
+      command.command().addAll(0, List.of("faketime", "-m", "-f", "+" + ahead.toSeconds()));
+    }
     command
         .environment()
         .putAll(
@@ -90,10 +92,12 @@ final class MachineProcesses implements AutoCloseable {
     }
   }
 
-  /** Ends machines by {@code kill -9}. The server is a child of faketime, which ends with it. */
+  /** Ends machines by {@code kill -9}. If the server is a child of faketime, that ends with it. */
   void kill(List<Integer> machines) {
     List<Process> ending = machines.stream().map(running::remove).filter(Objects::nonNull).toList();
-    ending.stream().flatMap(Process::descendants).forEach(ProcessHandle::destroyForcibly);
+    ending.stream()
+        .map(process -> process.children().findAny().orElse(process.toHandle()))
+        .forEach(ProcessHandle::destroyForcibly);
     ending.forEach(process -> process.onExit().join());
   }
 

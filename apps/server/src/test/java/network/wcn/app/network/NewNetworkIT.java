@@ -20,6 +20,7 @@ import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
 import network.wcn.client.WcnClient;
+import network.wcn.harness.Extended;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterAll;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts three machines from what {@code wcn network init} has written. */
 @Timeout(180)
 @SuppressWarnings("NullAway.Init")
+@Extended
 class NewNetworkIT {
   @TempDir private static Path directory;
   private static LocalMachines machines;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** All machines are killed, days pass, and they come back in any order with any disks. */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(1_800)
+@Extended
 class PowerCutIT {
   private static final Duration WEEKEND = Duration.ofDays(2);
   private static final String READY = "Nothing to do.";

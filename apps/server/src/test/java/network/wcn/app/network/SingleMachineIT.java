@@ -23,6 +23,7 @@ import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.process.ChildProcess;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's first command as a process. */
+@Extended
 class SingleMachineIT {
   private final int basePort = TestPorts.reserve(50);
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.cli.contract.VoterTable;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Changes a network from directories of different ages, and changes its keys and addresses. */
 @Timeout(600)
+@Extended
 class TwoAdministratorsIT {
   private final int basePort = TestPorts.reserve(TestPorts.MAX_COUNT);
 

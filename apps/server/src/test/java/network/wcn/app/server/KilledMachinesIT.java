@@ -20,6 +20,7 @@ import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.voter.wiring.RaftVoter;
 import network.wcn.domain.group.Founding;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.ChildProcess;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Machines as processes, which are killed, lose their data, or are split into separate servers. */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(900)
+@Extended
 class KilledMachinesIT {
   private final MachineFolders machines;
   private final Map<String, Process> running = new HashMap<>();

@@ -31,6 +31,7 @@ import network.wcn.app.server.machine.FoundingGuard;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.cluster.TestAccount;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three machines in this JVM, which found their network. */
 @Timeout(180)
+@Extended
 class MachineIT {
   @TempDir private static Path home;
 

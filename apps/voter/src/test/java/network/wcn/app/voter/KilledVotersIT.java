@@ -24,6 +24,7 @@ import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.port.cluster.ClusterContract;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills real voters, and checks that no acknowledged change is lost or applied twice. */
 @Timeout(280)
+@Extended
 class KilledVotersIT {
   private static final OperatorId NETWORK = OperatorId.parse("0x" + "12".repeat(20));
   private static final OperatorId OPERATOR = TestAccount.ALL.get(1).id();

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import network.wcn.domain.Bytes;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(SharedNetwork.Resolver.class)
 @Timeout(300)
+@Extended
 class InstalledClientIT {
   private static final Path ROOT = Path.of(System.getProperty("wcn.root"));
   private static final Path REPOSITORY = ROOT.resolve("client/bundle/target/repository");

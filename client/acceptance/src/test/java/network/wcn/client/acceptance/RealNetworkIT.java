@@ -5,11 +5,13 @@ import java.time.Instant;
 import network.wcn.client.RecordsSuite;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the suite of the in-memory network against real nodes and databases. */
 @ExtendWith(SharedNetwork.Resolver.class)
+@Extended
 class RealNetworkIT extends RecordsSuite {
   private final SharedNetwork network;
   private final WcnClient client;

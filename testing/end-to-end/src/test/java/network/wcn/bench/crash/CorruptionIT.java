@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>{@code -Dwcn.flips=N} and {@code -Dwcn.seed=N} try more and others.
  */
+@Extended
 class CorruptionIT {
   private static final int FLIPS = Integer.getInteger("wcn.flips", 6);
   private static final long SEED = Seeds.first(7);

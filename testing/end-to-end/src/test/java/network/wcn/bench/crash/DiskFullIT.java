@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.wcn.bench.load.LoadStatistics;
+import network.wcn.harness.Extended;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that a database loses nothing when its disk is full, and takes writes again once there is
  * room.
  */
+@Extended
 class DiskFullIT {
   private static final String REFUSAL = ": the database's disk is full";
   private static final int REFUSALS = 500;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * write. Every fourth time they are killed while they start; {@code -Dwcn.kills=N} and {@code
  * -Dwcn.seed=N} try more and others.
  */
+@Extended
 class KilledDatabaseIT {
   private static final int KILLS = Integer.getInteger("wcn.kills", 4);
   private static final long SEED = Seeds.first(7);

@@ -78,8 +78,8 @@ record Fork(
             "--disable-ansi-colors",
             "--details=testfeed",
             "--include-classname=.*",
-            tier.tagOption(),
             "--reports-dir=" + reports.toAbsolutePath()));
+    command.addAll(tier.tagOptions());
     classes.forEach(name -> command.add("--select-class=" + name));
     return command;
   }

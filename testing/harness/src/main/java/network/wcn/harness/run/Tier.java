@@ -1,11 +1,12 @@
 package network.wcn.harness.run;
 
+import java.util.List;
 import java.util.Locale;
 import network.wcn.harness.Extended;
 
 /** Selects tests. Every test is in exactly one of {@link #DEFAULT} and {@link #EXTENDED}. */
 enum Tier {
-  /** The part of the default tier whose classes are named {@code *Test}. */
+  /** The classes of both other tiers that are named {@code *Test}. */
   UNIT,
   DEFAULT,
   EXTENDED;
@@ -16,9 +17,13 @@ enum Tier {
         || (this != UNIT && className.endsWith("IT") && !className.endsWith("BenchIT"));
   }
 
-  /** Returns the option of JUnit's console launcher that selects the tests within those classes. */
-  String tagOption() {
-    return (this == EXTENDED ? "--include-tag=" : "--exclude-tag=") + Extended.TAG;
+  /** Returns the options of JUnit's console launcher that select the tests within those classes. */
+  List<String> tagOptions() {
+    return switch (this) {
+      case UNIT -> List.of();
+      case DEFAULT -> List.of("--exclude-tag=" + Extended.TAG);
+      case EXTENDED -> List.of("--include-tag=" + Extended.TAG);
+    };
   }
 
   @Override

@@ -1,6 +1,7 @@
 package network.wcn.tck.example;
 
 import java.nio.file.Path;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.storage.CrashSuite;
@@ -13,6 +14,7 @@ import network.wcn.tck.storage.StoreFactory;
 import org.junit.jupiter.api.Nested;
 
 /** Runs the tests that every storage engine must pass, for the example engine. */
+@Extended
 final class JournalStoreIT {
   private static final StoreFactory JOURNAL = new Factory();
 

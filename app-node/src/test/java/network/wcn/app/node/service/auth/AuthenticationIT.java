@@ -34,6 +34,7 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.auth.AuthRefusal;
 import network.wcn.domain.auth.TokenRequest;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.WallClock;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * operators are there: just enough.
  */
 @Timeout(120)
+@Extended
 class AuthenticationIT {
   private static final int NODES = 3;
   private static final SecretKey LISTED = key(21);

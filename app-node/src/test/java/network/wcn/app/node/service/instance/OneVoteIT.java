@@ -30,6 +30,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Makes operators' mistakes in a network of real nodes and databases: none may add a vote. */
 @Timeout(180)
+@Extended
 class OneVoteIT {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final int SLOT = 2;

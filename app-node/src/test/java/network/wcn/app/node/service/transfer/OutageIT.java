@@ -26,6 +26,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * Three operators with separate servers are off for two days. Operator 1 was off first, and has
  * missed a write and a deletion.
  */
+@Extended
 class OutageIT extends InProcessNetwork {
   private static final RecordKey KEPT = new RecordKey.Single(NAMESPACE, Bytes.utf8("kept"));
   private static final RecordKey DELETED = new RecordKey.Single(NAMESPACE, Bytes.utf8("deleted"));

@@ -32,6 +32,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Deadline;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
  * Checks that a new network gets ready, and that a database that lost its records gets them back.
  * All nodes and databases are real and run in this process.
  */
+@Extended
 class RefilledNetworkIT extends InProcessNetwork {
   @Test
   void aNewNetworkEndsTheMigrationToItsFirstPlacement() throws InterruptedException {

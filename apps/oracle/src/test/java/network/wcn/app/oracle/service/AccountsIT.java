@@ -20,6 +20,7 @@ import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OracleQuorum;
 import network.wcn.domain.incentive.Usage;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.tck.chain.DevelopmentChain;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stranger checks the accounts of one operator against a local chain. */
+@Extended
 class AccountsIT {
   private static final Epoch EPOCH = ReporterIT.FIRST;
 

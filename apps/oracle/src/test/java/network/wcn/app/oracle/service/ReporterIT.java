@@ -38,6 +38,7 @@ import network.wcn.domain.incentive.RegistryMessage;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.Tokens;
+import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.PenaltyReader;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reports of one registered operator on a local chain, with two more oracles behind HTTP. */
+@Extended
 class ReporterIT {
   static final Epoch FIRST = new Epoch(2870);
   private static final ChainSigner KEY = ChainSigner.of("01".repeat(32));

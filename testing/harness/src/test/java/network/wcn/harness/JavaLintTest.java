@@ -1,0 +1,142 @@
+package network.wcn.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks all Java sources with Error Prone, NullAway, doclint and Spotless.
+ *
+ * <p>{@code mvn verify} does the same while it compiles, but loads Error Prone again for each of
+ * more than 50 compilations, and every test has to wait for that. Here it is loaded once.
+ */
+@Extended
+@EnabledIfSystemProperty(
+    named = "wcn.error-prone",
+    matches = ".+",
+    disabledReason = "Maven lints while it compiles")
+@DisabledIfSystemProperty(
+    named = "wcn.quick",
+    matches = ".*",
+    disabledReason = "-Dwcn.quick leaves out the linters")
+class JavaLintTest {
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+  /** The sources that belong to no module, which arch-tests compiles. */
+  private static final List<String> OTHER_SOURCES = List.of("packaging", "examples");
+
+  static Stream<String> modules() throws IOException {
+    return Pattern.compile("<module>(.+)</module>")
+        .matcher(Files.readString(ROOT.resolve("pom.xml")))
+        .results()
+        .map(module -> module.group(1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("modules")
+  void errorProneHasNoFinding(String module) throws IOException {
+    Path sources = ROOT.resolve(module).resolve("src");
+
+    assertThat(
+            findings(module, sources.resolve("main/java"))
+                + findings(module, sources.resolve("test/java")))
+        .isEmpty();
+  }
+
+  @Test
+  void errorProneHasNoFindingOutsideTheModules() throws IOException {
+    for (String sources : OTHER_SOURCES) {
+      assertThat(findings("arch-tests", ROOT.resolve(sources))).isEmpty();
+    }
+  }
+
+  @Test
+  void plantedMistakesAreFound(@TempDir Path sources) throws IOException {
+    Files.writeString(
+        sources.resolve("Wrong.java"),
+        "package network.wcn; class Wrong { private int unused; String name() { return null; } }");
+
+    assertThat(findings("testing/harness", sources)).contains("[NullAway]", "[UnusedVariable]");
+  }
+
+  @Test
+  void spotlessHasNoFinding() throws IOException, InterruptedException {
+    Process maven =
+        new ProcessBuilder(
+                System.getProperty("wcn.maven.home") + "/bin/mvn",
+                "--batch-mode",
+                "--quiet",
+                "-Dmaven.repo.local=" + System.getProperty("wcn.maven.repository"),
+                "spotless:check")
+            .directory(ROOT.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(maven.waitFor()).withFailMessage(() -> output).isZero();
+  }
+
+  /**
+   * Analyzes sources with the class path of a module's tests, and returns all errors and warnings.
+   */
+  private static String findings(String module, Path sources) throws IOException {
+    List<String> files = javaFiles(sources);
+    if (files.isEmpty()) {
+      return "";
+    }
+    Path target = ROOT.resolve(module).resolve("target");
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                System.getProperty("wcn.error-prone"),
+                "-Xdoclint:all,-missing",
+                "-proc:none",
+                "-XDcompilePolicy=simple",
+                "--should-stop=ifError=FLOW",
+                "--should-stop=ifNoError=FLOW", // Writes no class files.
+                "-cp",
+                target.resolve("classes")
+                    + File.pathSeparator
+                    + Files.readString(target.resolve("test.classpath"))));
+    arguments.addAll(files);
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output);
+    int status =
+        ToolProvider.findFirst("javac")
+            .orElseThrow()
+            .run(writer, writer, arguments.toArray(String[]::new));
+    return status == 0 ? output.toString() : output + "javac ended with status " + status;
+  }
+
+  private static List<String> javaFiles(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .filter(file ->
+              !file.endsWith("module-info.java")
+                  && !directory.relativize(file).startsWith("target"))
+          .map(Path::toString)
+          .filter(file -> file.endsWith(".java"))
+          .toList();
+    }
+  }
+}
