@@ -38,7 +38,7 @@ class GrowingNetworkIT {
     Path net = root.resolve("net");
     NAMES.forEach(name -> TestNames.point(name, "127.0.0." + (1 + NAMES.indexOf(name))));
     assertThat(wcn("network init --host kv1.test --out %s --base-port %d", net, BASE_PORT).done())
-        .contains("(no redundancy)", "addressed by host name");
+        .contains("has no redundancy", "addressed by host name");
     try (LocalMachines machines = new LocalMachines(net)) {
       machines.startAt("kv1.test", 1);
       assertThat(machines.network("status --wait").done()).contains("1 replica");
