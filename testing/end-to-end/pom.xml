@@ -15,6 +15,11 @@
   <name>testing/end-to-end</name>
   <description>Tests of whole networks and of servers as processes.</description>
 
+  <properties>
+    <!-- The 16 processes of a devnet would take nearly all CPU time from other tests. -->
+    <wcn.it.alone>true</wcn.it.alone>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>

@@ -71,7 +71,7 @@ class JavaLintTest {
   void plantedMistakesAreFound(@TempDir Path sources) throws IOException {
     Files.writeString(
         sources.resolve("Wrong.java"),
-        "package network.wcn; class Wrong { private int unused; String name() { return null; } }");
+        "package network.wcn; class Wrong { private int count; String name() { return null; } }");
 
     assertThat(findings("testing/harness", sources)).contains("[NullAway]", "[UnusedVariable]");
   }
@@ -108,6 +108,8 @@ class JavaLintTest {
                 System.getProperty("wcn.error-prone"),
                 "-Xdoclint:all,-missing",
                 "-proc:none",
+                "-processorpath", // Where Error Prone looks for NullAway.
+                System.getProperty("java.class.path"),
                 "-XDcompilePolicy=simple",
                 "--should-stop=ifError=FLOW",
                 "--should-stop=ifNoError=FLOW", // Writes no class files.

@@ -53,6 +53,11 @@ final class BuiltModule {
         .toList();
   }
 
+  /** Returns whether the module's tests of a tier need the machine for themselves. */
+  boolean runsAlone(Tier tier) {
+    return tier == Tier.EXTENDED && Boolean.parseBoolean(settings.getProperty("extended.alone"));
+  }
+
   private int number(String setting) {
     return Integer.parseInt(settings.getProperty(setting));
   }

@@ -58,11 +58,16 @@ public final class TestRun {
 
   private static Results run(Tier tier, List<Path> modules, List<String> properties)
       throws IOException, InterruptedException, ExecutionException {
-    List<Fork> forks = new ArrayList<>();
-    for (Path module : modules) {
-      forks.addAll(new BuiltModule(module).forks(tier, properties));
+    List<Fork> together = new ArrayList<>();
+    List<Fork> alone = new ArrayList<>();
+    for (Path directory : modules) {
+      BuiltModule module = new BuiltModule(directory);
+      (module.runsAlone(tier) ? alone : together).addAll(module.forks(tier, properties));
     }
-    Results results = run(forks);
+    Results results = run(together);
+    for (Fork fork : alone) {
+      results = results.plus(run(List.of(fork)));
+    }
     return results.all().isEmpty()
         ? Results.failure(tier.toString(), "No tests were found.")
         : results;
@@ -74,7 +79,7 @@ public final class TestRun {
     int jobs =
         Integer.getInteger(
             "wcn.test.jobs", Math.min(Runtime.getRuntime().availableProcessors() + 1, MAX_JOBS));
-    System.out.printf("Running tests in %d JVMs, %d at a time...%n", forks.size(), jobs);
+    System.out.printf("Test JVMs to run: %d, up to %d at a time%n", forks.size(), jobs);
     AtomicInteger finished = new AtomicInteger();
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       List<Future<Results>> running =

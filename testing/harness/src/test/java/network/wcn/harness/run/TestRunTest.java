@@ -43,7 +43,7 @@ class TestRunTest {
 
     @AfterAll
     static void cleanUp() {
-      throw new IllegalStateException("the second failure");
+      fail("the second failure");
     }
   }
 
