@@ -97,7 +97,7 @@ class EarlierReleasesTest {
   @ParameterizedTest
   @ValueSource(strings = {"0261", "6576656e74", "00ff77636e79"})
   void anAmbiguousKeyOf040IsCopiedByItsFirstWrite(String rest) {
-    records.set(reserved(rest), OLD, Duration.ofSeconds(3000));
+    records.set(reserved(rest), OLD, Duration.ofMinutes(50));
     String key = inRequest(reserved(rest));
 
     assertThat(replies("GET KEY; INCR KEY; TTL KEY".replace("KEY", key))).isEqualTo("$7 :8 :3");

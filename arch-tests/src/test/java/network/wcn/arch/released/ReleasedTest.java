@@ -39,13 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedTest {
   private static final Path ROOT = Path.of("..");
   private static final Path RECORDS = Path.of("src/test/resources/released");
-  private static final String HOW_TO_RECORD =
-      """
-      Public, but missing from %s. If it is meant to be public, record it and commit the list:
-        ./wcn test --modules arch-tests -Dtest=ReleasedTest -Dwcn.release=true
-      For a new command or route, also add a call in testing/end-to-end/src/test/resources/released.
-      A string that only looks like a public name goes into false-matches.txt.
-      """;
   private static final Map<String, Consumer<Environment>> SERVERS =
       Map.of(
           "node",
@@ -102,6 +95,10 @@ class ReleasedTest {
 
   @Test
   void implementationsOfOurInterfacesNeedNoNewMethod() throws IOException {
+    assertNoNewAbstractMethod();
+  }
+
+  private void assertNoNewAbstractMethod() throws IOException {
     SortedSet<String> released = released("java");
     List<String> required =
         todaysSignatures(released).stream().filter(ReleasedTest::isRequirement).toList();
@@ -156,12 +153,21 @@ class ReleasedTest {
     SortedSet<String> recorded = released(list);
     if (Boolean.getBoolean("wcn.release")) {
       // Recording a new abstract method of a released type would hide that it breaks programs.
-      implementationsOfOurInterfacesNeedNoNewMethod();
+      assertNoNewAbstractMethod();
       recorded.addAll(present);
       Files.write(file, recorded);
     }
 
-    assertEquals("", missing(present, recorded), HOW_TO_RECORD.formatted(file));
+    assertEquals(
+        "",
+        missing(present, recorded),
+        """
+        Public, but missing from %s. If it is meant to be public, record it and commit the list:
+          ./wcn test --modules arch-tests -Dtest=ReleasedTest -Dwcn.release=true
+        For a new command or route, also add a call in testing/end-to-end/src/test/resources/released.
+        A string that only looks like a public name goes into false-matches.txt.
+        """
+            .formatted(file));
   }
 
   private static Set<String> present(String list) throws IOException {

@@ -23,6 +23,6 @@ class FallbackNoticeTest {
     notice.opened(QuicLibrary.KWIK, Optional.of("netty"));
 
     assertEquals(1, warnings.size());
-    assertTrue(warnings.getFirst().contains("audited"));
+    assertTrue(warnings.getFirst().contains("no external audit"));
   }
 }
