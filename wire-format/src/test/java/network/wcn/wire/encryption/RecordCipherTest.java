@@ -151,8 +151,9 @@ class RecordCipherTest {
     RecordCipher cipher = cipher(LENIENT, SECRET);
     Bytes sealed = cipher.seal(PLACE, VALUE);
 
-    assertUnreadable("moved", () -> cipher.open(other, sealed));
-    assertUnreadable("moved", () -> cipher.open(other, sealed.slice(1, sealed.size())));
+    assertUnreadable("copied from another key", () -> cipher.open(other, sealed));
+    assertUnreadable(
+        "copied from another key", () -> cipher.open(other, sealed.slice(1, sealed.size())));
   }
 
   @Test
