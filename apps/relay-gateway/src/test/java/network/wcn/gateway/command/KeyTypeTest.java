@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -37,7 +38,11 @@ class KeyTypeTest {
       var _ = Requests.run(store, request);
 
       assertThat(records.get("s").orElseThrow().value().toUtf8()).isEqualTo(result);
-      assertThat(asked).isNotEmpty().noneMatch(Operation.HScan.class::isInstance);
+      // The observer is called in order on its own thread, so this read marks the end.
+      var _ = records.hcard("end");
+      await("the observer's last call")
+          .until(() -> asked.stream().anyMatch(Operation.HCard.class::isInstance));
+      assertThat(asked).noneMatch(Operation.HScan.class::isInstance);
     }
   }
 }
