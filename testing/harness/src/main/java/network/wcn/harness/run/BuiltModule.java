@@ -58,6 +58,11 @@ final class BuiltModule {
     return tier == Tier.EXTENDED && Boolean.parseBoolean(settings.getProperty("extended.alone"));
   }
 
+  /** Returns whether the module's tests take much longer than their number suggests. */
+  boolean startsFirst() {
+    return Boolean.parseBoolean(settings.getProperty("first"));
+  }
+
   private int number(String setting) {
     return Integer.parseInt(settings.getProperty(setting));
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** Runs the tests of all modules, a few JVMs at a time, and prints every failure and the totals. */
 public final class TestRun {
@@ -58,13 +59,17 @@ public final class TestRun {
 
   private static Results run(Tier tier, List<Path> modules, List<String> properties)
       throws IOException, InterruptedException, ExecutionException {
-    List<Fork> together = new ArrayList<>();
+    List<Fork> first = new ArrayList<>();
+    List<Fork> others = new ArrayList<>();
     List<Fork> alone = new ArrayList<>();
     for (Path directory : modules) {
       BuiltModule module = new BuiltModule(directory);
-      (module.runsAlone(tier) ? alone : together).addAll(module.forks(tier, properties));
+      List<Fork> group = module.startsFirst() ? first : others;
+      (module.runsAlone(tier) ? alone : group).addAll(module.forks(tier, properties));
     }
-    Results results = run(together);
+    // The longest forks start first, so that no core is idle at the end.
+    others.sort(Comparator.comparingInt(Fork::cost).reversed());
+    Results results = run(Stream.concat(first.stream(), others.stream()).toList());
     for (Fork fork : alone) {
       results = results.plus(run(List.of(fork)));
     }
@@ -73,7 +78,7 @@ public final class TestRun {
         : results;
   }
 
-  /** Starts the longest forks first, so that no core is idle at the end. */
+  /** Starts the forks in order. */
   static Results run(List<Fork> forks) throws InterruptedException, ExecutionException {
     // One more than there are cores, because many tests wait more than they compute.
     int jobs =
@@ -84,7 +89,6 @@ public final class TestRun {
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       List<Future<Results>> running =
           forks.stream()
-              .sorted(Comparator.comparingInt(Fork::cost).reversed())
               .map(fork -> threads.submit(() -> runAndShow(fork, finished, forks.size())))
               .toList();
       Results results = Results.NONE;
