@@ -26,15 +26,26 @@ final class RetentionVectorsTest {
   /** What the reference removes and we keep, and why. */
   private static final Map<String, String> KEPT_BY_US =
       Map.of(
-          "expires now", "a late older write would come back: the header is remembered for a day",
-          "expired", "a late older write would come back: the header is remembered for a day",
-          "tombstone not yet expired", "a late older write would come back",
-          "expires in 30 days and 121 s", "only nodes know how long the network lets records live",
-          "updated 120 s and 1 us in the future", "nodes take 120 s, a database a minute more",
-          "expired tombstone", "it expires after a day, but its version is not yet a day old",
-          "undecodable", "not stored: our own form cannot hold it, and damage is reported",
-          "empty", "not stored: our own form cannot hold it, and damage is reported",
-          "all zero", "not stored: version 0 is older than nothing");
+          "expires now",
+          "a late older write would come back: the header is remembered for a day",
+          "expired",
+          "a late older write would come back: the header is remembered for a day",
+          "tombstone not yet expired",
+          "a late older write would come back",
+          "expires in 30 days and 121 s",
+          "only nodes know how long the network lets records live",
+          "updated 120 s and 1 us in the future",
+          "the clock may have been corrected",
+          "not updated, created in the far future",
+          "the clock may have been corrected",
+          "expired tombstone",
+          "it expires after a day, but its version is not yet a day old",
+          "undecodable",
+          "not stored: our own form cannot hold it, and damage is reported",
+          "empty",
+          "not stored: our own form cannot hold it, and damage is reported",
+          "all zero",
+          "not stored: version 0 is older than nothing");
 
   @Test
   void differencesFromTheReferenceAreDeliberate() throws IOException {

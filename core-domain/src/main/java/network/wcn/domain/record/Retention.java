@@ -11,13 +11,14 @@ package network.wcn.domain.record;
  *       after its version.
  *   <li>An expired value keeps its payload for {@link #PAYLOAD_GRACE_SECONDS}, because a TTL
  *       extension may still be in flight. Its header is kept as long as a tombstone.
- *   <li>An implausible record is removed immediately. That is one whose version is more than six
- *       minutes ahead of the clock, which no client could overwrite, or whose expiration exceeds
- *       the maximum TTL by more than six minutes.
+ *   <li>A value whose expiration exceeds the maximum TTL by more than six minutes is removed.
  * </ul>
  *
+ * <p>A version that is ahead of the clock is no reason to remove a record: either clock may be the
+ * wrong one.
+ *
  * <p>The reference implementation removes expired values and tombstones at its first compaction. It
- * also applies the last rule, with a tolerance of 120 s.
+ * also removes records whose version or TTL is more than 120 s beyond its limits.
  *
  * @param maxTtlSeconds how far ahead of the clock a value may expire
  * @see "docs/internals/design.md#consistency"
@@ -151,9 +152,7 @@ public record Retention(long maxTtlSeconds) {
       throw new IllegalArgumentException(
           "the time for tombstone GC must not be before 1970: " + nowUnixSeconds);
     }
-    if (isVersionAhead(header, nowUnixSeconds)) {
-      return Verdict.REMOVE;
-    }
+
     if (header.kind() == PayloadKind.VALUE) {
       return verdictOnValue(header, nowUnixSeconds);
     }
@@ -170,11 +169,6 @@ public record Retention(long maxTtlSeconds) {
       return Verdict.KEEP;
     }
     return header.isRemembered(now) ? Verdict.DROP_PAYLOAD : Verdict.REMOVE;
-  }
-
-  private static boolean isVersionAhead(RecordHeader header, long now) {
-    long latestMicros = (now + MAX_AHEAD_SECONDS) * MICROS;
-    return Long.compareUnsigned(header.version().micros(), latestMicros) > 0;
   }
 
   /**

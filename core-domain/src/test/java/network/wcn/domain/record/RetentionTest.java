@@ -112,12 +112,12 @@ final class RetentionTest {
   }
 
   @Test
-  void aVersionMayBeSixMinutesAhead() {
-    RecordVersion latest = new RecordVersion((NOW + 360) * 1_000_000);
-    RecordVersion tooLate = new RecordVersion(latest.micros() + 1);
-    assertEquals(KEEP, verdictOn(value(NOW + DAY, latest), NOW));
-    assertEquals(REMOVE, verdictOn(value(NOW + DAY, tooLate), NOW));
-    assertEquals(REMOVE, verdictOn(StoredRecord.tombstone(new RecordVersion(-1L)), NOW));
+  void aRecordIsKeptHoweverFarAheadItsVersionIs() {
+    RecordVersion ahead = new RecordVersion((NOW + 2 * HOUR) * 1_000_000);
+
+    assertEquals(KEEP, verdictOn(value(NOW + DAY, ahead), NOW));
+    assertEquals(KEEP, verdictOn(value(NOW + DAY, new RecordVersion(-1L)), NOW));
+    assertEquals(KEEP, verdictOn(StoredRecord.tombstone(ahead), NOW));
   }
 
   @Test

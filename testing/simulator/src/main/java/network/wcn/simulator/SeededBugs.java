@@ -386,13 +386,6 @@ public final class SeededBugs {
               "> TOLERANCE_SECONDS;",
               "> Long.MAX_VALUE;"),
           bug(
-                  "databasesForgetByAnyClock",
-                  170,
-                  "Retention",
-                  "return isBehind || newestWriteSeconds == 0",
-                  "return newestWriteSeconds == 0")
-              .in(QUIET),
-          bug(
                   "aDatabaseThatLostItsDataAnswersReads",
                   96,
                   "StorageReads",

@@ -91,7 +91,6 @@ class GroupCommitterTest {
     assertEquals(List.of(1), store.batchSizes());
   }
 
-  /** Otherwise the copy would look like one from the future, which a database removes. */
   @Test
   void aCopiedRecordConfirmsTheClockAsFarAsAWriteDoes() {
     Merge copied = Samples.write("copied", "v");
