@@ -154,7 +154,8 @@ final class ReadOnlyDiskTest {
     }
 
     private void remount(String way) throws IOException, InterruptedException {
-      mount("-o", "remount," + way, disk.toString());
+      // Otherwise mount repeats the option uid=, which is invalid inside a user namespace.
+      mount("--options-mode=ignore", "-o", "remount," + way, disk.toString());
     }
 
     private static void mount(String... words) throws IOException, InterruptedException {
