@@ -70,7 +70,7 @@ record OpenDatabase(
       RetentionClock clock,
       Metrics metrics,
       Optional<StoreException> whyReadOnly) {
-    RocksOptions options = new RocksOptions(settings, directory.isFresh(), clock::now, metrics);
+    RocksOptions options = new RocksOptions(settings, directory.isFresh(), clock::cutoff, metrics);
     Map<RowTable, ColumnFamilyHandle> families = new EnumMap<>(RowTable.class);
     try {
       RocksDB rocks = open(options, directory.data(), whyReadOnly.isPresent(), families);

@@ -1,5 +1,7 @@
 package network.wcn.adapter.rocksdb;
 
+import java.util.function.Supplier;
+import network.wcn.domain.record.GcCutoff;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -26,7 +28,7 @@ import org.rocksdb.AbstractCompactionFilterFactory;
  * Removes expired and deleted records while RocksDB compacts its files, to free disk space.
  *
  * <p>RocksDB asks about each record with one call from native code. Each compaction has its own
- * piece of native memory, with the present time, counters, and room for a changed record header. So
+ * piece of native memory, with its cutoff, counters, and room for a changed record header. So
  * a call needs no lock and takes about 10 ns.
  *
  * <p>A compaction reads some of the files, and another file may hold an older row of the same key.
@@ -37,17 +39,18 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
       JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
   // Where things are in a compaction's piece of memory.
-  private static final long NOW = 0;
+  private static final long EXPIRY = 0;
   private static final long KEPT = 8;
   private static final long REMOVED = 16;
   private static final long CHANGED = 24;
   private static final long STARTED_NANOS = 32;
-  private static final long SCRATCH = 40;
+  private static final long TOMBSTONES = 40;
+private static final long SCRATCH = 48;
   private static final long STATE_BYTES = SCRATCH + 32;
 
   private final Arena arena = Arena.ofShared();
   private final ConcurrentLinkedQueue<MemorySegment> unused = new ConcurrentLinkedQueue<>();
-  private final LongSupplier now;
+  private final Supplier<GcCutoff> cutoffs;
   private final boolean keepHistory;
   private final MemorySegment filter;
   private final MemorySegment destroy;
@@ -59,11 +62,11 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
   private final Metrics.Counter changed;
   private final Metrics.Summary duration;
 
-  /** {@code now} returns Unix seconds, or {@link Retention#FORGET_NOTHING}. */
+  
   RetentionFilterFactory(
-      RowTable table, RocksSettings settings, LongSupplier now, Metrics metrics) {
+      RowTable table, RocksSettings settings, Supplier<GcCutoff> cutoffs, Metrics metrics) {
     this.keepHistory = settings.keepHistory();
-    this.now = now;
+    this.cutoffs = cutoffs;
     MethodHandles.Lookup lookup = MethodHandles.lookup();
     filter = NativeFilters.stub(lookup, this, "decide", NativeFilters.FILTER, arena);
     destroy = NativeFilters.stub(lookup, this, "destroy", NativeFilters.DESTROY, arena);
@@ -97,7 +100,9 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
       state = arena.allocate(STATE_BYTES, Long.BYTES);
     }
     state.fill((byte) 0);
-    state.set(JAVA_LONG, NOW, forgets ? now.getAsLong() : Retention.FORGET_NOTHING);
+    GcCutoff cutoff = forgets ? cutoffs.get() : GcCutoff.NONE;
+state.set(JAVA_LONG, EXPIRY, cutoff.expirySeconds());
+state.set(JAVA_LONG, TOMBSTONES, cutoff.tombstoneSeconds());
     state.set(JAVA_LONG, STARTED_NANOS, System.nanoTime());
     return new RetentionFilter(NativeFilters.create(state.address(), destroy, filter, name));
   }
@@ -135,13 +140,13 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
   }
 
   private Retention.Verdict verdict(long state, long value, long valueSize) {
-    long checkedAt = NativeFilters.MEMORY.get(JAVA_LONG, state + NOW);
-    if (checkedAt < 0 || valueSize < RowCodec.HEADER_BYTES) {
+    GcCutoff cutoff = new GcCutoff(NativeFilters.MEMORY.get(JAVA_LONG, state + EXPIRY), NativeFilters.MEMORY.get(JAVA_LONG, state + TOMBSTONES));
+if ( valueSize < RowCodec.HEADER_BYTES) {
       return Retention.Verdict.KEEP;
     }
     byte kind = NativeFilters.MEMORY.get(JAVA_BYTE, value);
     return RowCodec.isKind(kind)
-        ? Retention.STANDARD.verdictOn(header(kind, value), checkedAt)
+        ? cutoff.verdictOn(header(kind, value))
         : Retention.Verdict.KEEP;
   }
 

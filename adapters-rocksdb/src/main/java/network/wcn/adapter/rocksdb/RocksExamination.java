@@ -1,5 +1,6 @@
 package network.wcn.adapter.rocksdb;
 
+import network.wcn.domain.record.GcCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -40,7 +41,7 @@ final class RocksExamination implements ExportCursor {
       throw StoreDirectory.failed("examining " + directory, e);
     }
     RocksOptions options =
-        new RocksOptions(settings, false, () -> Retention.FORGET_NOTHING, Metrics.none());
+        new RocksOptions(settings, false, () -> GcCutoff.NONE, Metrics.none());
     try {
       Map<RowTable, ColumnFamilyHandle> families = new EnumMap<>(RowTable.class);
       RocksDB database = OpenDatabase.open(options, data, true, families);

@@ -1,5 +1,7 @@
 package network.wcn.adapter.rocksdb;
 
+import java.util.function.Supplier;
+import network.wcn.domain.record.GcCutoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -74,14 +76,14 @@ final class RocksOptions implements AutoCloseable {
   /** For a compaction of everything, which it can also cancel. */
   private final CompactRangeOptions purge;
 
-  RocksOptions(RocksSettings settings, boolean create, LongSupplier now, Metrics metrics) {
+  RocksOptions(RocksSettings settings, boolean create, Supplier<GcCutoff> cutoffs, Metrics metrics) {
     RocksDB.loadLibrary();
     this.settings = settings;
     cache = owned(blockCache(settings.blockCacheBytes()));
     statistics = settings.statistics() ? Optional.of(owned(new Statistics())) : Optional.empty();
     database = databaseOptions(create);
     for (RowTable table : RowTable.values()) {
-      RetentionFilterFactory filter = new RetentionFilterFactory(table, settings, now, metrics);
+      RetentionFilterFactory filter = new RetentionFilterFactory(table, settings, cutoffs, metrics);
       filters.put(table, filter);
       families.put(table, familyOptions(table, filter));
     }

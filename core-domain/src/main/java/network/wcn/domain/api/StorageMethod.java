@@ -49,6 +49,12 @@ public final class StorageMethod {
   /** Tells a node the latest heartbeats of the caller's database, and asks which it knows. */
   public static final RpcMethod HEARTBEATS = RpcMethod.unary(16, "Heartbeats");
 
+  /** Carries a request of a full repair to another operator's node. */
+  public static final RpcMethod REPAIR = RpcMethod.unary(17, "Repair");
+
+  /** Carries the same requests from a node to its own database. */
+  public static final RpcMethod REPAIR_DATABASE = RpcMethod.unary(18, "Repair");
+
   /** The twelve operations on records and maps; the index of each is its ID. */
   public static final List<RpcMethod> OPERATIONS =
       List.of(GET, SET, DEL, SET_EXP, GET_EXP, HGET, HSET, HDEL, HSET_EXP, HGET_EXP, HCARD, HSCAN);
@@ -65,11 +71,11 @@ public final class StorageMethod {
 
   /** What nodes may ask of each other. */
   static final List<RpcMethod> OF_REPLICA =
-      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORWARD, HEARTBEATS)).toList();
+      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORWARD, HEARTBEATS, REPAIR)).toList();
 
   /** What nodes may ask of their own database. */
   static final List<RpcMethod> OF_DATABASE =
-      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORGET, MISSING_SHARDS, CLAIM)).toList();
+      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORGET, MISSING_SHARDS, CLAIM, REPAIR_DATABASE)).toList();
 
   private StorageMethod() {}
 }

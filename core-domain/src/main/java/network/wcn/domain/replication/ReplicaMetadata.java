@@ -68,8 +68,8 @@ public sealed interface ReplicaMetadata {
   }
 
   /**
-   * The metadata of a replica in a {@link network.wcn.domain.record.ForgettingPause}; only told for
-   * {@link RequestTrailer.Scope#RETAINED}.
+   * The metadata of a replica whose tombstone GC lags behind the clock; only told for {@link
+   * RequestTrailer.Scope#RETAINED}.
    *
    * @param forgottenByUnixSeconds it still has every dead record that was remembered then
    */

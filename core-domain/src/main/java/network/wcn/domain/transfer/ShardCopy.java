@@ -8,10 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.GivenUpReplicas;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 
@@ -42,6 +46,7 @@ public final class ShardCopy {
   private final List<Pass> passes = new ArrayList<>();
   private final List<Integer> witnesses;
   private final boolean isPartial;
+  private final boolean isRebuild;
   private final int minHolders;
   private final long nowUnixSeconds;
 
@@ -75,6 +80,7 @@ public final class ShardCopy {
     }
     attempt.sources().forEach(slot -> passes.add(new Pass.Copy(slot)));
     this.witnesses = attempt.witnesses();
+    this.isRebuild = purpose == Purpose.REFILL;
     this.isPartial = attempt.isPartial();
     this.minHolders = passes.size() - witnesses.size() - attempt.transfer().majority() + 1;
     this.nowUnixSeconds = nowUnixSeconds;
@@ -104,6 +110,24 @@ public final class ShardCopy {
   /** Returns whether {@code pass} is for the records of verified namespaces only. */
   public boolean isWitness(Pass pass) {
     return pass instanceof Pass.Copy(int slot) && witnesses.contains(slot);
+  }
+
+  /**
+   * Returns whether a record must not be passed to {@link #toStore}, because its source was given
+   * up.
+   *
+   * @param givenUp is asked only about the old values of a rebuild
+   */
+  public boolean ignores(
+      Pass pass,
+      RecordKey key,
+      RecordHeader header,
+      Keyspace keyspace,
+      Supplier<GivenUpReplicas> givenUp) {
+    return isRebuild
+        && pass instanceof Pass.Copy(int slot)
+        && OldValues.isOldValue(header, nowUnixSeconds)
+        && givenUp.get().mayBeDeleted(slot, key, header, keyspace.replicas(ShardId.of(key.key())));
   }
 
   /**

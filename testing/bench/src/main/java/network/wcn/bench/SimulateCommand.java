@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.devnet.ProjectDirectory;
+import network.wcn.simulator.AbsenceSimulation;
 import network.wcn.simulator.ConditionalSimulation;
 import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.SeededBugs;
@@ -79,6 +80,11 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
   private boolean hasOutages;
 
   @Option(
+      names = "--absences",
+      description = "Simulate replicas that are away for months, and a lost disk when they return.")
+  private boolean hasAbsences;
+
+  @Option(
       names = "--conditional",
       description = "Simulate concurrent compare-and-set operations and key listings.")
   private boolean isConditional;
@@ -88,15 +94,16 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     if (seeds < 1) {
       throw new ParameterException(spec.commandLine(), "--seeds must be 1 or more, got " + seeds);
     }
-    if (Collections.frequency(List.of(hasLiar, hasOutages, isConditional), true) > 1) {
+    if (Collections.frequency(List.of(hasLiar, hasOutages, hasAbsences, isConditional), true) > 1) {
       throw new ParameterException(
-          spec.commandLine(), "pass either --liar or --outages or --conditional");
+          spec.commandLine(), "pass either --liar or --outages or --conditional or --absences");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());
       output.warnUnused("--seeds", "with --bugs");
       output.warnUnused("--from", "with --bugs");
       output.warnUnused("--liar", "with --bugs");
+      output.warnUnused("--absences", "with --bugs");
       output.warnUnused("--outages", "with --bugs");
       output.warnUnused("--conditional", "with --bugs");
       String classPath = System.getProperty("java.class.path");
@@ -109,6 +116,9 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
   private SimulationReport simulate(long seed) {
     if (isConditional) {
       return ConditionalSimulation.run(seed, SimulationSettings.DEFAULT);
+    }
+    if (hasAbsences) {
+      return AbsenceSimulation.run(seed, AbsenceSimulation.SETTINGS);
     }
     if (hasOutages) {
       return OutageSimulation.run(seed, OutageSimulation.SETTINGS);
@@ -138,6 +148,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
             "  replay: ./wcn simulate --seeds 1 --from "
                 + seed
                 + (isConditional ? " --conditional" : "")
+                + (hasAbsences ? " --absences" : "")
                 + (hasLiar ? " --liar" : "")
                 + (hasOutages ? " --outages" : ""));
       }

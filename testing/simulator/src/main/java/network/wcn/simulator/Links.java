@@ -52,6 +52,12 @@ final class Links {
     cutSinceNanos.remove(Route.between(one, other));
   }
 
+  boolean isCut(int one, int other) {
+    return cutOff.contains(one)
+        || cutOff.contains(other)
+        || cutSinceNanos.containsKey(Route.between(one, other));
+  }
+
   /** Returns whether both ends have noticed that their route is cut. */
   boolean isKnownCut(int one, int other) {
     Long since = cutSinceNanos.get(Route.between(one, other));
@@ -75,11 +81,7 @@ final class Links {
       queue.after(micros(20, 200), delivery);
       return;
     }
-    boolean isCut =
-        cutOff.contains(from)
-            || cutOff.contains(to)
-            || cutSinceNanos.containsKey(Route.between(from, to));
-    if (isCut || random.nextInt(100) < lossPercent) {
+    if (isCut(from, to) || random.nextInt(100) < lossPercent) {
       return;
     }
     int copies = random.nextInt(100) < duplicatePercent ? 2 : 1;

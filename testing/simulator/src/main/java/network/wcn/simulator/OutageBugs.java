@@ -39,9 +39,9 @@ final class OutageBugs {
           bug(
               "daysWithoutPowerAgeAValue",
               10,
-              "ForgettingPause",
-              "MIN_DOWNTIME_SECONDS = 3_600;",
-              "MIN_DOWNTIME_SECONDS = Long.MAX_VALUE;"),
+              "GcClock",
+              "Math.abs(offset) <= TOLERANCE_SECONDS",
+              "offset >= -TOLERANCE_SECONDS"),
           bug(
               "pausedReplicasHideTheirTombstones",
               13,

@@ -13,6 +13,8 @@ enum Promise {
       "a conditional write is applied once, to the record that it expects, or not at all"),
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),
   ANSWERS_COME_IN_TIME("every request is answered once, by its deadline"),
+  REPLICAS_CATCH_UP("a returning replica has all acknowledged writes within minutes"),
+  TOMBSTONES_ARE_PURGED("a replica that stays away does not stop tombstone GC for good"),
   MAJORITY_SERVES("a majority with intact disks serves without help"),
   REFILLS_NAME_WHOM_THEY_AWAIT("a refill that cannot end names the operators that it waits for"),
   CUTS_ARE_BYPASSED("a node serves while another operator can forward its calls"),

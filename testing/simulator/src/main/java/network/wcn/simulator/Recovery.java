@@ -59,7 +59,7 @@ record Recovery(World world, History history, Workload workload, Faults faults) 
   /** What a database could forget, but still has, keeps older records of other replicas away. */
   private void compact() {
     for (SimulatedOperator operator : world.operators) {
-      operator.database.endPause();
+      operator.database.gc.trustClock();
       operator.database.compact();
     }
   }

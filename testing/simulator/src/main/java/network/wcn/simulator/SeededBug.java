@@ -60,6 +60,7 @@ record SeededBug(
       case PLAIN -> Simulation.run(seed, settings);
       case CONDITIONAL -> ConditionalSimulation.run(seed, settings);
       case WITH_LIAR -> VerifiedSimulation.run(seed, settings);
+      case WITH_ABSENCES -> AbsenceSimulation.run(seed, settings);
       case WITH_OUTAGES -> OutageSimulation.run(seed, settings);
     };
   }

@@ -511,7 +511,8 @@ public final class SeededBugs {
           bug("repairsNeverEnd", 0, "DelayedMapRepair", "context.budget().end();", ""));
 
   static final List<SeededBug> ALL =
-      Stream.of(WITHOUT_LIAR, VerifiedBugs.ALL, OutageBugs.ALL, ConditionalBugs.ALL)
+      Stream.of(
+              WITHOUT_LIAR, VerifiedBugs.ALL, OutageBugs.ALL, AbsenceBugs.ALL, ConditionalBugs.ALL)
           .flatMap(List::stream)
           .toList();
 }

@@ -17,13 +17,14 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.ForgettingPause;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
@@ -56,6 +57,7 @@ final class SimulatedDatabase {
   final boolean isOfReference;
   final Clocks.Clock clock;
   final SimulatedStore store;
+  final SimulatedGc gc;
   private final StorageReads reads;
   private final List<Runnable> waitingForSync = new ArrayList<>();
   private Optional<TransferRecord> transferRecord = Optional.empty();
@@ -64,10 +66,7 @@ final class SimulatedDatabase {
   private DatabaseInstance instance;
   private boolean up = true;
   private long downSinceNanos;
-  private long lastUseSeconds;
   private long copiedAtNanos = Long.MIN_VALUE;
-  private Optional<ForgettingPause> pause = Optional.empty();
-  private long latestCompactionSeconds;
   private boolean slow;
   private boolean isFull;
   private int incarnation;
@@ -78,9 +77,15 @@ final class SimulatedDatabase {
     this.clock = world.clocks.ofProcess();
     this.store =
         new SimulatedStore(isOfReference ? SimulatedDatabase::newer : SimulatedDatabase::merged);
+    this.gc = new SimulatedGc(world, this);
     this.reads =
         new StorageReads(
-            store, SMALL_PAGES, () -> completeness.missing(), () -> false, _ -> true, this::pause);
+            store,
+            SMALL_PAGES,
+            () -> completeness.missing(),
+            () -> false,
+            _ -> true,
+            () -> gc.status().forgottenBySeconds());
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
     this.instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
   }
@@ -121,8 +126,6 @@ final class SimulatedDatabase {
     Completeness before = completeness;
     replaceBy(backup);
     completeness = before.afterLoss(clock.unixMicros());
-    lastUseSeconds = 0;
-    latestCompactionSeconds = 0;
   }
 
   /** Votes with what it has. */
@@ -148,9 +151,7 @@ final class SimulatedDatabase {
   }
 
   void crash() {
-    if (up && pause().isEmpty()) {
-      lastUseSeconds = clock.unixSeconds();
-    }
+    GcCutoff _ = gc.tick();
     up = false;
     downSinceNanos = world.nowNanos();
     incarnation++;
@@ -161,31 +162,24 @@ final class SimulatedDatabase {
   void restart() {
     if (!up && !isOfReference) {
 
-      long forgottenBy = Math.max(lastUseSeconds, latestCompactionSeconds);
-      pause =
-          ForgettingPause.atStart(forgottenBy, clock.unixSeconds())
-              .map(begun -> completeness.votes() ? begun : begun.afterCopy(clock.unixSeconds()));
+      gc.restart();
+      world.wakeRepairs();
       instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
     }
     up = true;
   }
 
-  private Optional<ForgettingPause> pause() {
-    pause = pause.filter(running -> !running.isOver(clock.unixSeconds()));
-    return pause;
-  }
-
   /** Notes that records of other operators come, who may have forgotten more. */
   void noteCopy() {
     copiedAtNanos = world.nowNanos();
-    if (up && pause().isPresent()) {
-      pause = pause.map(running -> running.afterCopy(clock.unixSeconds()));
-      lastUseSeconds = clock.unixSeconds();
-    }
+    gc.noteCopy();
   }
 
-  void endPause() {
-    pause = Optional.empty();
+  DatabaseGc.Health health() {
+    if (lacks(ShardSet.ALL)) {
+      return DatabaseGc.Health.INCOMPLETE;
+    }
+    return isFull ? DatabaseGc.Health.DISK_FULL : DatabaseGc.Health.OK;
   }
 
   boolean hasCopiedSince(long nanos) {
@@ -367,21 +361,13 @@ final class SimulatedDatabase {
 
   /** Forgets what may be forgotten, as a compaction does. */
   void compact() {
-    if (pause().isPresent()) {
-      return;
-    }
-    // Clients write other records all the time.
-    long confirmed = Retention.confirmedSeconds(clock.unixSeconds(), world.clocks.unixSeconds());
-    latestCompactionSeconds = Math.max(latestCompactionSeconds, confirmed);
-    long now = Retention.unlessSetBack(confirmed, latestCompactionSeconds);
-    if (now == Retention.FORGET_NOTHING) {
-      return;
-    }
-    store.compact((_, record) -> isOfReference ? shown(record, now) : left(record, now));
+    GcCutoff cutoff = gc.tick();
+    long now = clock.unixSeconds();
+    store.compact((_, record) -> isOfReference ? shown(record, now) : left(record, cutoff));
   }
 
-  private Optional<StoredRecord> left(StoredRecord record, long now) {
-    return switch (Retention.STANDARD.verdictOn(record.header(), now)) {
+  private Optional<StoredRecord> left(StoredRecord record, GcCutoff cutoff) {
+    return switch (cutoff.verdictOn(record.header())) {
       case KEEP -> Optional.of(record);
       case REMOVE -> Optional.empty();
       case DROP_PAYLOAD -> {

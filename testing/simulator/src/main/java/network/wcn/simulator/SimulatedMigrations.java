@@ -238,6 +238,14 @@ final class SimulatedMigrations {
       }
       List<SimulatedDatabase.Copied> records = new ArrayList<>();
       for (SimulatedDatabase.Copied copied : export(slot, attempt.shards())) {
+        if (copy.ignores(
+            pass,
+            copied.key(),
+            copied.record().header(),
+            node.view().primary(),
+            () -> SimulatedGc.givenUpIn(world))) {
+          continue;
+        }
         copy.toStore(pass, copied.key(), copied.record())
             .ifPresent(record -> records.add(new SimulatedDatabase.Copied(copied.key(), record)));
       }

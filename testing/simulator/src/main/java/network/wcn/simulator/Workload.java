@@ -31,6 +31,9 @@ final class Workload {
 
   private static final long LATE_NANOS = 600 * World.SECOND;
 
+  /** Longer TTLs become unlimited, unless there are replicas of the reference. */
+  private static final long MAX_FINITE_TTL_SECONDS = 18 * 86_400;
+
   /** As far ahead as nodes surely take it, whatever their clocks. */
   private static final long EARLY_NANOS = 119 * World.SECOND + 500 * World.MILLI;
 
@@ -106,6 +109,7 @@ final class Workload {
   /** Lets all clients work for so long. */
   void workFor(long lengthNanos) {
     untilNanos = world.nowNanos() + lengthNanos;
+    world.wakeRepairs();
     for (SimulatedClient client : clients) {
       world.after(random.nextLong(World.MILLI), () -> next(client));
       if (random.nextInt(10) == 0) {
@@ -164,8 +168,11 @@ final class Workload {
     if (!world.traits.isMixed() && random.nextInt(100) < settings.equalVersionPercent()) {
       version = new RecordVersion(client.unixMicros() / MICROS * MICROS);
     }
+    long ttlSeconds = randomTtlSeconds(onlyValues || noChanges);
     Expiration expiration =
-        new Expiration(client.unixMicros() / MICROS + randomTtlSeconds(onlyValues || noChanges));
+        ttlSeconds > MAX_FINITE_TTL_SECONDS && !world.traits.isMixed()
+            ? Expiration.NEVER
+            : new Expiration(client.unixMicros() / MICROS + ttlSeconds);
     Bytes value = Bytes.utf8("value " + values++);
     return switch (choice % 3) {
       case 0 -> new Operation.Set(record, value, expiration, version);

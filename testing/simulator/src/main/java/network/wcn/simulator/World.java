@@ -40,6 +40,9 @@ final class World {
   /** How many operations clients have completed without a coordinator. */
   long directAnswers;
 
+  /** Empty in every other network, whose nodes behave like those of releases before 0.6.0. */
+  private final List<SimulatedFullRepair> repairs = new ArrayList<>();
+
   private long runs;
   private long restUntilNanos;
   private boolean readsAskAll;
@@ -49,6 +52,7 @@ final class World {
     PLAIN(Simulation.class),
     WITH_LIAR(VerifiedSimulation.class),
     WITH_OUTAGES(OutageSimulation.class),
+    WITH_ABSENCES(AbsenceSimulation.class),
     CONDITIONAL(ConditionalSimulation.class);
 
     final Class<?> simulation;
@@ -73,7 +77,7 @@ final class World {
         switch (kind) {
           case PLAIN, CONDITIONAL -> drawn;
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
-          case WITH_OUTAGES -> drawn.withOurReplicas(drawn.geography());
+          case WITH_OUTAGES, WITH_ABSENCES -> drawn.withOurReplicas(drawn.geography());
         };
     this.liar =
         kind == Kind.WITH_LIAR
@@ -88,6 +92,16 @@ final class World {
       operators.add(new SimulatedOperator(this, slot));
     }
     nodes().forEach(SimulatedNode::sampleClocks);
+    if (kind == Kind.WITH_ABSENCES || seed % 2 != 0) {
+      for (int slot = 0; slot < settings.operators(); slot++) {
+        repairs.add(new SimulatedFullRepair(this, slot));
+      }
+    }
+  }
+
+  /** Tells the nodes that run full repair that something may have changed. */
+  void wakeRepairs() {
+    repairs.forEach(SimulatedFullRepair::wake);
   }
 
   SimulatedOperator operator(int slot) {

@@ -61,7 +61,7 @@ public final class ShardPageCodec {
         in.option(ShardPageCodec::readKey));
   }
 
-  private static void writeKey(PostcardWriter out, RecordKey key) {
+  static void writeKey(PostcardWriter out, RecordKey key) {
     out.fixed(key.namespace().toBytes());
     out.bytes(key.key());
     Optional<Bytes> field =
@@ -69,7 +69,7 @@ public final class ShardPageCodec {
     out.option(field, PostcardWriter::bytes);
   }
 
-  private static RecordKey readKey(PostcardReader in) {
+  static RecordKey readKey(PostcardReader in) {
     Namespace namespace = Namespace.fromBytes(in.fixed(Namespace.SIZE_BYTES));
     Bytes key = in.bytes();
     Optional<Bytes> field = in.option(PostcardReader::bytes);

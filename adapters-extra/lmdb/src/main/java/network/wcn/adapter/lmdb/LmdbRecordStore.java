@@ -242,7 +242,7 @@ public final class LmdbRecordStore implements CopyableStore {
   @Override
   public void purge() {
     LmdbSweep all = new LmdbSweep(tables);
-    while (!changing("purging", () -> all.run(PURGED_AT_ONCE, clock.now()))) {
+    while (!changing("purging", () -> all.run(PURGED_AT_ONCE, clock.cutoff()))) {
       // Others write between two runs.
     }
     changing("purging", () -> sweep.add(all))
@@ -258,7 +258,7 @@ public final class LmdbRecordStore implements CopyableStore {
       changing(
               "sweeping",
               () -> {
-                sweep.run(rows, clock.now());
+                sweep.run(rows, clock.cutoff());
                 return sweep.takeDamage();
               })
           .ifPresent(this::met);

@@ -1,5 +1,6 @@
 package network.wcn.adapter.lmdb;
 
+import network.wcn.domain.record.GcCutoff;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -69,12 +70,12 @@ final class LmdbSweep {
    * Checks up to {@code rows} rows behind those of the last call, in one transaction. Returns
    * whether the last row was reached; the next call then begins at the first one.
    */
-  boolean run(int rows, long now) {
+  boolean run(int rows, GcCutoff cutoff) {
     tables.env().readerCheck(); // Frees pages that were kept for readers of dead processes.
-    if (now == Retention.FORGET_NOTHING || rows == 0) {
+    if (cutoff.equals(GcCutoff.NONE) || rows == 0) {
       return true;
     }
-    Judging judging = new Judging(now);
+    Judging judging = new Judging(cutoff);
     boolean isMoreLeft;
     try (Txn<ByteBuffer> transaction = tables.env().txnWrite()) {
       isMoreLeft = judging.read(transaction, rows);
@@ -101,14 +102,14 @@ final class LmdbSweep {
 
   /** What one call of {@link #run} finds and does. */
   private final class Judging {
-    private final long now;
+    private final GcCutoff cutoff;
     private final Map<RowKey, RecordHeader> outdated = new LinkedHashMap<>();
     private byte[] reached = last;
     private long removed;
     private long damaged;
 
-    Judging(long now) {
-      this.now = now;
+    Judging(GcCutoff cutoff) {
+      this.cutoff = cutoff;
     }
 
     /** Returns whether there are more rows in the table. */
@@ -137,7 +138,7 @@ final class LmdbSweep {
     private void sweep(RowKey key, ByteBuffer value) {
       try {
         RecordHeader header = CheckedRow.header(key, value);
-        if (Retention.STANDARD.verdictOn(header, now) != Retention.Verdict.KEEP) {
+        if (cutoff.verdictOn(header) != Retention.Verdict.KEEP) {
           outdated.put(key, header);
         }
       } catch (StoreException fault) {
@@ -148,7 +149,7 @@ final class LmdbSweep {
 
     void write(Txn<ByteBuffer> transaction) {
       outdated.forEach((key, header) -> {
-        if (Retention.STANDARD.verdictOn(header, now) == Retention.Verdict.DROP_PAYLOAD) {
+        if (cutoff.verdictOn(header) == Retention.Verdict.DROP_PAYLOAD) {
           tables.put(
               transaction, key, new StoredRecord(Retention.withoutPayload(header), Bytes.empty()));
         } else {

@@ -1,5 +1,6 @@
 package network.wcn.adapter.lmdb;
 
+import network.wcn.domain.record.GcCutoff;
 import static network.wcn.port.storage.StoreException.Kind.CORRUPT;
 import static network.wcn.tck.storage.StoreAssertions.assertDamageIsReported;
 import static network.wcn.tck.storage.StoreAssertions.assertFault;
@@ -196,10 +197,10 @@ final class DamageTest {
     damage("value of " + DAMAGED + ".", -20);
     try (LmdbTables tables = LmdbTables.open(data, LmdbSettings.DEFAULT)) {
       LmdbSweep sweep = new LmdbSweep(tables);
-      assertFalse(sweep.run(2 * ROWS, later), "the fields are left");
+      assertFalse(sweep.run(2 * ROWS, GcCutoff.at(later)), "the fields are left");
       assertEquals(ROWS - 1, sweep.forgotten());
       assertEquals(1, sweep.damaged());
-      assertTrue(sweep.run(2 * ROWS, later));
+      assertTrue(sweep.run(2 * ROWS, GcCutoff.at(later)));
       assertEquals(2 * (ROWS - 1), sweep.forgotten());
       assertEquals(2, sweep.damaged());
       assertTrue(sweep.takeDamage().isPresent());

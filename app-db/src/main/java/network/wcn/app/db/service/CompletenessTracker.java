@@ -29,6 +29,7 @@ final class CompletenessTracker implements FillListener {
   private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
   private final MissingShardsFile file;
+  private final Runnable onCopy;
   private final Readiness readiness;
   private final Ticker ticker;
   private volatile boolean isInUse;
@@ -37,8 +38,9 @@ final class CompletenessTracker implements FillListener {
   /** What the latest report of a node left missing. */
   private MissingShards reported = MissingShards.NONE;
 
-  CompletenessTracker(MissingShardsFile file, Readiness readiness, Ticker ticker) {
+  CompletenessTracker(MissingShardsFile file, Runnable onCopy, Readiness readiness, Ticker ticker) {
     this.file = file;
+    this.onCopy = onCopy;
     this.readiness = readiness;
     this.ticker = ticker;
   }
@@ -53,7 +55,7 @@ final class CompletenessTracker implements FillListener {
 
   @Override
   public void imported() {
-    file.noteCopy();
+    onCopy.run();
     noteProgress();
   }
 

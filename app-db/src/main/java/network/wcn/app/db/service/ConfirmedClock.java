@@ -1,44 +1,50 @@
 package network.wcn.app.db.service;
 
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
+import network.wcn.port.storage.engine.GcTime;
 import network.wcn.port.time.WallClock;
 
 /**
- * Tells the storage engine the time by which it deletes old records. The machine's clock counts
- * only as far as writes confirm it, so that a wrong clock deletes nothing too early. Safe for use
- * by several threads.
+ * Tells the storage engine how far GC may go. The machine's clock counts only as far as writes
+ * confirm it, and {@link GcService} limits it further. Thread-safe.
  *
  * @see Retention#confirmedSeconds
  */
-public final class ConfirmedClock implements WallClock {
+public final class ConfirmedClock implements GcTime {
   private final WallClock clock;
   private final AtomicLong newestWriteSeconds = new AtomicLong();
-  private volatile BooleanSupplier isPaused = () -> false;
+  private volatile GcCutoff limit = GcCutoff.at(Long.MAX_VALUE);
 
   public ConfirmedClock(WallClock clock) {
     this.clock = clock;
   }
 
-  /** Lets nothing be deleted while {@code condition} holds. Call it before the first write. */
-  void pauseWhile(BooleanSupplier condition) {
-    isPaused = condition;
+  /** Lets GC go no further than {@code cutoff}. Call it before the first write. */
+  void limitTo(GcCutoff cutoff) {
+    limit = cutoff;
   }
 
-  /** Notes a write. */
+  /** Notes a write. A version from the future says nothing about the time, and is not kept. */
   void confirm(RecordVersion version) {
+    long latest = clock.unixSeconds() + Retention.LEEWAY_SECONDS;
     long seconds = version.unixSeconds();
-    if (seconds > newestWriteSeconds.get()
-        && Retention.confirmsClock(seconds, clock.unixSeconds())) {
-      newestWriteSeconds.accumulateAndGet(seconds, Math::max);
+    long newest = newestWriteSeconds.get();
+    if (seconds <= latest && (seconds > newest || newest > latest)) {
+      newestWriteSeconds.set(seconds);
     }
   }
 
+  long confirmedSeconds() {
+    return Retention.confirmedSeconds(clock.unixSeconds(), newestWriteSeconds.get());
+  }
+
   @Override
-  public long unixMicros() {
-    long seconds = Retention.confirmedSeconds(clock.unixSeconds(), newestWriteSeconds.get());
-    return 1_000_000 * (isPaused.getAsBoolean() ? Retention.FORGET_NOTHING : seconds);
+  public GcCutoff cutoff() {
+    GcCutoff allowed = limit;
+    return new GcCutoff(
+        Math.min(confirmedSeconds(), allowed.expirySeconds()), allowed.tombstoneSeconds());
   }
 }

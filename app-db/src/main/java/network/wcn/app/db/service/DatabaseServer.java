@@ -112,14 +112,19 @@ public final class DatabaseServer {
     requireServable();
     RestorableStore store = openStore(watch);
     lifecycle.onClose("store", store);
-    retention.pauseWhile(() -> store.missing().pause().isPresent());
+    GcService gc =
+        new GcService(settings.storage().directory(), store, retention, readiness, clock, ticker);
+    gc.tick();
+    gc.exportTo(metrics);
     lifecycle.onClose("store watch", watch);
     InstanceGuard guard = guard(store, readiness);
-    CompletenessTracker fill = new CompletenessTracker(store.missing(), readiness, ticker);
+    CompletenessTracker fill =
+        new CompletenessTracker(store.missing(), gc::noteCopy, readiness, ticker);
     watch.start(store);
     fill.show();
     watch.alsoRun(fill::show);
     watch.alsoRun(guard::show);
+    watch.alsoRun(gc::tick);
     ReaderThreads readers =
         new ReaderThreads(settings.readers(), MAX_QUEUED_READS, ticker, metrics);
     lifecycle.onClose("readers", readers);
@@ -151,7 +156,7 @@ public final class DatabaseServer {
                 store.missing()::forRead,
                 () -> false,
                 live::knowsDeletions,
-                store.missing()::pause),
+                () -> gc.state().forgottenBySeconds()),
             readers,
             lister,
             committer,
@@ -163,7 +168,16 @@ public final class DatabaseServer {
             clock,
             ticker,
             DatabaseService.metricsIn(metrics));
-    GuardedService guarded = new GuardedService(storage, guard);
+    RepairRequests repairs =
+        new RepairRequests(
+            storage,
+            store,
+            gc,
+            committer,
+            signatures,
+            () -> live.route().isEmpty() && live.knowsDeletions(clock.unixSeconds()));
+    lifecycle.onClose("repairs", repairs);
+    GuardedService guarded = new GuardedService(repairs, guard);
     lifecycle.onClose("claims", guarded);
     DatabaseMetricsService metricsService = new DatabaseMetricsService(allowed, metrics, readers);
     ports.openRpc(
@@ -236,7 +250,6 @@ public final class DatabaseServer {
 
   private void exportGauges(RestorableStore store) {
     metrics.gauge("wcn_db_missing_shards", () -> store.missing().count());
-    metrics.gauge("wcn_db_forgetting_paused", () -> store.missing().pause().isPresent() ? 1 : 0);
     SystemGauges.register(metrics);
     DiskGauges ofDisk = new DiskGauges(metrics);
     SystemGauges.registerDisk(ofDisk, settings.storage().directory());

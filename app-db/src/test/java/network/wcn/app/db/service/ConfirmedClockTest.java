@@ -3,6 +3,7 @@ package network.wcn.app.db.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,26 @@ class ConfirmedClockTest {
     clock.confirm(new RecordVersion(-1));
 
     assertEquals(NOON, clock.unixSeconds());
+  }
+
+  @Test
+  void gcResumesWithTheFirstWriteAfterAClockCorrection() {
+    clock.confirm(new RecordVersion(machine.addAndGet(7_200) * 1_000_000));
+    machine.set(NOON);
+
+    clock.confirm(new RecordVersion(NOON * 1_000_000));
+    clock.confirm(new RecordVersion((NOON + 7_200) * 1_000_000 + 1));
+
+    assertEquals(NOON, clock.unixSeconds());
+  }
+
+  @Test
+  void anEngineThatReadsOnlyThePlainTimeAlsoWaitsForOtherReplicas() {
+    clock.confirm(new RecordVersion(NOON * 1_000_000));
+
+    clock.limitTo(new GcCutoff(NOON, NOON - 86_400));
+
+    assertEquals(NOON - 86_400, clock.unixSeconds());
   }
 
   @Test

@@ -20,6 +20,7 @@ import network.wcn.app.node.service.membership.ClusterService;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.rewards.RewardsPoller;
 import network.wcn.app.node.service.status.ClusterMetricsPage;
 import network.wcn.app.node.service.status.ClusterStatusPage;
@@ -66,6 +67,8 @@ interface NodeParts {
   MigrationService migration();
 
   AntiEntropy antiEntropy();
+
+  RepairService repair();
 
   CoordinatorService coordinator();
 

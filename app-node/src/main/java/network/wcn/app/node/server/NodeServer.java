@@ -16,8 +16,10 @@ import network.wcn.app.node.service.instance.DatabaseGateKeeper;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.repair.RepairPage;
 import network.wcn.app.node.service.status.AwaitedGauges;
 import network.wcn.app.node.service.status.HttpPages;
+import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.membership.NodeOwners;
@@ -56,8 +58,11 @@ public final class NodeServer {
     startBackgroundWork(parts);
     pages.show(parts.rewards());
     pages.show(parts.paths());
-    pages.show(parts.clusterMetrics(), parts.status(), parts.clusterStatus());
+    RepairPage repair = new RepairPage(parts.repair(), parts.tracker()::view, StatusPage::operator);
+    repair.export(metrics, parts.timer());
+    pages.show(parts.clusterMetrics(), parts.status(), repair, parts.clusterStatus());
     serve(parts, ports);
+    parts.repair().start();
     startChecks(parts);
   }
 

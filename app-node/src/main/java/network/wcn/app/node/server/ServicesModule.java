@@ -26,6 +26,8 @@ import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeFeatures;
 import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.repair.RepairRelay;
+import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.transfer.DataRelay;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.service.transfer.TransferTimeouts;
@@ -100,8 +102,20 @@ final class ServicesModule {
 
   @Provides
   @Singleton
+  static TransferPace sendingPace(
+      PrometheusMetrics metrics, Ticker ticker, ClusterTracker tracker) {
+    return new TransferPace(
+        "tx",
+        () -> tracker.view().settings().migrationTxBytesPerSecond(),
+        ticker,
+        LockSupport::parkNanos,
+        metrics);
+  }
+
+  @Provides
+  @Singleton
   static DataRelay relay(
-      PrometheusMetrics metrics,
+      TransferPace pace,
       WallClock clock,
       Ticker ticker,
       DatabaseLinks database,
@@ -109,13 +123,7 @@ final class ServicesModule {
       Timer timer,
       ClusterTracker tracker,
       OwnOperator operator) {
-    TransferPace pace =
-        new TransferPace(
-            "tx",
-            () -> tracker.view().settings().migrationTxBytesPerSecond(),
-            ticker,
-            LockSupport::parkNanos,
-            metrics);
+
     return new DataRelay(
         tracker,
         operator::slotIn,
@@ -136,11 +144,19 @@ final class ServicesModule {
       DatabaseLinks database,
       HeartbeatExchange heartbeats,
       DataRelay relay,
+      TransferPace pace,
       ClusterTracker tracker,
       ForwardingLinks replicas) {
     Forwarder forwarder = new Forwarder(tracker, replicas, clock, metrics);
     return new ReplicaService(
-        tracker, database.operations(), relay, forwarder, heartbeats::serve, clock, ticker);
+        tracker,
+        database.operations(),
+        relay,
+        forwarder,
+        heartbeats::serve,
+        new RepairRelay(tracker, replicas, database.bulk(), pace, clock, ticker),
+        clock,
+        ticker);
   }
 
   @Provides
@@ -156,6 +172,31 @@ final class ServicesModule {
           return true;
         });
     return service;
+  }
+
+  @Provides
+  @Singleton
+  static RepairService repair(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      Lifecycle lifecycle,
+      DatabaseLinks database,
+      ClockCheck clockCheck,
+      ClusterTracker tracker,
+      ForwardingLinks replicas,
+      CoordinatorService coordinator) {
+    return lifecycle.closing(
+        "repair",
+        new RepairService(
+            tracker,
+            replicas,
+            database.bulk(),
+            coordinator::repair,
+            clockCheck,
+            clock,
+            ticker,
+            metrics));
   }
 
   @Provides

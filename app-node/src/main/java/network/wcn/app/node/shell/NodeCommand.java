@@ -17,10 +17,15 @@ import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.repair.ManualRepair;
 import network.wcn.app.node.service.status.NodeDoctor;
 import network.wcn.app.node.service.transfer.TransferException;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.node.wiring.NodeComponent;
+import network.wcn.domain.api.Api;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -72,6 +77,21 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand, 
   int doctor(@Mixin Output output) {
     Environment in = new Environment(variables);
     return examine(in, NodeSettings.read(in)).show(output);
+  }
+
+  @Command(
+      name = "repair",
+      description = {
+        "Fetches all writes that the operator's database has missed.",
+        "Compares it with every other replica at full speed. A node must be running. Nodes also do this after every restart or partition, and every 12 hours."
+      })
+  int repair(@Mixin Output output) {
+    NodeSettings settings = NodeSettings.from(variables);
+    try (RpcTransport transport = NodeComponent.of(settings).transports().get();
+        RpcLink database =
+            transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK)) {
+      return new ManualRepair(Map.of("database", database)).run(output);
+    }
   }
 
   @Command(

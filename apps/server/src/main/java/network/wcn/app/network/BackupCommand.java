@@ -4,8 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -19,11 +17,7 @@ import network.wcn.app.base.command.ProgressLine;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.cli.contract.Amounts;
-import network.wcn.client.wiring.QuicTransports;
 import network.wcn.port.rpc.RpcTransport;
-import network.wcn.port.rpc.transport.ResolvingTransport;
-import network.wcn.port.time.Ticker;
-import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OnChainData;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,15 +66,11 @@ final class BackupCommand implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  /** Only nodes may copy shards, so the owner calls as one of them. */
   private long write(RunningNetwork network) {
     NetworkPlan plan = network.plan();
-    SecretKey node =
-        Collections.min(plan.machines(), Comparator.comparing(Machine::stage)).keys().node();
+
     AtomicInteger percent = new AtomicInteger();
-    try (RpcTransport transport =
-            new ResolvingTransport(
-                QuicTransports.open(node), ResolvingTransport::lookUp, Ticker.system());
+    try (RpcTransport transport = network.openAsNode();
         ProgressLine.Ticking _ =
             options
                 .progress()

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.wcn.app.base.doctor.AwaitedReplicas;
+import network.wcn.app.node.service.repair.RepairAdvice;
 
 /**
  * What a machine says about itself on its HTTP port.
@@ -55,7 +56,9 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
    */
   static List<String> problems(List<MachineHealth> machines) {
     return machines.stream()
-        .sorted(Comparator.comparing(MachineHealth::answers))
+        .sorted(
+            Comparator.comparing(MachineHealth::answers)
+                .thenComparing(health -> health.problem().isEmpty()))
         .flatMap(health -> health.namedProblem().stream())
         .toList();
   }
@@ -108,9 +111,13 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     return AwaitedReplicas.of(status).advice(AwaitedReplicas.RELEASE_ON_MACHINE).or(this::problem);
   }
 
-  /** Returns {@link #explainedProblem} as a sentence with the machine's name. */
+  RepairAdvice repair() {
+    return RepairAdvice.of(status);
+  }
+
+  /** Returns why the machine does not add to the redundancy, as a sentence with its name. */
   Optional<String> namedProblem() {
-    return explainedProblem().map(problem -> machine.host() + ": " + problem);
+    return explainedProblem().or(repair()::catchUp).map(problem -> machine.host() + ": " + problem);
   }
 
   Stream<String> problemsOfServices() {

@@ -1,11 +1,19 @@
 package network.wcn.app.network;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.repair.ManualRepair;
+import network.wcn.domain.api.Api;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,11 +45,13 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
       name = "status",
       description = {
         "Shows all machines, and what needs attention. It waits at most 10 s for an answer.",
-        "Exits with status 1 unless every machine and voter is ready."
+        "Exits with status 1 unless every machine and voter is ready and has caught up."
       })
   int status(
       @Mixin DirectoryOptions options,
-      @Option(names = "--wait", description = "Wait until all machines and voters are ready.")
+      @Option(
+              names = "--wait",
+              description = "Wait until all machines and voters are ready and have caught up.")
           boolean isAwaited) {
     NetworkPlan plan = options.directory().read();
     if (isAwaited) {
@@ -59,6 +69,27 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
   int doctor(@Mixin DirectoryOptions options) {
     NetworkPlan plan = options.directory().read();
     return options.during("Asking the machines", () -> NetworkDoctor.examine(plan)).show(options);
+  }
+
+  @Command(
+      name = "repair",
+      description = {
+        "Repairs all replicas now.",
+        "Every machine compares its records with the others at full speed, and fetches the writes that it has missed. Machines also do this after every restart or partition, and every 12 hours."
+      })
+  int repair(@Mixin DirectoryOptions options) {
+    try (RunningNetwork network = options.connect();
+        RpcTransport transport = network.openAsNode()) {
+      NodeAddresses addresses = new NodeAddresses(Optional.empty());
+      addresses.follow(network.view());
+      Map<String, RpcLink> links = new HashMap<>();
+      for (Machine machine : network.plan().machines()) {
+        links.put(
+            machine.host(),
+            transport.dial(addresses.secondary(machine.node(), Api.REPLICA), ClusterLinks.BULK));
+      }
+      return new ManualRepair(links).run(options);
+    }
   }
 
   @Override

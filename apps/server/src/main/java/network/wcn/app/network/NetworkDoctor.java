@@ -85,6 +85,7 @@ final class NetworkDoctor {
         health.answers()
             ? "run wcn-server doctor on that machine for details"
             : "start it, or open that port to this machine");
+    health.repair().examine(checkup, health.machine().host() + ", ");
   }
 
   private void voters(VoterTable voters, List<MachineHealth> machines) {

@@ -124,6 +124,10 @@ record NetworkStatus(
     return Stream.of(
             problems().stream(),
             plan.machines().stream().flatMap(machine -> unfinished(machine).stream()),
+            machines.stream()
+                .flatMap(health ->
+                    health.repair().laggards().stream()
+                        .map(advice -> health.machine().host() + ": " + advice)),
             backups.problems(),
             found.stream()
                 .filter(all -> !all.view().owner().equals(plan.owner().id()))
@@ -184,7 +188,9 @@ record NetworkStatus(
               operator.path("shards").asText("-"),
               number(operator.at("/database/stored_bytes")).map(Amounts::size).orElse("-"),
               number(operator.at("/database/free_bytes")).map(Amounts::size).orElse("-"),
-              health.problem().orElse("ready")));
+              health
+                  .problem()
+                  .orElse(health.repair().catchUp().isEmpty() ? "ready" : "catching up")));
     }
     lines.add("");
     if (cluster.has("replicas")) {
@@ -238,6 +244,7 @@ record NetworkStatus(
         .put("operator", machine.account().id())
         .put("stage", machine.stage().name().toLowerCase(Locale.ROOT))
         .put("ready", health.problem().isEmpty())
+        .put("caught_up", health.problem().or(health.repair()::catchUp).isEmpty())
         .put("problem", health.problem())
         .put(AwaitedReplicas.MEMBER, AwaitedReplicas.of(health.status()).names())
         .put("voter", voterState(machine))

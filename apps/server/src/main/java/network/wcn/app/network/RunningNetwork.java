@@ -1,6 +1,8 @@
 package network.wcn.app.network;
 
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +15,7 @@ import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.cli.wiring.GroupAccess;
+import network.wcn.client.wiring.QuicTransports;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
@@ -22,6 +25,10 @@ import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.transport.ResolvingTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
@@ -213,6 +220,14 @@ final class RunningNetwork implements AutoCloseable {
     if (view().slotOf(machine.account().id()).isPresent()) {
       submit(new ContractCall.RemoveNodeOperator(machine.account().id()));
     }
+  }
+
+  /** Only nodes may copy and repair shards, so the owner calls as one of them. */
+  RpcTransport openAsNode() {
+    SecretKey node =
+        Collections.min(plan().machines(), Comparator.comparing(Machine::stage)).keys().node();
+    return new ResolvingTransport(
+        QuicTransports.open(node), ResolvingTransport::lookUp, Ticker.system());
   }
 
   @Override

@@ -36,8 +36,11 @@ public final class ShardComparison {
   /** Records per list: about 60 kB. */
   private static final int LISTED_RECORDS = 1_000;
 
-  /** Reads for one comparison; what still differs then is for the shard's next turn. */
-  private static final int MAX_READS = 2_000;
+  /**
+   * The most records to read that only one replica lists, since a faulty one could invent any
+   * number. The rest is left to the shard's next turn, and to full repair.
+   */
+  private static final int MAX_LONE_RECORDS = 2_000;
 
   /** What a comparison wants done next. */
   public sealed interface Effect {
@@ -58,11 +61,14 @@ public final class ShardComparison {
 
   private final ShardId shard;
   private final long nowUnixSeconds;
-  private final Deque<RecordKey> differing = new ArrayDeque<>();
+  private final Deque<Difference> differing = new ArrayDeque<>();
   private Optional<RecordKey> after = Optional.empty();
   private int hashedRecords = HASHED_RECORDS;
   private boolean atEnd;
-  private int reads;
+  private int loneRecords;
+
+/** A record that differs, and whether only one replica lists it. */
+private record Difference(RecordKey key, boolean isLone) {}
 
   /**
    * Prepares a comparison.
@@ -106,7 +112,7 @@ public final class ShardComparison {
   }
 
   /** Returns the records up to {@code end} that not all pages have alike. */
-  private static List<RecordKey> differences(List<ShardPage> pages, Optional<RecordKey> end) {
+  private static List<Difference> differences(List<ShardPage> pages, Optional<RecordKey> end) {
     SortedMap<RecordKey, Map<Long, Integer>> hashes = new TreeMap<>(RecordOrder.INSTANCE);
     for (ShardPage page : pages) {
       for (ShardPage.Entry entry : page.records()) {
@@ -115,11 +121,11 @@ public final class ShardComparison {
             .merge(entry.hash(), 1, Integer::sum);
       }
     }
-    List<RecordKey> differing = new ArrayList<>();
+    List<Difference> differing = new ArrayList<>();
     hashes.forEach((key, counts) -> {
       boolean isCovered = end.isEmpty() || RecordOrder.INSTANCE.compare(key, end.get()) <= 0;
       if (isCovered && !counts.containsValue(pages.size())) {
-        differing.add(key);
+        differing.add(new Difference(key, counts.size() == 1 && counts.containsValue(1)));
       }
     });
     return differing;
@@ -132,11 +138,11 @@ public final class ShardComparison {
 
   private Effect next() {
     if (!differing.isEmpty()) {
-      if (reads == MAX_READS) {
+      Difference next = differing.remove();
+      if (next.isLone() && ++loneRecords > MAX_LONE_RECORDS) {
         return new Effect.Finished(false);
       }
-      reads++;
-      return new Effect.Read(new Operation.Get(differing.remove()));
+      return new Effect.Read(new Operation.Get(next.key()));
     }
     return atEnd ? new Effect.Finished(true) : compare(false);
   }

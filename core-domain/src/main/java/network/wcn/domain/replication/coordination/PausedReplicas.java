@@ -11,8 +11,8 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 
 /**
- * The replicas of one read that have {@linkplain network.wcn.domain.record.ForgettingPause paused
- * forgetting}. A value is old only if a replica that lacks it may have forgotten its deletion.
+ * The replicas of one read whose tombstone GC lags behind the clock. A value is old only if a
+ * replica that lacks it may have forgotten its deletion.
  */
 final class PausedReplicas {
   private final long nowUnixSeconds;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -15,7 +16,6 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.FieldVisitor;
-import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -37,7 +37,7 @@ import network.wcn.domain.replication.conditional.Acceptor;
  * @param knowsDeletions whether at that second the database has the tombstones of all deletions
  *     that it acknowledged. If not, it answers as the reference does, whose "nothing" may hide one;
  *     only of a live record with a newer expiration it still tells both versions
- * @param pause present while the database forgets nothing
+ * @param forgottenBy the Unix time up to which GC may have purged tombstones; it never decreases
  */
 public record StorageReads(
     RecordReader records,
@@ -45,19 +45,21 @@ public record StorageReads(
     Supplier<MissingShards> missing,
     BooleanSupplier isOverdue,
     LongPredicate knowsDeletions,
-    Supplier<Optional<ForgettingPause>> pause) {
-  /** Makes the reads of a database that was neither imported nor off in the last day. */
+    LongSupplier forgottenBy) {
+  /**
+   * Makes the reads of a database that was not imported, and keeps no tombstone longer than a day.
+   */
   public StorageReads(
       RecordReader records,
       PageLimits limits,
       Supplier<MissingShards> missing,
       BooleanSupplier isOverdue) {
-    this(records, limits, missing, isOverdue, _ -> true, Optional::empty);
+    this(records, limits, missing, isOverdue, _ -> true, () -> Long.MAX_VALUE);
   }
 
   /** Returns the same for one call, with another reader of the same database. */
   public StorageReads from(RecordReader other, BooleanSupplier isCallOverdue) {
-    return new StorageReads(other, limits, missing, isCallOverdue, knowsDeletions, pause);
+    return new StorageReads(other, limits, missing, isCallOverdue, knowsDeletions, forgottenBy);
   }
 
   /**
@@ -76,15 +78,17 @@ public record StorageReads(
     Optional<RequestTrailer.Read> granted =
         knowsDeletions.test(now) || hasTwoVersions(read, now) ? asked : Optional.empty();
     boolean wantsRetained = granted.isPresent() && granted.get().scope() == Scope.RETAINED;
-    Optional<ForgettingPause> paused = wantsRetained ? pause.get() : Optional.empty();
-    long forgottenBy =
-        paused.isPresent() ? Math.min(now, paused.get().forgottenByUnixSeconds()) : now;
-    StorageResponse.Succeeded response = answer(read, granted, now, forgottenBy);
-    // If the pause has ended meanwhile, records may be gone that the answer should show.
-    return paused.isPresent() && paused.equals(pause.get())
+    if (!wantsRetained) {
+      return answer(read, granted, now, now);
+    }
+    StorageResponse.Succeeded response =
+        answer(read, granted, now, Math.min(now, forgottenBy.getAsLong()));
+    // Asked again, because GC may have gone on during the read.
+    long purgedBy = forgottenBy.getAsLong();
+    return purgedBy < now
         ? new StorageResponse.Succeeded(
             response.answer(),
-            response.metadata().map(retained -> new ReplicaMetadata.Paused(retained, forgottenBy)))
+            response.metadata().map(retained -> new ReplicaMetadata.Paused(retained, purgedBy)))
         : response;
   }
 

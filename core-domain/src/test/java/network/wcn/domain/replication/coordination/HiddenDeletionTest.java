@@ -93,7 +93,7 @@ class HiddenDeletionTest {
             () -> MissingShards.NONE,
             () -> false,
             _ -> false,
-            Optional::empty);
+            () -> Long.MAX_VALUE);
     List<Operation.Read> reads =
         List.of(
             new Operation.Get(single()),

@@ -23,7 +23,6 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
-import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
@@ -173,11 +172,11 @@ public final class ReplicaGroup {
   /** Lets replicas have been off since {@code unixSeconds}. */
   void offSince(long unixSeconds, int... indexes) {
     for (int index : indexes) {
-      pauses.put(index, ForgettingPause.atStart(unixSeconds, NOW).orElseThrow());
+      pauses.put(index, unixSeconds);
     }
   }
 
-  private final Map<Integer, ForgettingPause> pauses = new HashMap<>();
+  private final Map<Integer, Long> pauses = new HashMap<>();
 
   void begin(Operation operation, Quorum quorum) {
     begin(operation, quorum, UNLIMITED);
@@ -273,7 +272,7 @@ public final class ReplicaGroup {
                       () -> MissingShards.NONE,
                       () -> false,
                       _ -> !imported.contains(ask.replica()),
-                      () -> Optional.ofNullable(pauses.get(ask.replica())))
+                      () -> pauses.getOrDefault(ask.replica(), Long.MAX_VALUE))
                   .answer(read, trailerOf(ask), NOW);
           case Operation.Write _ when full.contains(ask.replica()) ->
               StorageResponse.of(Refusal.internal("the database's disk is full"));

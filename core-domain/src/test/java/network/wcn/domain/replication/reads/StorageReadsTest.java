@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.MissingShards;
@@ -23,7 +23,6 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldVisitor;
-import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
@@ -65,7 +64,7 @@ class StorageReadsTest {
   private MissingShards missing = MissingShards.NONE;
   private boolean isOverdue;
   private boolean knowsDeletions = true;
-  private Supplier<Optional<ForgettingPause>> pause = Optional::empty;
+  private LongSupplier forgottenBy = () -> NOW;
 
   private final class Records implements RecordReader {
     @Override
@@ -107,7 +106,7 @@ class StorageReadsTest {
 
   private StorageResponse answer(Operation.Read read, Optional<RequestTrailer.Read> asked) {
     return new StorageReads(
-            new Records(), limits, () -> missing, () -> false, _ -> knowsDeletions, pause)
+            new Records(), limits, () -> missing, () -> false, _ -> knowsDeletions, forgottenBy)
         .from(new Records(), () -> isOverdue)
         .answer(read, asked, NOW);
   }
@@ -300,7 +299,7 @@ class StorageReadsTest {
   @Test
   void duringAPauseADatabaseShowsWhatItWouldHaveForgottenToThoseWhoAsk() {
     store(FORGOTTEN, LIVE);
-    pause = () -> Optional.of(new ForgettingPause(NOW - 2 * DAY, NOW + 60));
+    forgottenBy = () -> NOW - 2 * DAY;
 
     var paused = (ReplicaMetadata.Paused) metadata(scan(9), Detail.HEADERS, Scope.RETAINED);
 
@@ -311,8 +310,7 @@ class StorageReadsTest {
 
   @Test
   void aPauseThatEndsDuringAReadIsNotClaimed() {
-    var pauses = new ArrayDeque<>(List.of(new ForgettingPause(NOW - 2 * DAY, NOW)));
-    pause = () -> Optional.ofNullable(pauses.poll());
+    forgottenBy = LongStream.of(NOW - 2 * DAY, NOW).iterator()::nextLong;
 
     assertInstanceOf(OfPage.class, metadata(scan(9), Detail.HEADERS, Scope.RETAINED));
   }

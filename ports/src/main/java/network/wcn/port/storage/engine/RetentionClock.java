@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.Retention;
 import network.wcn.port.time.WallClock;
 
@@ -17,8 +18,8 @@ import network.wcn.port.time.WallClock;
  * beside the database, and nothing is deleted while the clock is far behind it. Reads and writes do
  * not depend on this.
  *
- * <p>If a clock once was far ahead, nothing is removed until the real time gets there. To reset it,
- * delete the file while the database is closed.
+ * <p>If a clock once was far ahead, {@link #now} allows no GC until the real time gets there, or
+ * the file is deleted while the database is closed. In a server, {@link #cutoff} has no such limit.
  */
 public final class RetentionClock {
   /** The file that holds the latest time. */
@@ -55,13 +56,18 @@ public final class RetentionClock {
     return Retention.unlessSetBack(now, latest.accumulateAndGet(now, Math::max));
   }
 
-  /** Returns how many seconds the clock is behind the latest second that was seen, usually 0. */
-  public long secondsBehind() {
-    return behind(clock.unixSeconds());
+  /** Returns how far GC may go now. This frees space sooner than {@link #now} does. */
+  public GcCutoff cutoff() {
+    long now = now();
+    return clock instanceof GcTime time ? time.cutoff() : GcCutoff.at(now);
   }
 
-  private long behind(long now) {
-    return now == Retention.FORGET_NOTHING ? 0 : latest.accumulateAndGet(now, Math::max) - now;
+  /** Returns how many seconds the clock is behind the latest second that was seen, usually 0. */
+  public long secondsBehind() {
+    long seconds =
+        clock instanceof GcTime time ? time.cutoff().expirySeconds() : clock.unixSeconds();
+    latest.accumulateAndGet(clock.unixSeconds(), Math::max);
+    return seconds == Retention.FORGET_NOTHING ? 0 : Math.max(0, latest.get() - seconds);
   }
 
   /** Saves the time if that was not done for a minute; call it every second. */
@@ -73,7 +79,7 @@ public final class RetentionClock {
 
   /** Saves the latest time for the next process. Losing the latest seconds does no harm. */
   public void save() {
-    behind(clock.unixSeconds());
+    latest.accumulateAndGet(clock.unixSeconds(), Math::max);
     saved = latest.get();
     try {
       FileTree.replace(file, Bytes.utf8(saved + "\n"));

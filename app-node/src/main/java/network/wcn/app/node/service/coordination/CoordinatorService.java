@@ -1,5 +1,6 @@
 package network.wcn.app.node.service.coordination;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -136,17 +137,18 @@ public final class CoordinatorService implements RpcService {
   }
 
   /**
-   * Reads as for a client, so that replicas that lag are repaired, and returns when the answer is
-   * there; blocks, for use by virtual threads.
+   * Reads as for a client, so that replicas that lag are repaired, and returns whether the read
+   * succeeded. Blocks; for virtual threads.
    */
-  public void repair(Operation.Read read) {
+  @CanIgnoreReturnValue
+  public boolean repair(Operation.Read read) {
     if (clockCheck.isWrong()) {
-      return; // It would take young records for old ones.
+      return false; // It would take young records for old ones.
     }
     CompletableFuture<StorageResponse> answer = new CompletableFuture<>();
     CoordinationContext context = context(views.view(), read, clock.unixMicros()).forRepair();
     begin(Coordination.of(read, context), Deadline.after(ticker, REPAIR), answer::complete);
-    StorageResponse _ = answer.join();
+    return answer.join() instanceof StorageResponse.Succeeded;
   }
 
   private void begin(Coordination machine, Deadline deadline, Consumer<StorageResponse> client) {

@@ -40,6 +40,7 @@ public final class ReplicaService implements RpcService {
   private final DataRelay relay;
   private final Forwarder forwarder;
   private final CallHandler heartbeats;
+  private final CallHandler repairs;
   private final WallClock clock;
   private final Ticker ticker;
 
@@ -49,6 +50,7 @@ public final class ReplicaService implements RpcService {
       DataRelay relay,
       Forwarder forwarder,
       CallHandler heartbeats,
+      CallHandler repairs,
       WallClock clock,
       Ticker ticker) {
     this.views = views;
@@ -56,6 +58,7 @@ public final class ReplicaService implements RpcService {
     this.relay = relay;
     this.forwarder = forwarder;
     this.heartbeats = heartbeats;
+    this.repairs = repairs;
     this.clock = clock;
     this.ticker = ticker;
   }
@@ -67,7 +70,7 @@ public final class ReplicaService implements RpcService {
 
   @Override
   public Duration timeLimit(RpcMethod method) {
-    return Duration.ofSeconds(2);
+    return method.equals(StorageMethod.REPAIR) ? repairs.timeLimit(method) : Duration.ofSeconds(2);
   }
 
   @Override
@@ -83,6 +86,10 @@ public final class ReplicaService implements RpcService {
     }
     if (call.method().equals(StorageMethod.HEARTBEATS)) {
       heartbeats.serve(call);
+      return;
+    }
+    if (call.method().equals(StorageMethod.REPAIR)) {
+      repairs.serve(call);
       return;
     }
     OptionalLong version = StorageCodec.keyspaceVersion(call.method(), call.request());

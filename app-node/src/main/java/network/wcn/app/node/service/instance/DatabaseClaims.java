@@ -65,7 +65,7 @@ public final class DatabaseClaims {
   }
 
   /** Returns whether the peer has ended or reset a call, as it does if it lacks the method. */
-  static boolean isUnknownMethod(LinkException fault) {
+  public static boolean isUnknownMethod(LinkException fault) {
     return fault.kind() == LinkException.Kind.STREAM_FINISHED
         || fault.kind() == LinkException.Kind.IO;
   }

@@ -34,6 +34,11 @@ public interface OperatorLinks extends Routes<RpcLink> {
     return false;
   }
 
+  /** Returns whether {@link #call} gets through to an operator, directly or not. */
+  default boolean reaches(int slot) {
+    return operator(slot).isReachable() || isReachedByForwarder(slot);
+  }
+
   /** Returns whether {@link #call} gets through to an operator that is not connected. */
   default boolean isReachedByForwarder(int slot) {
     return false;

@@ -12,6 +12,8 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.repair.RepairAdvice;
+import network.wcn.app.node.service.repair.RepairPage;
 import network.wcn.app.node.service.rewards.RewardsPoller;
 import network.wcn.app.node.settings.NodeSettings;
 
@@ -67,9 +69,14 @@ public final class HttpPages {
   }
 
   /** Shows the cluster from now on; until then, pages about it answer 503. */
-  public void show(ClusterMetricsPage metrics, StatusPage status, ClusterStatusPage clusterStatus) {
+  public void show(
+      ClusterMetricsPage metrics,
+      StatusPage status,
+      RepairPage repair,
+      ClusterStatusPage clusterStatus) {
     ofCluster.put("/metrics/cluster", () -> HttpReply.text(200, metrics.text()));
-    ofCluster.put("/status", status::reply);
+    ofCluster.put(
+        "/status", () -> StatusPage.reply(status.page().set(RepairAdvice.MEMBER, repair.json())));
     ofCluster.put("/status/cluster", clusterStatus::reply);
     ofCluster.put("/status/migration", clusterStatus::migration);
   }

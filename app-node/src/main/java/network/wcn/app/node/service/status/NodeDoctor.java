@@ -24,6 +24,7 @@ import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.key.OwnClusterKey;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.app.node.service.repair.RepairAdvice;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.OperatorId;
@@ -54,12 +55,16 @@ public final class NodeDoctor {
     this.self = adapters.settings().common().secretKey().peerId();
   }
 
-  /** Adds a finding if the running node cannot refill its database without certain operators. */
+  /** Adds what the running node reports about rebuilding and repairing its database. */
   public void examineRefill(Checkup checkup, String releaseCommand) {
     HttpPage.ofLocalPort(adapters.settings().common().metricsPort(), "/status", HttpPage.TIMEOUT)
         .map(NodeDoctor::json)
-        .flatMap(page -> AwaitedReplicas.of(page).advice(releaseCommand))
-        .ifPresent(advice -> checkup.require("refill", false, advice, ""));
+        .ifPresent(page -> {
+          AwaitedReplicas.of(page)
+              .advice(releaseCommand)
+              .ifPresent(advice -> checkup.require("refill", false, advice, ""));
+          RepairAdvice.of(page).examine(checkup, "");
+        });
   }
 
   private static JsonNode json(HttpReply page) {

@@ -7,14 +7,21 @@ import static network.wcn.domain.transfer.TransferSchedule.Miss.UNUSABLE;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.transfer.ShardReader.Miss;
 import network.wcn.app.node.service.transfer.ShardReader.MissedException;
+import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.GivenUpReplicas;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardCopy.Pass;
 import network.wcn.domain.transfer.TransferSchedule;
@@ -44,6 +51,8 @@ final class ShardCopier implements AutoCloseable {
   private final LongAdder records = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final Ticker ticker;
+  private final RepairStatuses statuses;
+  private volatile Optional<Keyspace> keyspace = Optional.empty();
   private final AtomicBoolean hasWarnedOfSweep = new AtomicBoolean();
   private final AtomicBoolean hasWarnedOfParts = new AtomicBoolean();
 
@@ -61,6 +70,7 @@ final class ShardCopier implements AutoCloseable {
     this.pace = pace;
     this.watch = watch;
     this.ticker = ticker;
+    this.statuses = new RepairStatuses(sources, ticker);
   }
 
   long records() {
@@ -73,6 +83,7 @@ final class ShardCopier implements AutoCloseable {
 
   /** Follows the cluster, so that operators' new nodes are found. */
   void follow(ClusterView view) {
+    keyspace = Optional.of(view.primary());
     sources.onView(view, Optional.empty());
   }
 
@@ -133,6 +144,7 @@ final class ShardCopier implements AutoCloseable {
   void carryOut(ShardCopy copy, Pass pass, RpcLink link, ShardSet shards, long keyspaceVersion)
       throws MissedException {
     ShardReader reader = new ShardReader(link, keyspaceVersion, scopeOf(copy, pass), watch, ticker);
+    BiPredicate<RecordKey, StoredRecord> isIgnored = ignoredIn(copy, pass);
     // Most shards of a small network are empty, and need no call to our database.
     try (DatabaseWriter writer = new DatabaseWriter(database, watch, ticker)) {
       reader.read(
@@ -141,12 +153,27 @@ final class ShardCopier implements AutoCloseable {
             if (pass instanceof Pass.Copy) {
               received(ShardReader.sizeOf(frame));
             }
+            if (isIgnored.test(key, record)) {
+              return;
+            }
             copy.toStore(pass, key, record)
                 .map(stored -> stored.equals(record) ? frame : DataItem.Frame.of(key, stored))
                 .ifPresent(writer::take);
           });
       writer.end();
     }
+  }
+
+  /** The other operators are asked at most once in a pass, and only if it matters. */
+  private BiPredicate<RecordKey, StoredRecord> ignoredIn(ShardCopy copy, Pass pass) {
+    Optional<Keyspace> current = keyspace;
+    AtomicReference<GivenUpReplicas> asked = new AtomicReference<>();
+    Supplier<GivenUpReplicas> givenUp =
+        () ->
+            asked.updateAndGet(
+                known -> known != null ? known : statuses.among(current.orElseThrow().members()));
+    return (key, record) ->
+        current.isPresent() && copy.ignores(pass, key, record.header(), current.get(), givenUp);
   }
 
   private static ShardReader.Scope scopeOf(ShardCopy copy, Pass pass) {

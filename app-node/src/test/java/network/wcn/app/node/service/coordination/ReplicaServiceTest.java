@@ -83,6 +83,7 @@ class ReplicaServiceTest {
               Ticker.system()),
           new Forwarder(views, new FakeReplicas(), TestNetwork.CLOCK, Metrics.none()),
           InboundCall::fail,
+          InboundCall::fail,
           TestNetwork.CLOCK,
           Ticker.system());
 

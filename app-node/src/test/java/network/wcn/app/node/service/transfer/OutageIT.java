@@ -115,6 +115,26 @@ class OutageIT extends InProcessNetwork {
     await().until(() -> metrics.text().contains(series));
   }
 
+  private void awaitMetric(int slot, String line) {
+    await(line)
+        .until(() -> Objects.requireNonNull(nodeMetrics.get(slot)).text().contains("\n" + line));
+  }
+
+  @Test
+  void aReplicaThatHasCaughtUpCanOutliveTheOthers() throws Exception {
+    writeAndSwitchOff();
+    start(0, 1, 2);
+    awaitMetric(1, "wcn_node_caught_up 1");
+
+    switchOff(0, 2);
+    FileTree.remove(directoryOf(0));
+    FileTree.remove(directoryOf(2));
+    start(0, 2);
+    awaitReady();
+
+    assertNothingIsLostOrBack(0);
+  }
+
   @Test
   void twoOfThreeServeWhatOnlyOneOfThemHolds() throws InterruptedException {
     engine = "lmdb"; // It sweeps as soon as a write confirms its clock.

@@ -1,0 +1,53 @@
+package network.wcn.app.db.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.repair.GcState;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.RetentionClock;
+import network.wcn.port.storage.engine.StoreDirectory;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.storage.GcStateCodec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a database's {@link GcState} in the file {@code GC} of its directory. */
+public final class GcFile {
+  static final String NAME = "GC";
+
+  private static final Logger log = LoggerFactory.getLogger(GcFile.class);
+
+  private GcFile() {}
+
+  /** Reads the state of an open database. Without a readable file, it starts from its last use. */
+  public static GcState read(Path directory, RestorableStore store) {
+    Path file = directory.resolve(NAME);
+    GcState initial = GcState.lastUsedAt(store.missing().lastUseBeforeOpening());
+    try {
+      GcState saved =
+          Files.exists(file) ? GcStateCodec.decode(Bytes.wrap(Files.readAllBytes(file))) : initial;
+      // An older release may have used the directory since the file was written.
+      return saved.forgettingUpTo(RetentionClock.savedSeconds(directory));
+    } catch (IOException | MalformedMessageException e) {
+      log.atWarn()
+          .addKeyValue("file", file)
+          .addKeyValue("reason", e.getMessage())
+          .log("Could not read the state of tombstone GC; the next repair recreates it");
+      return initial;
+    }
+  }
+
+  /** Saves the state if possible. GC has to go on even if the disk is too full for that. */
+  public static void save(Path directory, GcState state) {
+    try {
+      // A directory that was emptied must stay empty, or the engine would refuse to open it.
+      if (Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE))) {
+        FileTree.replace(directory.resolve(NAME), GcStateCodec.encode(state));
+      }
+    } catch (IOException e) {
+      log.atDebug().setCause(e).log("Could not save the state of tombstone GC");
+    }
+  }
+}

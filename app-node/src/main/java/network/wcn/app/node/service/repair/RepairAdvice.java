@@ -1,0 +1,92 @@
+package network.wcn.app.node.service.repair;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.Printable;
+import network.wcn.app.base.doctor.Checkup;
+import network.wcn.domain.repair.RepairHistory;
+
+/**
+ * Explains a node's {@link RepairPage} for status and doctor commands.
+ *
+ * @param repair missing if the node runs an older release, or has not answered
+ */
+public record RepairAdvice(JsonNode repair) {
+  /** The member of a node's page {@code /status}. */
+  public static final String MEMBER = "repair";
+
+  static final String OVERDUE = "holds_up_gc";
+  static final String GIVEN_UP = "given_up";
+
+  public static RepairAdvice of(JsonNode statusPage) {
+    return new RepairAdvice(statusPage.path(MEMBER));
+  }
+
+  /** Returns the progress, unless the database has caught up. */
+  public Optional<String> catchUp() {
+    if (repair.path("caught_up").asBoolean(true)) {
+      return Optional.empty();
+    }
+    String problems =
+        peers()
+            .filter(peer -> peer.hasNonNull("problem"))
+            .map(peer -> "; " + nameOf(peer) + ": " + Printable.line(peer.get("problem").asText()))
+            .collect(Collectors.joining());
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "catching up on missed writes (%,d records compared, %,d fetched%s)",
+            repair.path("compared_records").asLong(),
+            repair.path("fetched_records").asLong(),
+            problems));
+  }
+
+  /** Returns the replicas that hold up tombstone GC or were given up, and what to do about each. */
+  public List<String> laggards() {
+    return peers().flatMap(peer -> advice(peer).stream()).toList();
+  }
+
+  private Optional<String> advice(JsonNode peer) {
+    int roundsLeft = RepairHistory.MAX_MISSED_ROUNDS + 1 - peer.path("missed_rounds").asInt();
+    return switch (peer.path("state").asText()) {
+      case OVERDUE ->
+          Optional.of(
+              ("tombstone GC is waiting for %s, which costs about %d MB. Bring that replica back or"
+                      + " replace it. It will be given up within %d hours, and then needs a rebuild")
+                  .formatted(
+                      nameOf(peer),
+                      Math.ceilDiv(repair.path("held_bytes").asLong(), 1_000_000),
+                      TimeUnit.SECONDS.toHours(roundsLeft * RepairHistory.PERIOD_SECONDS)));
+      case GIVEN_UP ->
+          Optional.of(
+              "tombstone GC has given up on %s. Replace that replica, or start it and it rebuilds itself"
+                  .formatted(nameOf(peer)));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Adds the findings, whose names start with {@code prefix}. */
+  public void examine(Checkup checkup, String prefix) {
+    if (!repair.isMissingNode()) {
+      checkup.recommend(
+          prefix + "redundancy",
+          catchUp().isEmpty(),
+          catchUp().orElse("no missed writes to catch up on"),
+          "do not stop another replica until this one has caught up");
+      laggards().forEach(advice -> checkup.recommend(prefix + "tombstone GC", false, advice, ""));
+    }
+  }
+
+  private Stream<JsonNode> peers() {
+    return repair.path("peers").valueStream();
+  }
+
+  private static String nameOf(JsonNode peer) {
+    return Printable.line(peer.path("name").asText(peer.path("id").asText()));
+  }
+}

@@ -1,0 +1,105 @@
+package network.wcn.app.node.service.repair;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import network.wcn.app.node.service.Timer;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.port.metrics.Metrics;
+
+/** Shows the state of repair and tombstone GC in a node's metrics, and on its status page. */
+public final class RepairPage {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+
+  private final RepairService service;
+  private final Supplier<ClusterView> views;
+  private final BiFunction<ClusterView, Integer, ObjectNode> operators;
+
+  /** {@code operators} describes the operator of a slot. */
+  public RepairPage(
+      RepairService service,
+      Supplier<ClusterView> views,
+      BiFunction<ClusterView, Integer, ObjectNode> operators) {
+    this.service = service;
+    this.views = views;
+    this.operators = operators;
+  }
+
+  /** Registers the gauges. A peer gets its series once it has been overdue. */
+  public void export(Metrics metrics, Timer timer) {
+    metrics.gauge("wcn_node_caught_up", () -> service.isCaughtUp() ? 1 : 0);
+    metrics.gauge("wcn_node_gc_held_bytes", () -> (double) heldBytes());
+    timer.every(
+        POLL_INTERVAL,
+        () ->
+            peers()
+                .forEach((slot, peer) -> {
+                  if (peer.isOverdue()) {
+                    JsonNode operator = operators.apply(views.get(), slot);
+                    String id = operator.path("id").asText();
+                    metrics.gauge(
+                        "wcn_node_repair_missed_rounds",
+                        () -> missedRounds(slot),
+                        "operator",
+                        id,
+                        "name",
+                        operator.path("name").asText(id));
+                  }
+                }));
+  }
+
+  private int missedRounds(int slot) {
+    RepairHistory.Peer peer = peers().get(slot);
+    return peer == null ? 0 : peer.missedRounds();
+  }
+
+  private Map<Integer, RepairHistory.Peer> peers() {
+    return service.status().map(status -> status.history().peers()).orElseGet(TreeMap::new);
+  }
+
+  private long heldBytes() {
+    return service.status().map(status -> status.history().heldBytes()).orElse(0L);
+  }
+
+  /** Returns the member of the status page that {@link RepairAdvice} reads. */
+  public ObjectNode json() {
+    RepairProgress progress =
+        service.status().map(RepairReply.Status::progress).orElse(RepairProgress.NONE);
+    ObjectNode page =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("caught_up", service.isCaughtUp())
+            .put("compared_records", progress.compared())
+            .put("fetched_records", progress.fetched())
+            .put("held_bytes", heldBytes());
+    ArrayNode list = page.putArray("peers");
+    peers()
+        .forEach((slot, peer) ->
+            list.add(
+                operators
+                    .apply(views.get(), slot)
+                    .put("state", stateOf(peer))
+                    .put("missed_rounds", peer.missedRounds())
+                    .put("problem", service.problem(slot).orElse(null))));
+    return page;
+  }
+
+  private static String stateOf(RepairHistory.Peer peer) {
+    if (peer.isGivenUp()) {
+      return RepairAdvice.GIVEN_UP;
+    }
+    if (peer.isOverdue()) {
+      return RepairAdvice.OVERDUE;
+    }
+    return peer.isLegacy() ? "legacy" : "ok";
+  }
+}

@@ -1,0 +1,222 @@
+package network.wcn.app.node.service.repair;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import network.wcn.app.node.service.membership.ClockCheck;
+import network.wcn.app.node.service.membership.OperatorLinks;
+import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.Neighbours;
+import network.wcn.domain.repair.RepairDriver;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.repair.RepairSession;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a node's {@link RepairDriver}: one thread checks in with the database, and one repairs. */
+public final class RepairService implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(RepairService.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration LEGACY_POLL_INTERVAL = Duration.ofSeconds(5);
+
+  private final long id = new SecureRandom().nextLong();
+  private final ViewSource views;
+  private final OperatorLinks replicas;
+  private final RpcLink database;
+  private final Predicate<Operation.Read> quorumRead;
+  private final ClockCheck clockCheck;
+  private final WallClock clock;
+  private final Ticker ticker;
+  private final Metrics.Counter fetchedRecords;
+  private final Thread checker =
+      Thread.ofVirtual().name("repair-check-in").unstarted(() -> repeat(this::checkIn));
+  private final Thread worker =
+      Thread.ofVirtual().name("repair").unstarted(() -> repeat(this::step));
+
+  /** Each driver is guarded by itself. */
+  private volatile Optional<RepairDriver> driver = Optional.empty();
+
+  private volatile RepairReply latest = new RepairReply.Failed("the node is starting");
+  private volatile long latestNanos;
+
+  /** {@code quorumRead} repairs a record on all replicas, and returns whether it could. */
+  public RepairService(
+      ViewSource views,
+      OperatorLinks replicas,
+      RpcLink database,
+      Predicate<Operation.Read> quorumRead,
+      ClockCheck clockCheck,
+      WallClock clock,
+      Ticker ticker,
+      Metrics metrics) {
+    this.views = views;
+    this.replicas = replicas;
+    this.database = database;
+    this.quorumRead = quorumRead;
+    this.clockCheck = clockCheck;
+    this.clock = clock;
+    this.ticker = ticker;
+    this.fetchedRecords = metrics.counter("wcn_node_repair_fetched_records");
+  }
+
+  public void start() {
+    checker.start();
+    worker.start();
+  }
+
+  /** Runs a task that returns the pause before its next run, until the thread is interrupted. */
+  private static void repeat(Supplier<Duration> task) {
+    while (!Thread.currentThread().isInterrupted()) {
+      Duration pause = POLL_INTERVAL;
+      try {
+        pause = task.get();
+      } catch (RuntimeException bug) {
+        log.error("Repair failed unexpectedly, and will be tried again", bug);
+      }
+      LockSupport.parkNanos(pause.toNanos());
+    }
+  }
+
+  private Duration checkIn() {
+    ClusterView view = views.view();
+    OptionalInt slot = replicas.ownSlot();
+    if (slot.isEmpty()) {
+      driver = Optional.empty();
+      return POLL_INTERVAL;
+    }
+    RepairDriver current =
+        driver
+            .filter(known -> known.neighbours().areCurrent(view, slot.getAsInt()))
+            .orElseGet(
+                () -> new RepairDriver(id, Neighbours.of(view, slot.getAsInt(), ShardSet.ALL)));
+    driver = Optional.of(current);
+    RepairRequest request;
+    synchronized (current) {
+      request = current.checkIn(replicas::reaches, clockCheck.isWrong());
+    }
+    RepairReply reply = RepairCalls.ask(database, request, ticker);
+    if (reply instanceof RepairReply.Status status) {
+      synchronized (current) {
+        current.onStatus(status, clock.unixSeconds());
+      }
+      if (!status.isCaughtUp()) {
+        LockSupport.unpark(worker);
+      } else if (!isCaughtUp()) {
+        log.atInfo()
+            .addKeyValue("fetched_records", status.progress().fetched())
+            .log("The database has caught up with the other replicas");
+      }
+    }
+    latest = reply;
+    latestNanos = ticker.nanos();
+    return reply instanceof RepairReply.Unsupported ? LEGACY_POLL_INTERVAL : POLL_INTERVAL;
+  }
+
+  private Duration step() {
+    return driver.filter(_ -> status().isPresent()).map(this::step).orElse(POLL_INTERVAL);
+  }
+
+  private Duration step(RepairDriver current) {
+    Optional<RepairSession> session;
+    long startNanos = ticker.nanos();
+    synchronized (current) {
+      session =
+          current.next(
+              slot -> replicas.operator(slot).isReachable(), clock.unixSeconds(), startNanos);
+    }
+    if (session.isEmpty()) {
+      return POLL_INTERVAL;
+    }
+    RepairSession.Step step =
+        session.get().step(new Calls(current.neighbours().ownSlot()), clock.unixSeconds());
+    long endNanos = ticker.nanos();
+    Duration pause;
+    synchronized (current) {
+      pause =
+          current.onStep(
+              session.get(),
+              step,
+              Duration.ofNanos(endNanos - startNanos),
+              clock.unixSeconds(),
+              endNanos);
+    }
+    if (step instanceof RepairSession.Step.Advanced(var progress)) {
+      fetchedRecords.add(progress.fetched());
+    } else if (step instanceof RepairSession.Step.Finished) {
+      LockSupport.unpark(checker);
+    }
+    return pause;
+  }
+
+  private final class Calls implements RepairSession.Replicas {
+    private final int ownSlot;
+
+    Calls(int ownSlot) {
+      this.ownSlot = ownSlot;
+    }
+
+    @Override
+    public RepairReply ask(int slot, RepairRequest request) {
+      return (slot == ownSlot ? Optional.of(database) : replicas.operator(slot).anyOpen())
+          .map(link -> RepairCalls.ask(link, request, ticker))
+          .orElseGet(() -> new RepairReply.Failed("it cannot be reached"));
+    }
+
+    @Override
+    public boolean readRepair(RecordKey key) {
+      return quorumRead.test(new Operation.Get(key));
+    }
+  }
+
+  /** Returns the database's status, if it has told it recently. */
+  Optional<RepairReply.Status> status() {
+    boolean isRecent =
+        ticker.nanos() - latestNanos < TimeUnit.SECONDS.toNanos(DatabaseGc.LEASE_SECONDS);
+    return latest instanceof RepairReply.Status status && isRecent
+        ? Optional.of(status)
+        : Optional.empty();
+  }
+
+  /** Also true if there is nobody to catch up with, or the database does not support it. */
+  boolean isCaughtUp() {
+    Keyspace keyspace = views.view().primary();
+    return latest instanceof RepairReply.Unsupported
+        || keyspace.replicaCount() == 1
+        || replicas.ownSlot().stream().noneMatch(keyspace.members()::contains)
+        || status().filter(RepairReply.Status::isCaughtUp).isPresent();
+  }
+
+  /** Returns what keeps this node from repairing with a peer, if it knows. */
+  Optional<String> problem(int slot) {
+    if (!replicas.operator(slot).isReachable()) {
+      return Optional.of("it cannot be reached");
+    }
+    return driver.flatMap(current -> {
+      synchronized (current) {
+        return current.problem(slot);
+      }
+    });
+  }
+
+  @Override
+  public void close() {
+    checker.interrupt();
+    worker.interrupt();
+  }
+}

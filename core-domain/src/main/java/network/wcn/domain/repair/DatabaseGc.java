@@ -1,0 +1,148 @@
+package network.wcn.domain.repair;
+
+import java.util.Optional;
+import network.wcn.domain.record.GcCutoff;
+import network.wcn.domain.record.Retention;
+
+/**
+ * The database's side of repair: decides how far GC may go, which node runs the repairs, and when
+ * the database has to catch up.
+ *
+ * <p>A new <em>generation</em> begins whenever the database may have missed writes: when it starts,
+ * when its disk accepts writes again, and when no connected node has checked in for a while. It is
+ * then compared with all peers at once.
+ *
+ * <p>Not thread-safe.
+ */
+public final class DatabaseGc {
+  /** Nodes check in every second. One that is silent for this long no longer counts. */
+  public static final long LEASE_SECONDS = 10;
+
+  /** Long enough for anti-entropy to visit every shard, even with two of five replicas down. */
+  private static final long TRUST_CLOCK_AFTER_SECONDS = 13 * 3_600;
+
+  /** On a single machine, no other clock confirms the time and no replica has another copy. */
+  private static final long TRUST_ONLY_CLOCK_AFTER_SECONDS = 7 * 86_400;
+
+  private GcState state;
+  private long generation;
+  private Health health = Health.INCOMPLETE;
+  private long tickSeconds;
+  private long unattendedSeconds;
+  private long attendedUntil = Long.MIN_VALUE;
+  private long leader;
+  private long leadUntil = Long.MIN_VALUE;
+  private RepairProgress progress = RepairProgress.NONE;
+
+  /** The condition of the database. */
+  public enum Health {
+    OK,
+    /** It refuses writes for lack of space. */
+    DISK_FULL,
+    /** It refuses writes for another reason. */
+    FAILING,
+    /** It has lost data, and is being rebuilt. */
+    INCOMPLETE
+  }
+
+  /**
+   * Starts at an uptime of 0.
+   *
+   * @param generation must differ from all earlier ones; the time in microseconds will do
+   */
+  public DatabaseGc(GcState saved, long generation) {
+    this.state = saved;
+    this.generation = generation;
+  }
+
+  public GcState state() {
+    return state;
+  }
+
+  /**
+   * Advances the time, and returns how far GC may go.
+   *
+   * @param confirmedSeconds the result of {@link Retention#confirmedSeconds}
+   */
+  public GcCutoff tick(long uptimeSeconds, long wallSeconds, long confirmedSeconds, Health now) {
+    long elapsed = uptimeSeconds - tickSeconds;
+    tickSeconds = uptimeSeconds;
+    if (now != health) {
+      health = now;
+      requestRepair();
+    }
+    if (health == Health.INCOMPLETE) {
+      state =
+          state
+              .forgettingUpTo(wallSeconds)
+              .withHistory(state.history().map(RepairHistory::afterLoss));
+    }
+    if (wallSeconds - confirmedSeconds <= Retention.LEEWAY_SECONDS) {
+      // The time in which the process was suspended does not count.
+      unattendedSeconds += Math.min(elapsed, LEASE_SECONDS);
+    }
+    if (TimeoutGc.appliesToOwnNodes(unattendedSeconds)) {
+      state = state.withHistory(Optional.empty());
+    }
+    state = state.withClock(state.clock().advance(elapsed, wallSeconds, trustAfterSeconds()));
+    GcCutoff cutoff = state.cutoffAt(Math.min(state.clock().unixSeconds(), confirmedSeconds));
+    state = state.after(cutoff);
+    return cutoff;
+  }
+
+  private long trustAfterSeconds() {
+    if (state.history().filter(history -> history.peers().isEmpty()).isPresent()) {
+      return TRUST_ONLY_CLOCK_AFTER_SECONDS;
+    }
+    // Writes from other machines still have to confirm the time.
+    boolean mayHavePeers = state.history().isPresent() || unattendedSeconds > LEASE_SECONDS;
+    return health == Health.DISK_FULL && mayHavePeers ? 0 : TRUST_CLOCK_AFTER_SECONDS;
+  }
+
+  /** Notes that shards arrive from other replicas, which may have purged more tombstones. */
+  public void noteCopy(long wallSeconds) {
+    state = state.forgettingUpTo(wallSeconds);
+  }
+
+  /** Begins a new generation. */
+  public void requestRepair() {
+    generation++;
+    progress = RepairProgress.NONE;
+  }
+
+  /** Renews a node's lease, and stores its results if it holds the lease. */
+  public RepairReply.Status checkIn(RepairRequest.CheckIn node, long uptimeSeconds) {
+    unattendedSeconds = 0;
+    if (uptimeSeconds > attendedUntil) {
+      requestRepair();
+    }
+    if (!node.isConnected() || health == Health.INCOMPLETE) {
+      return status();
+    }
+    attendedUntil = uptimeSeconds + LEASE_SECONDS;
+    if (node.id() != leader && uptimeSeconds <= leadUntil) {
+      return status();
+    }
+    if (node.id() == leader && node.generation() == generation && node.history().isPresent()) {
+      state = state.withHistory(node.history());
+      progress = node.progress();
+    }
+    leader = node.id();
+    leadUntil = attendedUntil;
+    return status(true);
+  }
+
+  public RepairReply.Status status() {
+    return status(false);
+  }
+
+  private RepairReply.Status status(boolean isCallerLeader) {
+    return new RepairReply.Status(
+        generation,
+        state.forgottenBySeconds(),
+        state.history().orElse(RepairHistory.EMPTY),
+        progress,
+        health,
+        isCallerLeader);
+  }
+}

@@ -1,0 +1,47 @@
+package network.wcn.domain.repair;
+
+import network.wcn.domain.record.GcCutoff;
+import java.util.Optional;
+/**
+ * What a database stores about garbage collection.
+ *
+ * @param expiredBySeconds the latest expiry time that GC was given, for use without a server
+ * @param forgottenBySeconds the latest tombstone time that GC was ever given, or the time of the
+ *     latest copy from other replicas. The database has every tombstone that was not a day old then
+ * @param history empty while no node runs repairs, so that {@link TimeoutGc} applies
+ */
+public record GcState(GcClock clock, long expiredBySeconds, long forgottenBySeconds, Optional<RepairHistory> history) {
+  /** Returns the state of a database that is new, or was last used by an older release. */
+  public static GcState lastUsedAt(long unixSeconds) {
+    return new GcState(GcClock.at(unixSeconds), unixSeconds, unixSeconds, Optional.empty());
+  }
+
+  /** Returns how far GC may go if {@code expirySeconds} is the true time. */
+  public GcCutoff cutoffAt(long expirySeconds) {
+    return new GcCutoff(expirySeconds, history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(TimeoutGc.NO_LIMIT));
+  }
+
+  /** Returns the state after the operator has confirmed that the wall clock is right. */
+  public GcState trusting(long wallSeconds) {
+    return new GcState(GcClock.at(wallSeconds), wallSeconds, forgottenBySeconds, history).after(cutoffAt(wallSeconds));
+  }
+
+  /** Returns the state after GC was given a cutoff. */
+  GcState after(GcCutoff cutoff) {
+    long expiredBy = cutoff.equals(GcCutoff.NONE) ? expiredBySeconds : cutoff.expirySeconds();
+    return new GcState(clock, expiredBy, forgottenBySeconds, history).forgettingUpTo(cutoff.tombstoneSeconds());
+  }
+
+  /** Returns the state of a database that may lack the tombstones that were a day old then. */
+  public GcState forgettingUpTo(long unixSeconds) {
+    return new GcState(clock, expiredBySeconds, Math.max(forgottenBySeconds, unixSeconds), history);
+  }
+
+  GcState withClock(GcClock next) {
+    return new GcState(next, expiredBySeconds, forgottenBySeconds, history);
+  }
+
+  GcState withHistory(Optional<RepairHistory> next) {
+    return new GcState(clock, expiredBySeconds, forgottenBySeconds, next);
+  }
+}

@@ -1,0 +1,192 @@
+package network.wcn.domain.repair;
+
+import java.util.Map;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.TreeMap;
+import java.util.HashSet;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.List;
+import network.wcn.domain.Backoff;
+/**
+ * The node's side of repair: decides when to run a {@link RepairSession} with which peer, and turns
+ * the results into the database's {@link RepairHistory}.
+ *
+ * <p>A database that may have missed writes is compared with all peers at full speed. After that,
+ * each peer is due every 12 hours, and sessions use a fifth of one thread. The session that has
+ * taken the least time goes next, so a slow or lying peer cannot hold up the others.
+ *
+ * <p>Not thread-safe.
+ */
+public final class RepairDriver {
+  private static final int PAUSE_FACTOR = 4;
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+  private static final Duration URGENT_RETRY = Duration.ofSeconds(1);
+  private static final Duration RETRY = Duration.ofSeconds(10);
+
+  /** Until a session is repeated that has left differences, at the cost of another full scan. */
+  private static final Backoff RESCAN = new Backoff(Duration.ofSeconds(5), Duration.ofHours(1));
+
+  private final long id;
+  private final Neighbours neighbours;
+  private final Map<Integer, Work> work = new TreeMap<>();
+  private final Set<Integer> leftBehindBy = new HashSet<>();
+  private Optional<RepairReply.Status> lease = Optional.empty();
+  private RepairHistory history = RepairHistory.EMPTY;
+  private RepairProgress progress = RepairProgress.NONE;
+
+  /** The attempts to repair with one peer, until one succeeds. */
+  private static final class Work {
+    Optional<RepairSession> session = Optional.empty();
+    Optional<String> problem = Optional.empty();
+    long notBeforeNanos = Long.MIN_VALUE;
+    long spentNanos;
+    int scans;
+    int unansweredCalls;
+  }
+
+  /**
+   * Makes a driver, which lasts until the neighbours change.
+   *
+   * @param id distinguishes this node from the operator's other nodes
+   */
+  public RepairDriver(long id, Neighbours neighbours) {
+    this.id = id;
+    this.neighbours = neighbours;
+  }
+
+  public Neighbours neighbours() {
+    return neighbours;
+  }
+
+  /** Returns what to send to our database now. Call this every second. */
+  public RepairRequest checkIn(IntPredicate isReachable, boolean isClockWrong) {
+    if (!leftBehindBy.isEmpty() && neighbours.outvoteUs(leftBehindBy::contains)) {
+      return new RepairRequest.Rebuild();
+    }
+    return new RepairRequest.CheckIn(id, !isClockWrong && neighbours.haveAnyQuorum(isReachable), generation(), lease.map(_ -> history), progress);
+  }
+
+  /** Takes the database's reply to {@link #checkIn}. */
+  public void onStatus(RepairReply.Status status, long nowUnixSeconds) {
+    if (!status.isCallerLeader() || status.generation() != generation()) {
+      work.clear();
+      leftBehindBy.clear();
+      history = status.history();
+      progress = status.progress();
+    }
+    lease = Optional.of(status).filter(RepairReply.Status::isCallerLeader);
+    work.values().forEach(each -> each.session.ifPresent(session -> session.onForgotten(status.forgottenBySeconds())));
+    history = history.following(neighbours, nowUnixSeconds);
+    if (status.health() == DatabaseGc.Health.DISK_FULL) {
+      history = history.onFullDisk();
+    }
+    noteIfCaughtUp();
+  }
+
+  private long generation() {
+    return lease.map(RepairReply.Status::generation).orElse(0L);
+  }
+
+  /** Every acknowledged write is on a majority, which overlaps with the one we have fetched from. */
+  private void noteIfCaughtUp() {
+    if (lease.isPresent() && history.caughtUpGeneration() != generation()
+        && neighbours.haveQuorum(slot -> history.peer(slot).generation() == generation())) {
+      history = history.withCaughtUp(generation());
+    }
+  }
+
+  /** Returns the session that should make a step now, if any. */
+  public Optional<RepairSession> next(IntPredicate isReachable, long nowUnixSeconds, long nowNanos) {
+    return lease.flatMap(status -> neighbours.slots().stream()
+        .filter(slot -> isDue(slot, nowUnixSeconds) && isReachable.test(slot))
+        .filter(slot -> workWith(slot).notBeforeNanos <= nowNanos)
+        .min(Comparator.comparingLong(slot -> workWith(slot).spentNanos))
+        .flatMap(slot -> sessionWith(slot, status)));
+  }
+
+  private Optional<RepairSession> sessionWith(int slot, RepairReply.Status status) {
+    Work current = workWith(slot);
+    if (current.session.isEmpty()) {
+      current.session = Optional.of(new RepairSession(neighbours, slot, status.forgottenBySeconds()));
+    }
+    return current.session;
+  }
+
+  private Work workWith(int slot) {
+    return work.computeIfAbsent(slot, _ -> new Work());
+  }
+
+  private boolean isDue(int slot, long nowUnixSeconds) {
+    RepairHistory.Peer peer = history.peer(slot);
+    long period = peer.isLegacy() ? TimeoutGc.PROBE_SECONDS : RepairHistory.PERIOD_SECONDS;
+    return isUrgent(slot) || nowUnixSeconds >= peer.confirmedSeconds() + period;
+  }
+
+  private boolean isUrgent(int slot) {
+    return history.peer(slot).generation() != generation();
+  }
+
+  /** Takes the result of a step, and returns how long to pause before the next one. */
+  public Duration onStep(RepairSession session, RepairSession.Step step, Duration took, long nowUnixSeconds, long nowNanos) {
+    int slot = session.peer();
+    Work current = workWith(slot);
+    if (!current.session.equals(Optional.of(session))) {
+      return Duration.ZERO; // It belongs to an earlier generation.
+    }
+    boolean wasUrgent = isUrgent(slot);
+    long retryNanos = nowNanos + (wasUrgent ? URGENT_RETRY : RETRY).toNanos();
+    current.spentNanos += took.toNanos();
+    current.problem = Optional.empty();
+    current.unansweredCalls = step instanceof RepairSession.Step.Unsupported ? current.unansweredCalls + 1 : 0;
+    switch (step) {
+      case RepairSession.Step.Begun(boolean isLeftBehind) -> {
+        boolean _ = isLeftBehind ? leftBehindBy.add(slot) : leftBehindBy.remove(slot);
+      }
+      case RepairSession.Step.Advanced(var more) -> progress = progress.plus(more);
+      case RepairSession.Step.Failed(String reason) -> {
+        current.problem = Optional.of(reason);
+        current.notBeforeNanos = retryNanos;
+      }
+      case RepairSession.Step.Unsupported _ -> {
+        current.notBeforeNanos = retryNanos;
+        if (TimeoutGc.appliesToPeer(history.peer(slot), current.unansweredCalls)) {
+          work.remove(slot);
+          record(slot, new RepairHistory.Peer(generation(), nowUnixSeconds, 0, true));
+        }
+      }
+      case RepairSession.Step.Finished result -> finish(slot, result, nowNanos);
+    }
+    return wasUrgent ? Duration.ZERO : Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
+  }
+
+  private void finish(int slot, RepairSession.Step.Finished result, long nowNanos) {
+    RepairHistory.Peer before = history.peer(slot);
+    long fetchedIn = result.hasFetchedAll() ? generation() : before.generation();
+    history = history.withHeldBytes(result.heldBytes());
+    record(slot, result.isPeerConfirmed()
+        ? new RepairHistory.Peer(fetchedIn, result.startSeconds(), 0, false)
+        : new RepairHistory.Peer(fetchedIn, before.isLegacy() ? 0 : before.confirmedSeconds(), before.missedRounds(), false));
+    if (result.hasFetchedAll() && result.isPeerConfirmed()) {
+      work.remove(slot);
+      return;
+    }
+    Work current = workWith(slot);
+    current.session = Optional.empty();
+    current.problem = Optional.of(result.hasFetchedAll() ? "it has not caught up yet" : "some records could not be stored or read from a quorum");
+    current.notBeforeNanos = nowNanos + RESCAN.after(++current.scans).toNanos();
+  }
+
+  private void record(int slot, RepairHistory.Peer result) {
+    history = history.with(slot, result, neighbours);
+    noteIfCaughtUp();
+  }
+
+  /** Returns why the latest attempt with a peer has failed, if it has. */
+  public Optional<String> problem(int slot) {
+    return Optional.ofNullable(work.get(slot)).flatMap(current -> current.problem);
+  }
+}

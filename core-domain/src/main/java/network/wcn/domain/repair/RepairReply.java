@@ -1,0 +1,58 @@
+package network.wcn.domain.repair;
+
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.record.RecordKey;
+import java.util.List;
+import network.wcn.domain.record.StoredRecord;
+/** The reply to a {@link RepairRequest}. A request that returns no data gets the status. */
+public sealed interface RepairReply {
+  /**
+   * The state of a database's repairs.
+   *
+   * @param generation see {@link DatabaseGc}
+   * @param forgottenBySeconds see {@link GcState}
+   * @param isCallerLeader whether the node that checked in is the one to run the repairs
+   */
+  record Status(long generation, long forgottenBySeconds, RepairHistory history, RepairProgress progress,
+      DatabaseGc.Health health, boolean isCallerLeader) implements RepairReply {
+    /** Returns whether the database has every write that was acknowledged while it was away. */
+    public boolean isCaughtUp() {
+      return history.caughtUpGeneration() == generation;
+    }
+
+    /** Returns the slots of the peers from which it has not fetched in this generation. */
+    public List<Integer> pendingPeers() {
+      return history.peers().keySet().stream().filter(slot -> history.peer(slot).generation() != generation).toList();
+    }
+  }
+
+  /**
+   * A summary of a page of records, which are divided into buckets by the hash of their key.
+   *
+   * @param sums for each bucket that has records, the sum of their hashes
+   * @param heldBytes the size of the tombstones that are more than a day old
+   * @param cutAt the last key of the page; empty if the page covers the whole range
+   */
+  record Hashes(Map<Integer, Long> sums, long records, long heldBytes, Optional<RecordKey> cutAt) implements RepairReply {}
+
+  /**
+   * Records, in the order of their range.
+   *
+   * @param isCut whether more follow
+   */
+  record Rows(List<Row> rows, boolean isCut) implements RepairReply {
+    Optional<RecordKey> cutAt() {
+      return isCut && !rows.isEmpty() ? Optional.of(rows.getLast().key()) : Optional.empty();
+    }
+  }
+
+  /** A record and its key. */
+  record Row(RecordKey key, StoredRecord record) {}
+
+  /** The request cannot be served at the moment. */
+  record Failed(String reason) implements RepairReply {}
+
+  /** The server does not support full repair. */
+  record Unsupported() implements RepairReply {}
+}

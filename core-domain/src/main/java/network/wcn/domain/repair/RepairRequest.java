@@ -1,0 +1,48 @@
+package network.wcn.domain.repair;
+
+import java.util.Optional;
+import java.util.List;
+/**
+ * A request to a database about repair. {@link RepairRights} says which of them other operators may
+ * send.
+ *
+ * @see "docs/internals/protocol.md#full-repair"
+ */
+public sealed interface RepairRequest {
+  /** Asks for the {@link RepairReply.Status}. */
+  record GetStatus() implements RepairRequest {}
+
+  /** Asks for the status at the start of a session, which both sides' clocks must agree on. */
+  record Begin(long nowUnixSeconds) implements RepairRequest {}
+
+  /**
+   * Asks for {@link RepairReply.Hashes}.
+   *
+   * @param scale the size of the page: 1, or 2 for the side that has to cover the other's page
+   * @param nowUnixSeconds the time at which both sides decide what has expired
+   * @param forgottenBySeconds tombstones that were a day old at this time are left out
+   */
+  record Hash(RepairRange range, int scale, long nowUnixSeconds, long forgottenBySeconds) implements RepairRequest {}
+
+  /** Asks for the {@link RepairReply.Rows} in some buckets, including all tombstones. */
+  record Read(RepairRange range, List<Integer> buckets) implements RepairRequest {}
+
+  /** Merges records into the database. */
+  record Store(List<RepairReply.Row> rows) implements RepairRequest {}
+
+  /**
+   * Renews a node's lease, and reports its results.
+   *
+   * @param id chosen at random when the node starts
+   * @param isConnected whether the node reaches a quorum, and has a correct clock
+   * @param generation the one to which the results belong
+   * @param history empty unless the node holds the lease
+   */
+  record CheckIn(long id, boolean isConnected, long generation, Optional<RepairHistory> history, RepairProgress progress) implements RepairRequest {}
+
+  /** Starts a repair with all peers now. */
+  record RepairNow() implements RepairRequest {}
+
+  /** Starts a rebuild, because a majority has given the database up. */
+  record Rebuild() implements RepairRequest {}
+}

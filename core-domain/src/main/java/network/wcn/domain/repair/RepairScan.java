@@ -1,0 +1,148 @@
+package network.wcn.domain.repair;
+
+import java.util.function.BiPredicate;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.HashMap;
+import network.wcn.domain.keyspace.ShardId;
+import java.util.NavigableSet;
+import java.util.HashSet;
+import java.util.Optional;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.listing.KeyScan;
+import java.util.Set;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.keyspace.KeyPosition;
+import network.wcn.domain.identity.Namespace;
+import java.util.List;
+import network.wcn.domain.replication.reads.RecordHasher;
+import network.wcn.domain.Bytes;
+import java.util.TreeSet;
+import network.wcn.domain.record.RecordOrder;
+import network.wcn.domain.record.StoredRecord;
+import java.util.LongSummaryStatistics;
+/**
+ * Reads a database's records for a {@link RepairSession}, one bounded page at a time.
+ *
+ * @param pageRecords how many records a page has at most
+ */
+public record RepairScan(KeyScan.Records records, int pageRecords) {
+  /** With eight records in each bucket, comparing costs little more than a byte per record. */
+  public static final int PAGE_RECORDS = 8_192;
+
+  static final int BUCKETS = 1_024;
+
+  private static final long HASHED_BYTES = 32 << 20;
+  private static final long SENT_BYTES = 1 << 20;
+  private static final int MAX_KEY_BYTES = 1 << 20;
+
+  /** The size of a record's header and namespace, roughly. */
+  private static final int OVERHEAD_BYTES = 60;
+
+  /**
+   * Returns whether all replicas should have this record. Ballots and the nodes' own records differ
+   * by design, and a range with very long keys at its ends would not fit into a message.
+   */
+  static boolean isReplicated(RecordKey key) {
+    return !key.namespace().equals(Namespace.OF_BALLOTS)
+        && !key.namespace().equals(Namespace.OF_NODES)
+        && key.sizeBytes() <= MAX_KEY_BYTES;
+  }
+
+  /** Returns the hashes of the first page of the requested range. */
+  public RepairReply.Hashes hash(RepairRequest.Hash request) {
+    long now = request.nowUnixSeconds();
+    int scale = Math.clamp(request.scale(), 1, 2);
+    Page page = new Page(scale * pageRecords, scale * HASHED_BYTES);
+    Map<Integer, Long> sums = new HashMap<>();
+    LongSummaryStatistics held = new LongSummaryStatistics();
+    walk(request.range(), (key, record) -> {
+      if (!page.add(key, record)) {
+        return false;
+      }
+      if (RecordRepair.isCompared(key, record, now, request.forgottenBySeconds())) {
+        RecordHasher hash = new RecordHasher();
+        hash.add(key, record.header(), record.isLive(now) ? record.payload() : Bytes.empty(), now);
+        sums.merge(bucketOf(key), hash.value(), Long::sum);
+        held.accept(record.header().isRemembered(now) ? 0 : key.sizeBytes() + OVERHEAD_BYTES);
+      }
+      return true;
+    });
+    return new RepairReply.Hashes(sums, page.count, held.getSum(), page.cutAt);
+  }
+
+  /** Returns the first records of the requested buckets. */
+  public RepairReply.Rows read(RepairRequest.Read request) {
+    Set<Integer> buckets = new HashSet<>(request.buckets());
+    Page page = new Page(pageRecords, SENT_BYTES);
+    List<RepairReply.Row> rows = new ArrayList<>();
+    walk(request.range(), (key, record) ->
+        !buckets.contains(bucketOf(key)) || (page.add(key, record) && rows.add(new RepairReply.Row(key, record))));
+    return new RepairReply.Rows(rows, page.cutAt.isPresent());
+  }
+
+  private static int bucketOf(RecordKey key) {
+    long field = key instanceof RecordKey.Field place ? KeyPosition.of(place.field()) : 0;
+    return Math.floorMod(KeyPosition.of(key.key()) + field, BUCKETS);
+  }
+
+  /** Shows the replicated records of a range while {@code visitor} returns true. */
+  private void walk(RepairRange range, BiPredicate<RecordKey, StoredRecord> visitor) {
+    int first = range.after().map(key -> ShardId.of(key.key()).index()).orElse(0);
+    int last = range.until().map(key -> ShardId.of(key.key()).index()).orElse(ShardId.COUNT);
+    boolean[] goesOn = {true};
+    for (ShardSet.Range run : runsOf(range)) {
+      if (goesOn[0] && run.last().index() >= first && run.first().index() <= last) {
+        Optional<RecordKey> after = range.after().filter(_ -> run.first().index() <= first);
+        Optional<RecordKey> until = range.until().filter(_ -> run.last().index() >= last);
+        records.walk(run, after, (key, record) -> {
+          boolean isPastEnd = until.isPresent() && RecordOrder.INSTANCE.compare(key, until.get()) > 0;
+          boolean isSkipped = !isReplicated(key) || (after.isPresent() && key.equals(after.get()));
+          goesOn[0] = !isPastEnd && (isSkipped || visitor.test(key, record));
+          return goesOn[0];
+        });
+      }
+    }
+  }
+
+  /** Each of thousands of runs costs a seek, so a small database finds the empty ones in one scan. */
+  private List<ShardSet.Range> runsOf(RepairRange range) {
+    List<ShardSet.Range> runs = range.shards().ranges();
+    if (runs.size() < BUCKETS || range.after().isPresent()) {
+      return runs;
+    }
+    Page page = new Page(pageRecords, HASHED_BYTES);
+    NavigableSet<ShardId> occupied = new TreeSet<>();
+    records.walk(ShardSet.ALL.ranges().getFirst(), Optional.empty(), (key, record) -> {
+      occupied.add(ShardId.of(key.key()));
+      return page.add(key, record);
+    });
+    return page.cutAt.isPresent() ? runs
+        : runs.stream().filter(run -> !occupied.subSet(run.first(), true, run.last(), true).isEmpty()).toList();
+  }
+
+  /** Counts records until a limit is reached. The first record always fits. */
+  private static final class Page {
+    private final int maxCount;
+    private long bytesLeft;
+    private int count;
+    private Optional<RecordKey> last = Optional.empty();
+    private Optional<RecordKey> cutAt = Optional.empty();
+
+    Page(int maxCount, long maxBytes) {
+      this.maxCount = maxCount;
+      this.bytesLeft = maxBytes;
+    }
+
+    boolean add(RecordKey key, StoredRecord record) {
+      bytesLeft -= key.sizeBytes() + record.payload().size() + OVERHEAD_BYTES;
+      if (count == maxCount || (count > 0 && bytesLeft < 0)) {
+        cutAt = last;
+        return false;
+      }
+      count++;
+      last = Optional.of(key);
+      return true;
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package network.wcn.domain.repair;
+
+import java.util.function.Predicate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Deque;
+import java.util.Optional;
+import network.wcn.domain.record.RecordKey;
+import java.util.List;
+import java.util.stream.Stream;
+import network.wcn.domain.record.OldValues;
+import java.util.LinkedHashMap;
+import network.wcn.domain.record.StoredRecord;
+/**
+ * Compares all shards that our database shares with one peer. It fetches what we have missed, and
+ * finds out whether the peer has all our records that are old enough for tombstone GC.
+ *
+ * <p>Both sides hash a page of records into buckets, and then send only the buckets that differ. So
+ * both read their disks in full, but traffic and writes are proportional to the difference. A
+ * session writes only to our own database; the peer runs a session of its own.
+ *
+ * <p>Not thread-safe. After a failed step, the next one resumes at the same place.
+ */
+public final class RepairSession {
+  /** The calls that a session makes. Each returns when it has ended. */
+  public interface Replicas {
+    /** Asks the database of the operator in {@code slot}, which may be our own. */
+    RepairReply ask(int slot, RepairRequest request);
+
+    /** Reads a record from all replicas, which repairs them. Returns whether that succeeded. */
+    boolean readRepair(RecordKey key);
+  }
+
+  /** The result of a step. */
+  public sealed interface Step {
+    /** The peer has answered, and has told whether it has purged tombstones without us. */
+    record Begun(boolean isLeftBehind) implements Step {}
+
+    record Advanced(RepairProgress progress) implements Step {}
+
+    /**
+     * Everything has been compared.
+     *
+     * @param hasFetchedAll whether we have all that the peer had at {@code startSeconds}
+     * @param isPeerConfirmed whether the peer has all our records that were a day old then
+     * @param heldBytes an estimate for all our shards
+     */
+    record Finished(long startSeconds, boolean hasFetchedAll, boolean isPeerConfirmed, long heldBytes) implements Step {}
+
+    record Failed(String reason) implements Step {}
+
+    record Unsupported() implements Step {}
+  }
+
+  private final Neighbours neighbours;
+  private final int peer;
+  private volatile long ownForgottenBy;
+  private final Deque<RecordKey> votes = new ArrayDeque<>();
+  private Optional<RecordRepair> rule = Optional.empty();
+  private long peerForgottenBy;
+  private Optional<RepairRange> unhashed = Optional.empty();
+  private Optional<RepairRequest.Read> differing = Optional.empty();
+  private boolean hasFetchedAll = true;
+  private boolean isPeerConfirmed = true;
+  private long heldBytes;
+
+  RepairSession(Neighbours neighbours, int peer, long ownForgottenBy) {
+    this.neighbours = neighbours;
+    this.peer = peer;
+    this.ownForgottenBy = ownForgottenBy;
+  }
+
+  /** Follows our database, whose GC goes on during a long session. Any thread may call this. */
+  void onForgotten(long forgottenBySeconds) {
+    ownForgottenBy = forgottenBySeconds;
+  }
+
+  public int peer() {
+    return peer;
+  }
+
+  /** Does a bounded piece of work, with at most three calls. */
+  public Step step(Replicas replicas, long nowUnixSeconds) {
+    if (rule.isEmpty()) {
+      return begin(replicas, nowUnixSeconds);
+    }
+    if (!votes.isEmpty()) {
+      return vote(replicas);
+    }
+    if (differing.isPresent()) {
+      return fetch(replicas, differing.get(), rule.get());
+    }
+    return unhashed.isPresent() ? compare(replicas, unhashed.get(), rule.get())
+        : new Step.Finished(rule.get().nowUnixSeconds(), hasFetchedAll, isPeerConfirmed, heldBytes);
+  }
+
+  private Step begin(Replicas replicas, long now) {
+    RepairReply reply = replicas.ask(peer, new RepairRequest.Begin(now));
+    if (!(reply instanceof RepairReply.Status status)) {
+      return failureOfPeer(reply);
+    }
+    peerForgottenBy = Math.min(now, status.forgottenBySeconds());
+    rule = Optional.of(new RecordRepair(now, Math.clamp(ownForgottenBy, peerForgottenBy, now)));
+    unhashed = Optional.of(RepairRange.allOf(neighbours.sharedWith(peer)));
+    return new Step.Begun(status.history().hasLeftBehind(neighbours.ownSlot(), ownForgottenBy));
+  }
+
+  private Step compare(Replicas replicas, RepairRange rest, RecordRepair times) {
+    RepairReply reply = replicas.ask(peer, hashRequest(rest, 1, times));
+    if (!(reply instanceof RepairReply.Hashes theirs && theirs.cutAt().stream().allMatch(rest.keys()))) {
+      return failureOfPeer(reply);
+    }
+    reply = replicas.ask(neighbours.ownSlot(), hashRequest(rest.cutAt(theirs.cutAt()), 2, times));
+    if (!(reply instanceof RepairReply.Hashes ours)) {
+      return failure(reply);
+    }
+    // If our page ends earlier, the peer's sums cover more records, and so just differ more often.
+    RepairRange page = rest.cutAt(theirs.cutAt()).cutAt(ours.cutAt());
+    List<Integer> buckets = Stream.concat(ours.sums().keySet().stream(), theirs.sums().keySet().stream())
+        .filter(bucket -> !Objects.equals(ours.sums().get(bucket), theirs.sums().get(bucket)))
+        .distinct().toList();
+    differing = Optional.of(new RepairRequest.Read(page, buckets)).filter(_ -> !buckets.isEmpty());
+    unhashed = page.until().map(rest::startingAfter);
+    heldBytes += ours.heldBytes() * neighbours.shards().count() / rest.shards().count();
+    return new Step.Advanced(new RepairProgress(Math.max(ours.records(), theirs.records()), 0));
+  }
+
+  private static RepairRequest hashRequest(RepairRange range, int scale, RecordRepair times) {
+    return new RepairRequest.Hash(range, scale, times.nowUnixSeconds(), times.forgottenBySeconds());
+  }
+
+  private Step fetch(Replicas replicas, RepairRequest.Read read, RecordRepair records) {
+    RepairReply reply = replicas.ask(peer, read);
+    if (!(reply instanceof RepairReply.Rows theirs && theirs.cutAt().stream().allMatch(read.range().keys()))) {
+      return failureOfPeer(reply);
+    }
+    RepairRange sent = read.range().cutAt(theirs.cutAt());
+    reply = replicas.ask(neighbours.ownSlot(), new RepairRequest.Read(sent, read.buckets()));
+    if (!(reply instanceof RepairReply.Rows ours)) {
+      return failure(reply);
+    }
+    Predicate<RecordKey> isCovered = sent.cutAt(ours.cutAt()).keys();
+    List<RepairReply.Row> missed = reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), records);
+    // The session goes on without them, because a full disk needs the evidence to free space.
+    boolean areStored = missed.isEmpty()
+        || replicas.ask(neighbours.ownSlot(), new RepairRequest.Store(missed)) instanceof RepairReply.Status;
+    hasFetchedAll &= areStored;
+    differing = ours.cutAt().or(theirs::cutAt).map(last -> new RepairRequest.Read(read.range().startingAfter(last), read.buckets()));
+    return new Step.Advanced(new RepairProgress(0, areStored ? missed.size() : 0));
+  }
+
+  private static Map<RecordKey, StoredRecord> byKey(RepairReply.Rows reply, Predicate<RecordKey> isCovered) {
+    Map<RecordKey, StoredRecord> records = new LinkedHashMap<>();
+    reply.rows().stream().filter(row -> isCovered.test(row.key())).forEach(row -> records.put(row.key(), row.record()));
+    return records;
+  }
+
+  /** Returns the records that we have to store, and notes what the peer lacks. */
+  private List<RepairReply.Row> reconcile(Map<RecordKey, StoredRecord> ours, Map<RecordKey, StoredRecord> theirs, RecordRepair records) {
+    long now = records.nowUnixSeconds();
+    List<RepairReply.Row> missed = new ArrayList<>();
+    theirs.forEach((key, record) -> {
+      switch (records.needOf(key, Optional.ofNullable(ours.get(key)), record, Math.min(now, ownForgottenBy))) {
+        case NOTHING -> {}
+        case MERGE -> missed.add(new RepairReply.Row(key, record));
+        case VOTE -> votes.add(key);
+      }
+    });
+    ours.forEach((key, record) -> {
+      switch (records.needOf(key, Optional.ofNullable(theirs.get(key)), record, peerForgottenBy)) {
+        case NOTHING -> {}
+        case MERGE -> isPeerConfirmed &= !OldValues.isForgotten(record.header().version(), now);
+        case VOTE -> votes.add(key);
+      }
+    });
+    return missed;
+  }
+
+  private Step vote(Replicas replicas) {
+    if (!replicas.readRepair(votes.remove())) {
+      hasFetchedAll = false;
+      isPeerConfirmed = false;
+      votes.clear(); // They would fail for the same reason.
+    }
+    return new Step.Advanced(RepairProgress.NONE);
+  }
+
+  private static Step failureOfPeer(RepairReply reply) {
+    return reply instanceof RepairReply.Unsupported ? new Step.Unsupported() : failure(reply);
+  }
+
+  private static Step failure(RepairReply reply) {
+    return new Step.Failed(reply instanceof RepairReply.Failed(String reason) ? reason : "the reply is invalid");
+  }
+}

@@ -1,0 +1,166 @@
+package network.wcn.domain.repair;
+
+import static network.wcn.domain.repair.ThreeReplicas.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.listing.KeyScan;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CatchUpTest {
+  private final ThreeReplicas network = new ThreeReplicas();
+  private final ThreeReplicas.Member a = network.a;
+  private final ThreeReplicas.Member b = network.b;
+  private final ThreeReplicas.Member c = network.c;
+
+  @Test
+  void aMissedMapOfTwentyThousandFieldsIsFetchedAtOnce() {
+    network.settle();
+    c.isUp = false;
+    StoredRecord value = network.value();
+    MapKey map = new MapKey(ThreeReplicas.NAMESPACE, Bytes.utf8("users"));
+    IntStream.range(0, 20_000).forEach(i -> network.write(map.field(Bytes.utf8("f" + i)), value));
+
+    c.restart();
+    assertThat(c.gc.status().isCaughtUp()).isFalse();
+    network.settle();
+
+    assertThat(c.records.size()).isEqualTo(20_000);
+    assertThat(c.gc.status().isCaughtUp()).isTrue();
+    assertThat(c.gc.status().progress().fetched()).isEqualTo(20_000);
+  }
+
+  @Test
+  void oneMissedWriteAmongThousandsCostsAFewRows() {
+    StoredRecord value = network.value();
+    IntStream.range(0, 5_000).forEach(i -> network.write(key(i), value));
+    network.settle();
+    c.isUp = false;
+    network.write(key(7), network.value());
+
+    c.restart();
+    network.settle();
+
+    assertThat(c.records.get(key(7))).isEqualTo(a.records.get(key(7)));
+    assertThat(a.rowsSent + b.rowsSent).isBetween(1, 40);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 50})
+  void replicasThatEachLackSomethingBecomeEqualAtAnyPageSize(int pageRecords) {
+    network.all.forEach(member -> member.pageRecords = pageRecords);
+    for (int i = 0; i < 60; i++) {
+      (i % 10 == 0 ? a : b).records.put(key(i), network.value());
+    }
+
+    network.settle();
+
+    assertThat(c.records).hasSize(60).isEqualTo(a.records).isEqualTo(b.records);
+  }
+
+  @Test
+  void aReplicaThatWasCutOffCatchesUpWithoutARestart() {
+    network.settle();
+    a.isUp = false;
+    b.isUp = false;
+    List.of(a, b).forEach(member -> member.records.put(key(1), network.value()));
+    network.settle();
+    network.settle();
+    assertThat(c.gc.status().isCaughtUp()).isFalse();
+
+    a.isUp = true;
+    network.settle();
+
+    assertThat(c.records).containsKey(key(1));
+    assertThat(c.gc.status().isCaughtUp()).isTrue();
+    assertThat(c.gc.status().pendingPeers()).containsExactly(1);
+  }
+
+  @Test
+  void aFullDiskIsNotCaughtUpUntilItHasRoomAgain() {
+    c.health = DatabaseGc.Health.DISK_FULL;
+    a.records.put(key(1), network.value());
+    network.settle();
+    assertThat(c.gc.status().isCaughtUp()).isFalse();
+
+    c.health = DatabaseGc.Health.OK;
+    network.settle();
+
+    assertThat(c.records).containsKey(key(1));
+  }
+
+  @Test
+  void aPeerThatInventsEndlessPagesDoesNotHoldUpTheOthers() {
+    MapKey map = new MapKey(ThreeReplicas.NAMESPACE, Bytes.utf8("invented"));
+    AtomicInteger pages = new AtomicInteger(100_000);
+    a.replies =
+        reply ->
+            reply instanceof RepairReply.Hashes
+                ? new RepairReply.Hashes(
+                    Map.of(),
+                    1,
+                    0,
+                    Optional.of(map.field(Bytes.utf8("f" + pages.incrementAndGet()))))
+                : reply;
+    b.records.put(key(1), network.value());
+
+    network.settle();
+
+    assertThat(c.records).containsKey(key(1));
+    assertThat(c.gc.status().pendingPeers()).containsExactly(0);
+  }
+
+  @Test
+  void aPeerCannotPlantTheRecordsOfNodes() {
+    RecordKey planted = new RecordKey.Single(Namespace.OF_NODES, Bytes.utf8("progress"));
+    RepairReply rows =
+        new RepairReply.Rows(List.of(new RepairReply.Row(planted, network.value())), false);
+    a.records.put(key(1), network.value());
+    a.replies = reply -> reply instanceof RepairReply.Rows ? rows : reply;
+
+    network.settle();
+
+    assertThat(a.rowsSent).isPositive();
+    assertThat(c.records).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {40, 1_000})
+  void scatteredShardsAreReadPageByPageWithoutGaps(int pageRecords) {
+    for (int i = 0; i < 100; i++) {
+      a.records.put(key(i), network.value());
+      a.records.put(
+          new RecordKey.Field(ThreeReplicas.NAMESPACE, key(i).key(), Bytes.empty()),
+          network.value());
+    }
+    RepairRange all = RepairRange.allOf(ShardSet.ALL.filter(shard -> shard.index() % 64 < 40));
+    RepairScan scan = new RepairScan(KeyScan.Records.of(a.records), pageRecords);
+    List<RecordKey> read = new ArrayList<>();
+
+    for (Optional<RepairRange> rest = Optional.of(all); rest.isPresent(); ) {
+      RepairReply.Rows page =
+          scan.read(
+              new RepairRequest.Read(
+                  rest.get(), IntStream.range(0, RepairScan.BUCKETS).boxed().toList()));
+      page.rows().forEach(row -> read.add(row.key()));
+      rest = page.cutAt().map(all::startingAfter);
+    }
+
+    assertThat(read)
+        .isNotEmpty()
+        .isEqualTo(a.records.keySet().stream().filter(all.keys()).sorted(all.order()).toList());
+  }
+}

@@ -1,0 +1,167 @@
+package network.wcn.domain.repair;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.Labels;
+import network.wcn.domain.keyspace.Placement;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.GcCutoff;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordOrder;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.listing.KeyScan;
+
+/** Three replicas in memory that repair each other, with a clock that the test moves. */
+final class ThreeReplicas {
+  static final long DAY = 86_400;
+  static final Namespace NAMESPACE = new Namespace(OperatorId.ZERO, 0);
+  static final Keyspace KEYSPACE =
+      Keyspace.of(
+          new Placement(
+              3,
+              IntStream.range(0, 3)
+                  .mapToObj(slot -> new Placement.Member(slot, Labels.NONE, 100))
+                  .toList()));
+  private static final List<Neighbours> NEIGHBOURS =
+      IntStream.range(0, 3)
+          .mapToObj(slot -> Neighbours.of(1, false, KEYSPACE, slot, ShardSet.ALL))
+          .toList();
+
+  long now = 1_800_000_000L;
+  final Member a = new Member(0);
+  final Member b = new Member(1);
+  final Member c = new Member(2);
+  final List<Member> all = List.of(a, b, c);
+  final List<RecordKey> votes = new ArrayList<>();
+
+  static RecordKey key(int number) {
+    return new RecordKey.Single(NAMESPACE, Bytes.utf8("key " + number));
+  }
+
+  RecordVersion version() {
+    return new RecordVersion(++now * 1_000_000);
+  }
+
+  StoredRecord value() {
+    return StoredRecord.value(Bytes.utf8("value"), Expiration.NEVER, version());
+  }
+
+  /** Writes to the replicas that are up. */
+  void write(RecordKey key, StoredRecord record) {
+    running().forEach(member -> member.records.merge(key, record, StoredRecord::merge));
+  }
+
+  private Stream<Member> running() {
+    return all.stream().filter(member -> member.isUp);
+  }
+
+  /** Lets the replicas repair for some seconds, and run GC. */
+  void settle() {
+    for (int second = 0; second < 10; second++) {
+      now++;
+      running().forEach(Member::runOneSecond);
+    }
+  }
+
+  void passDays(int days) {
+    for (int round = 0; round < 2 * days; round++) {
+      now += DAY / 2;
+      running().forEach(member -> member.uptime += DAY / 2);
+      settle();
+    }
+  }
+
+  /** One operator's node and database. */
+  final class Member implements RepairSession.Replicas {
+    final NavigableMap<RecordKey, StoredRecord> records = new TreeMap<>(RecordOrder.INSTANCE);
+    DatabaseGc gc = new DatabaseGc(GcState.lastUsedAt(now), 1);
+    DatabaseGc.Health health = DatabaseGc.Health.OK;
+    RepairDriver driver;
+    boolean isUp = true;
+    int rowsSent;
+    int pageRecords = RepairScan.PAGE_RECORDS;
+
+    /** Changes what this operator tells the others. */
+    UnaryOperator<RepairReply> replies = reply -> reply;
+
+    private long uptime;
+    private long checkIns;
+
+    Member(int slot) {
+      driver = new RepairDriver(1, NEIGHBOURS.get(slot));
+    }
+
+    void restart() {
+      gc = new DatabaseGc(gc.state(), now * 1_000_000);
+      uptime = 0;
+      isUp = true;
+    }
+
+    private void runOneSecond() {
+      GcCutoff cutoff = gc.tick(++uptime, now, now, health);
+      records
+          .values()
+          .removeIf(record -> cutoff.verdictOn(record.header()) == Retention.Verdict.REMOVE);
+      IntPredicate isReachable = slot -> all.get(slot).isUp;
+      driver.onStatus((RepairReply.Status) serve(driver.checkIn(isReachable, false)), now);
+      long nanos = now * 1_000_000_000L;
+      for (int step = 0; step < 100; step++) {
+        driver
+            .next(isReachable, now, nanos)
+            .ifPresent(session ->
+                driver.onStep(session, session.step(this, now), Duration.ofMillis(1), now, nanos));
+      }
+    }
+
+    @Override
+    public RepairReply ask(int slot, RepairRequest request) {
+      Member asked = all.get(slot);
+      if (asked.equals(this)) {
+        return serve(request);
+      }
+      RepairReply reply = asked.replies.apply(asked.serve(request));
+      asked.rowsSent += reply instanceof RepairReply.Rows sent ? sent.rows().size() : 0;
+      return reply;
+    }
+
+    @Override
+    public boolean readRepair(RecordKey key) {
+      votes.add(key);
+      return running().count() == all.size();
+    }
+
+    private RepairReply serve(RepairRequest request) {
+      RepairScan scan = new RepairScan(KeyScan.Records.of(records), pageRecords);
+      return switch (request) {
+        case RepairRequest.CheckIn node -> gc.checkIn(node, ++checkIns);
+        case RepairRequest.Hash hash -> scan.hash(hash);
+        case RepairRequest.Read read -> scan.read(read);
+        case RepairRequest.Store _ when health != DatabaseGc.Health.OK ->
+            new RepairReply.Failed("full");
+        case RepairRequest.Store(var rows) -> {
+          rows.forEach(row -> records.merge(row.key(), row.record(), StoredRecord::merge));
+          yield gc.status();
+        }
+        case RepairRequest.Rebuild _ -> {
+          health = DatabaseGc.Health.INCOMPLETE;
+          yield gc.status();
+        }
+        default -> gc.status();
+      };
+    }
+  }
+}

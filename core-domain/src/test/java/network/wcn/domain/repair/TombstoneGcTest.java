@@ -1,0 +1,208 @@
+package network.wcn.domain.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.stream.IntStream;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TombstoneGcTest {
+  private static final RecordKey KEY = ThreeReplicas.key(1);
+
+  private final ThreeReplicas network = new ThreeReplicas();
+  private final ThreeReplicas.Member a = network.a;
+  private final ThreeReplicas.Member b = network.b;
+  private final ThreeReplicas.Member c = network.c;
+
+  @BeforeEach
+  void writeAValue() {
+    network.write(KEY, network.value());
+    network.settle();
+  }
+
+  private void delete() {
+    network.write(KEY, StoredRecord.tombstone(network.version()));
+  }
+
+  private RepairHistory.Peer third() {
+    return a.gc.status().history().peer(2);
+  }
+
+  @Test
+  void aTombstoneThatAllReplicasHaveIsPurgedAfterADay() {
+    delete();
+    network.settle();
+    assertThat(a.records).containsKey(KEY);
+
+    network.passDays(1);
+
+    assertThat(a.records).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDeleteOrAShortenedTtlIsKeptUntilTheAbsentReplicaHasIt(boolean isDelete) {
+    c.isUp = false;
+    network.write(
+        KEY,
+        isDelete
+            ? StoredRecord.tombstone(network.version())
+            : StoredRecord.bareExpiration(new Expiration(network.now + 60), network.version()));
+    network.passDays(6);
+    assertThat(a.records).containsKey(KEY);
+    assertThat(third().isOverdue()).isTrue();
+    assertThat(a.gc.status().history().heldBytes()).isPositive();
+
+    c.restart();
+    network.settle();
+
+    assertThat(c.records.values()).noneMatch(record -> record.isLive(network.now));
+    assertThat(c.health).isEqualTo(DatabaseGc.Health.OK);
+    assertThat(a.records).isEmpty();
+  }
+
+  @Test
+  void aReplicaThatAnswersButCannotStoreTheTombstoneHoldsUpGc() {
+    c.isUp = false;
+    delete();
+    c.health = DatabaseGc.Health.FAILING;
+    c.restart();
+
+    network.passDays(3);
+
+    assertThat(a.records).containsKey(KEY);
+    assertThat(a.driver.problem(2)).contains("it has not caught up yet");
+  }
+
+  @Test
+  void afterAWeekTheAbsentReplicaIsGivenUpAndRebuiltWhenItReturns() {
+    c.isUp = false;
+    delete();
+    network.passDays(8);
+    assertThat(third().isGivenUp()).isTrue();
+    assertThat(a.records).isEmpty();
+
+    c.restart();
+    network.settle();
+
+    assertThat(c.health).isEqualTo(DatabaseGc.Health.INCOMPLETE);
+    assertThat(a.records).isEmpty();
+  }
+
+  @Test
+  void oneReplicaAloneCannotForceARebuildButDoesNotCopyTheOldValue() {
+    c.isUp = false;
+    delete();
+    network.passDays(8);
+
+    b.isUp = false;
+    c.restart();
+    network.settle();
+
+    assertThat(c.health).isEqualTo(DatabaseGc.Health.OK);
+    assertThat(c.gc.status().isCaughtUp()).isFalse();
+    assertThat(a.records).isEmpty();
+    assertThat(network.votes).contains(KEY);
+    GivenUpReplicas rebuild = new GivenUpReplicas(Map.of(0, a.gc.status(), 2, c.gc.status()));
+    ReplicaSet replicas = ThreeReplicas.KEYSPACE.replicas(ShardId.of(KEY.key()));
+    assertThat(rebuild.mayBeDeleted(2, KEY, c.records.firstEntry().getValue().header(), replicas))
+        .isTrue();
+    assertThat(rebuild.mayBeDeleted(2, KEY, network.value().header(), replicas)).isFalse();
+    assertThat(rebuild.mayBeDeleted(0, KEY, c.records.firstEntry().getValue().header(), replicas))
+        .isFalse();
+  }
+
+  @Test
+  void aLiarThatNeverConfirmsCannotHoldUpGcForLongerThanAWeek() {
+    c.replies = _ -> new RepairReply.Failed("busy");
+    delete();
+
+    network.passDays(8);
+
+    assertThat(a.records).isEmpty();
+  }
+
+  @Test
+  void aFullDiskGivesUpAnOverdueReplicaAtOnce() {
+    c.isUp = false;
+    delete();
+    network.passDays(2);
+
+    a.health = DatabaseGc.Health.DISK_FULL;
+    network.settle();
+
+    assertThat(a.records).isEmpty();
+    assertThat(b.records).containsKey(KEY);
+  }
+
+  @Test
+  void aMinorityGivesNobodyUp() {
+    delete();
+    b.isUp = false;
+    c.isUp = false;
+
+    network.passDays(30);
+
+    assertThat(a.records).containsKey(KEY);
+    assertThat(third().isGivenUp()).isFalse();
+  }
+
+  @Test
+  void clocksThatJumpAYearCountAsOneRound() {
+    c.isUp = false;
+    delete();
+
+    network.now += 365 * ThreeReplicas.DAY;
+    network.settle();
+
+    assertThat(third().missedRounds()).isOne();
+    assertThat(a.records).containsKey(KEY);
+  }
+
+  @Test
+  void evidenceFromClocksThatWereAheadIsDiscardedWhenTheyAreCorrected() {
+    network.now += 365 * ThreeReplicas.DAY;
+    network.settle();
+    network.now -= 365 * ThreeReplicas.DAY;
+    c.isUp = false;
+    delete();
+
+    network.passDays(3);
+
+    assertThat(a.records).containsKey(KEY);
+  }
+
+  @Test
+  void aReplicaOfAnOlderReleaseIsNotWaitedFor() {
+    c.replies = _ -> new RepairReply.Unsupported();
+    a.restart();
+    network.settle();
+    assertThat(third().isLegacy()).as("a busy server looks the same for a while").isFalse();
+    IntStream.range(0, 3).forEach(_ -> network.settle());
+    c.isUp = false;
+    delete();
+
+    network.passDays(1);
+
+    assertThat(a.records).isEmpty();
+  }
+
+  @Test
+  void aMigrationKeepsTombstonesForTheJoiningReplicas() {
+    a.driver = new RepairDriver(1, Neighbours.of(2, true, ThreeReplicas.KEYSPACE, 0, ShardSet.ALL));
+    delete();
+
+    network.passDays(3);
+
+    assertThat(a.records).containsKey(KEY);
+  }
+}

@@ -1,0 +1,40 @@
+package network.wcn.simulator;
+
+import java.util.List;
+
+/** Lists the {@link SeededBugs} that only show after a replica was away for long. */
+final class AbsenceBugs {
+  static final List<SeededBug> ALL =
+      List.of(
+          bug(
+              "tombstonesArePurgedByTheClock",
+              0,
+              "RepairHistory",
+              "peer.isLegacy ? TimeoutGc.NO_LIMIT : allowed",
+              "TimeoutGc.NO_LIMIT"),
+          bug(
+              "onlyAntiEntropyRepairsMissedWrites",
+              0,
+              "RepairSession",
+              "case MERGE -> missed.add(new RepairReply.Row(key, record));",
+              "case MERGE -> {}"),
+          bug(
+              "nobodyIsEverGivenUp",
+              0,
+              "RepairHistory",
+              "return missedRounds > MAX_MISSED_ROUNDS;",
+              "return false;"),
+          bug(
+              "rebuildsTrustReplicasThatWereGivenUp",
+              0,
+              "GivenUpReplicas",
+              "history.peer(slot).isGivenUp()",
+              "false"));
+
+  private AbsenceBugs() {}
+
+  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
+    return new SeededBug(
+        name, seed, file, line, broken, AbsenceSimulation.SETTINGS, World.Kind.WITH_ABSENCES);
+  }
+}

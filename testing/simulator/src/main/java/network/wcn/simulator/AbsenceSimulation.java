@@ -1,0 +1,150 @@
+package network.wcn.simulator;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * Simulates replicas that are away for up to three months, while the others delete records and run
+ * GC. Another replica loses its disk just after their return, or even before it.
+ *
+ * <p>Besides the promises of a {@link Simulation}, it checks that GC resumes without them, and that
+ * they catch up within minutes and do not say so too early.
+ */
+public final class AbsenceSimulation {
+  /** Short periods of work, and mostly networks that may have three replicas. */
+  public static final SimulationSettings SETTINGS =
+      new SimulationSettings(5, 3, 3, 3, 5, 3, 3, 2, 90 * 24, 0, 80, 25, 0);
+
+  private static final long HOUR_NANOS = 3_600 * World.SECOND;
+  private static final long COPY_NANOS = 240 * World.SECOND;
+
+  /** The week that GC waits, with room for the simulator's rare check-ins. */
+  private static final long GIVEN_UP_HOURS = 12 * 24;
+
+  private static final int LARGE_MAP_FIELDS = 20_000;
+
+  /** No client reads it, so only background repair can restore it. */
+  private static final MapKey LARGE_MAP =
+      new MapKey(new Namespace(OperatorId.ZERO, 1), Workload.key(0));
+
+  private final World world;
+  private final SplittableRandom random;
+  private final History history;
+  private final Workload workload;
+  private final Faults faults;
+  private final Outages outages;
+  private final Keyspace keyspace;
+
+  private AbsenceSimulation(long seed, SimulationSettings settings) {
+    this.world = new World(seed, settings, World.Kind.WITH_ABSENCES);
+    this.random = world.splitRandom();
+    this.history = new History(world.traits);
+    this.workload = new Workload(world, history);
+    this.faults = new Faults(world);
+    this.outages = new Outages(world, history);
+    this.keyspace = world.chain.keyspacesInUse().getFirst();
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    return new AbsenceSimulation(seed, settings).run();
+  }
+
+  private SimulationReport run() {
+    new SimulatedAntiEntropy(world).begin();
+    ReplicaSet replicas = keyspace.replicas(ShardId.of(LARGE_MAP.key()));
+    List<Integer> order = outages.anyOrder().stream().filter(replicas::contains).toList();
+    List<Integer> away = order.subList(0, random.nextInt(1, replicas.majority()));
+    List<Integer> staying = order.subList(away.size(), order.size());
+
+    work();
+    away.forEach(outages::switchOff);
+    work();
+    rest(Math.round(Math.pow(world.settings.maxPauseHours(), random.nextDouble())), staying);
+    if (random.nextBoolean()) {
+      int fields = random.nextInt(20) == 0 ? LARGE_MAP_FIELDS : 20;
+      staying.forEach(slot -> writeLargeMap(slot, fields));
+      away.forEach(outages::switchOn);
+      away.forEach(slot -> awaitCatchUp(slot, fields));
+      order.forEach(
+          slot -> database(slot).forget(key -> key.namespace().equals(LARGE_MAP.namespace())));
+    }
+    outages.switchOff(staying.getFirst());
+    database(staying.getFirst()).lose(true);
+    for (int slot : outages.anyOrder()) {
+      outages.switchOn(slot);
+      workload.pass(random.nextLong(5 * World.SECOND));
+    }
+    workload.pass(COPY_NANOS);
+    new Recovery(world, history, workload, faults).heal(Scenario.ReadKind.RECORDS);
+    return new SimulationReport(
+        workload.answered(), workload.failed(), world.directAnswers, world.nowNanos());
+  }
+
+  private void work() {
+    world.network.breakAgain(world.settings.lossPercent());
+    workload.workFor(world.settings.faultSeconds() * World.SECOND / 2);
+    workload.pass(2 * Recovery.SETTLING_NANOS);
+    world.network.heal();
+  }
+
+  private void rest(long hours, List<Integer> staying) {
+    faults.rest(hours);
+    world.restFor(hours * HOUR_NANOS);
+    workload.pass(hours * HOUR_NANOS);
+    long longAgo = world.clocks.unixSeconds() - 2 * Retention.PAYLOAD_GRACE_SECONDS;
+    for (int slot : staying) {
+      database(slot).compact();
+      if (hours >= GIVEN_UP_HOURS
+          && !database(slot).store.content().values().stream()
+              .allMatch(record -> record.isLive(longAgo))) {
+        throw new SimulationException(
+            Promise.TOMBSTONES_ARE_PURGED,
+            "operator %d has tombstones after %d hours".formatted(slot, hours));
+      }
+    }
+  }
+
+  private void writeLargeMap(int slot, int fields) {
+    StoredRecord value =
+        StoredRecord.value(
+            Bytes.empty(), Expiration.NEVER, new RecordVersion(world.clocks.unixNanos() / 1_000));
+    database(slot)
+        .load(
+            IntStream.range(0, fields)
+                .mapToObj(field ->
+                    new SimulatedDatabase.Copied(LARGE_MAP.field(Bytes.utf8("f" + field)), value))
+                .toList());
+  }
+
+  private void awaitCatchUp(int slot, int fields) {
+    SimulatedDatabase database = database(slot);
+    long deadline = world.nowNanos() + COPY_NANOS;
+    while (!database.gc.status().isCaughtUp() && world.nowNanos() < deadline) {
+      workload.pass(100 * World.MILLI);
+    }
+    int found = database.export(key -> key.namespace().equals(LARGE_MAP.namespace())).size();
+    if (found < fields || !database.gc.status().isCaughtUp()) {
+      throw new SimulationException(
+          Promise.REPLICAS_CATCH_UP,
+          "operator %d has %d of %d fields: %s"
+              .formatted(slot, found, fields, database.gc.status()));
+    }
+  }
+
+  private SimulatedDatabase database(int slot) {
+    return world.operator(slot).database;
+  }
+}

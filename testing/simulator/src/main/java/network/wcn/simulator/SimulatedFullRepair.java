@@ -1,0 +1,132 @@
+package network.wcn.simulator;
+
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.Neighbours;
+import network.wcn.domain.repair.RepairDriver;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.repair.RepairRights;
+import network.wcn.domain.repair.RepairSession;
+
+/**
+ * Runs an operator's {@link RepairDriver} on one of its nodes, with the production page sizes for
+ * large databases, and the production pauses. The calls of one step happen at one instant; faults
+ * and client operations come between steps.
+ */
+final class SimulatedFullRepair implements RepairSession.Replicas {
+  private static final Duration STEP = Duration.ofMillis(100);
+  private static final long MAX_IDLE_NANOS = 2 * 3_600 * World.SECOND;
+
+  private final World world;
+  private final int slot;
+  private SimulatedNode node;
+  private Optional<RepairDriver> driver = Optional.empty();
+  private long driverNanos;
+  private long wokenNanos;
+  private long checkIns;
+  private boolean isWorking;
+
+  SimulatedFullRepair(World world, int slot) {
+    this.world = world;
+    this.slot = slot;
+    this.node = world.operator(slot).nodes.getFirst();
+    this.wokenNanos = -World.SECOND;
+  }
+
+  /** Checks in every second again. While nothing happens, that becomes less and less frequent. */
+  void wake() {
+    if (world.nowNanos() - wokenNanos >= World.SECOND) {
+      wokenNanos = world.nowNanos();
+      checkInLater(wokenNanos);
+    }
+  }
+
+  private void checkInLater(long woken) {
+    world.after(
+        Math.clamp((world.nowNanos() - woken) / 3, World.SECOND - slot - 1, MAX_IDLE_NANOS),
+        () -> {
+          if (woken == wokenNanos) {
+            checkIns++;
+            servingNode(slot).ifPresent(this::checkIn);
+            checkInLater(woken);
+          }
+        });
+  }
+
+  private void checkIn(SimulatedNode serving) {
+    if (!node.upSince(driverNanos)
+        || !node.mayUseDatabase()
+        || driver.filter(known -> known.neighbours().areCurrent(node.view(), slot)).isEmpty()) {
+      node = serving;
+      driverNanos = world.nowNanos();
+      checkIns += DatabaseGc.LEASE_SECONDS;
+      driver =
+          Optional.of(
+              new RepairDriver(
+                  driverNanos, Neighbours.of(node.view(), slot, Workload.scope(world.settings))));
+    }
+    RepairDriver current = driver.orElseThrow();
+    RepairRequest request = current.checkIn(this::isReachable, node.isClockWrong());
+    if (ask(slot, request) instanceof RepairReply.Status status) {
+      current.onStatus(status, node.clock.unixSeconds());
+    }
+    if (request instanceof RepairRequest.Rebuild) {
+      world.operator(slot).nodes.forEach(SimulatedNode::checkDatabase);
+    }
+    if (!isWorking) {
+      work();
+    }
+  }
+
+  private void work() {
+    RepairDriver current = driver.orElseThrow();
+    long now = node.clock.unixSeconds();
+    Optional<RepairSession> session = current.next(this::isReachable, now, world.nowNanos());
+    isWorking = session.isPresent() && node.upSince(driverNanos);
+    if (isWorking) {
+      RepairSession.Step step = session.orElseThrow().step(this, now);
+      Duration pause = current.onStep(session.orElseThrow(), step, STEP, now, world.nowNanos());
+      world.after(STEP.plus(pause).toNanos(), this::work);
+    }
+  }
+
+  private Optional<SimulatedNode> servingNode(int operator) {
+    return world.operator(operator).nodes.stream()
+        .filter(each -> each.isUp() && each.mayUseDatabase())
+        .findFirst();
+  }
+
+  private boolean isReachable(int other) {
+    return !world.network.isCut(slot, other) && servingNode(other).isPresent();
+  }
+
+  @Override
+  public RepairReply ask(int other, RepairRequest request) {
+    if (!node.mayUseDatabase() || (other != slot && !isReachable(other))) {
+      return new RepairReply.Failed("it cannot be reached");
+    }
+    if (other == slot) {
+      return node.database().gc.serve(request, checkIns);
+    }
+    SimulatedNode asked = servingNode(other).orElseThrow();
+    return RepairRights.refusal(
+            request, asked.view(), node.peer, other, false, _ -> true, asked.clock.unixSeconds())
+        .<RepairReply>map(RepairReply.Failed::new)
+        .orElseGet(() -> asked.database().gc.serve(request, checkIns));
+  }
+
+  /** The read ends later, so its result is predicted: it can decide if all replicas answer. */
+  @Override
+  public boolean readRepair(RecordKey key) {
+    node.repair(new Operation.Get(key));
+    return node.view().primaryReplicas(ShardId.of(key.key())).slots().stream()
+        .allMatch(
+            other -> isReachable(other) && !world.operator(other).database.lacks(ShardSet.ALL));
+  }
+}

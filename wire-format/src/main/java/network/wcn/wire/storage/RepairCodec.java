@@ -1,0 +1,153 @@
+package network.wcn.wire.storage;
+
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.RepairRange;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.wire.postcard.PostcardReader;
+import java.util.List;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.wire.postcard.PostcardWriter;
+/**
+ * Encodes and decodes the messages of {@code repair}. Every decoder throws {@link
+ * MalformedMessageException} when the payload is no such message.
+ *
+ * @see "docs/internals/protocol.md#full-repair"
+ */
+public final class RepairCodec {
+  /** Starts every reply, to tell it from the refusal with which a database may answer any call. */
+  private static final int REPLY_MARKER = 0xFE;
+
+  private static final List<Class<? extends RepairRequest>> REQUESTS = List.of(
+      RepairRequest.GetStatus.class, RepairRequest.Begin.class, RepairRequest.Hash.class, RepairRequest.Read.class,
+      RepairRequest.Store.class, RepairRequest.CheckIn.class, RepairRequest.RepairNow.class, RepairRequest.Rebuild.class);
+  private static final List<Class<? extends RepairReply>> REPLIES = List.of(
+      RepairReply.Status.class, RepairReply.Hashes.class, RepairReply.Rows.class, RepairReply.Failed.class, RepairReply.Unsupported.class);
+  private static final List<DatabaseGc.Health> HEALTH = List.of(
+      DatabaseGc.Health.OK, DatabaseGc.Health.DISK_FULL, DatabaseGc.Health.FAILING, DatabaseGc.Health.INCOMPLETE);
+
+  private RepairCodec() {}
+
+  public static Bytes encodeRequest(RepairRequest request) {
+    return PostcardWriter.encode(out -> {
+      out.variant(REQUESTS.indexOf(request.getClass()));
+      switch (request) {
+        case RepairRequest.GetStatus _, RepairRequest.RepairNow _, RepairRequest.Rebuild _ -> {}
+        case RepairRequest.Begin begin -> out.u64(begin.nowUnixSeconds());
+        case RepairRequest.Hash hash -> {
+          writeRange(out, hash.range());
+          out.u8(hash.scale());
+          out.u64(hash.nowUnixSeconds());
+          out.u64(hash.forgottenBySeconds());
+        }
+        case RepairRequest.Read read -> {
+          writeRange(out, read.range());
+          out.list(read.buckets(), PostcardWriter::u16);
+        }
+        case RepairRequest.Store store -> out.list(store.rows(), RepairCodec::writeRow);
+        case RepairRequest.CheckIn node -> {
+          out.u64(node.id());
+          out.bool(node.isConnected());
+          out.u64(node.generation());
+          out.option(node.history(), GcStateCodec::writeHistory);
+          writeProgress(out, node.progress());
+        }
+      }
+    });
+  }
+
+  public static RepairRequest decodeRequest(Bytes payload) {
+    PostcardReader in = new PostcardReader(payload);
+    return switch (in.variant(REQUESTS.size())) {
+      case 0 -> new RepairRequest.GetStatus();
+      case 1 -> new RepairRequest.Begin(in.u64());
+      case 2 -> new RepairRequest.Hash(readRange(in), in.u8(), in.u64(), in.u64());
+      case 3 -> new RepairRequest.Read(readRange(in), in.list(1, PostcardReader::u16));
+      case 4 -> new RepairRequest.Store(readRows(in));
+      case 5 -> new RepairRequest.CheckIn(in.u64(), in.bool(), in.u64(), in.option(GcStateCodec::readHistory), readProgress(in));
+      case 6 -> new RepairRequest.RepairNow();
+      default -> new RepairRequest.Rebuild();
+    };
+  }
+
+  public static Bytes encodeReply(RepairReply reply) {
+    return PostcardWriter.encode(out -> {
+      out.u8(REPLY_MARKER);
+      out.variant(REPLIES.indexOf(reply.getClass()));
+      switch (reply) {
+        case RepairReply.Status status -> {
+          out.u64(status.generation());
+          out.u64(status.forgottenBySeconds());
+          GcStateCodec.writeHistory(out, status.history());
+          writeProgress(out, status.progress());
+          out.variant(HEALTH.indexOf(status.health()));
+          out.bool(status.isCallerLeader());
+        }
+        case RepairReply.Hashes hashes -> {
+          GcStateCodec.writeMap(out, hashes.sums(), PostcardWriter::u64);
+          out.u64(hashes.records());
+          out.u64(hashes.heldBytes());
+          out.option(hashes.cutAt(), ShardPageCodec::writeKey);
+        }
+        case RepairReply.Rows rows -> {
+          out.list(rows.rows(), RepairCodec::writeRow);
+          out.bool(rows.isCut());
+        }
+        case RepairReply.Failed failed -> out.string(failed.reason());
+        case RepairReply.Unsupported _ -> {}
+      }
+    });
+  }
+
+  public static RepairReply decodeReply(Bytes payload) {
+    PostcardReader in = new PostcardReader(payload);
+    if (in.u8() != REPLY_MARKER) {
+      return new RepairReply.Failed("its database is not in service");
+    }
+    return switch (in.variant(REPLIES.size())) {
+      case 0 -> new RepairReply.Status(in.u64(), in.u64(), GcStateCodec.readHistory(in), readProgress(in), HEALTH.get(in.variant(HEALTH.size())), in.bool());
+      case 1 -> new RepairReply.Hashes(GcStateCodec.readMap(in, PostcardReader::u64), in.u64(), in.u64(), in.option(ShardPageCodec::readKey));
+      case 2 -> new RepairReply.Rows(readRows(in), in.bool());
+      case 3 -> new RepairReply.Failed(in.string());
+      default -> new RepairReply.Unsupported();
+    };
+  }
+
+  private static void writeRange(PostcardWriter out, RepairRange range) {
+    out.fixed(range.shards().toBytes());
+    out.option(range.after(), ShardPageCodec::writeKey);
+    out.option(range.until(), ShardPageCodec::writeKey);
+  }
+
+  private static RepairRange readRange(PostcardReader in) {
+    return new RepairRange(ShardSet.fromBytes(in.fixed(ShardSet.SIZE_BYTES)), in.option(ShardPageCodec::readKey), in.option(ShardPageCodec::readKey));
+  }
+
+  private static void writeRow(PostcardWriter out, RepairReply.Row row) {
+    ShardPageCodec.writeKey(out, row.key());
+    RecordCodec.writeHeader(out, row.record().header());
+    out.bytes(row.record().payload());
+  }
+
+  private static List<RepairReply.Row> readRows(PostcardReader in) {
+    try {
+      return in.list(Namespace.SIZE_BYTES, row -> new RepairReply.Row(ShardPageCodec.readKey(row), new StoredRecord(RecordCodec.readHeader(row), row.bytes())));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedMessageException("a record is invalid: " + e.getMessage(), e);
+    }
+  }
+
+  private static void writeProgress(PostcardWriter out, RepairProgress progress) {
+    out.u64(progress.compared());
+    out.u64(progress.fetched());
+  }
+
+  private static RepairProgress readProgress(PostcardReader in) {
+    return new RepairProgress(in.u64(), in.u64());
+  }
+}
