@@ -113,6 +113,29 @@ tests:
             exp_annotations:
               summary: stuck has stopped making progress with anti-entropy. Check whether it can reach the other operators.
 
+  - name: a replica that lacks writes or holds up GC is named, until it is given up
+    interval: 1m
+    input_series:
+      - {series: 'wcn_node_caught_up{instance="a"}', values: "0x100"}
+      - {series: 'wcn_node_gc_held_bytes{instance="a"}', values: "5000000x100"}
+      - {series: 'wcn_node_repair_missed_rounds{instance="a", operator="0x3", name="c"}', values: "1x10 2x10 15x80"}
+    alert_rule_test:
+      - {alertname: WcnTombstoneGcHeldUp, eval_time: 5m}
+      - alertname: WcnTombstoneGcHeldUp
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {instance: a, operator: "0x3", name: c}
+            exp_annotations:
+              summary: a keeps 5MB of tombstones for c. Start or replace that replica.
+      - {alertname: WcnTombstoneGcHeldUp, eval_time: 30m}
+      - {alertname: WcnNotCaughtUp, eval_time: 30m}
+      - alertname: WcnNotCaughtUp
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations:
+              summary: a still lacks writes that it missed. Do not stop another replica; its doctor command says why.
+
   - name: an operator hears four weeks before its stake is too small
     interval: 1m
     input_series:

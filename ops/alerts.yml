@@ -101,6 +101,16 @@ groups:
         for: 1h
         annotations:
           summary: "{{ $labels.instance }} has stopped making progress with anti-entropy. Check whether it can reach the other operators."
+      - alert: WcnNotCaughtUp
+        expr: wcn_node_caught_up == 0
+        for: 1h
+        annotations:
+          summary: "{{ $labels.instance }} still lacks writes that it missed. Do not stop another replica; its doctor command says why."
+      - alert: WcnTombstoneGcHeldUp
+        # The value is the size, and the labels name the replica. From 15 missed rounds on, GC no longer waits.
+        expr: wcn_node_gc_held_bytes + ignoring (operator, name) group_right () 0 * (wcn_node_repair_missed_rounds >= 2 < 15)
+        annotations:
+          summary: "{{ $labels.instance }} keeps {{ $value | humanize }}B of tombstones for {{ $labels.name }}. Start or replace that replica."
       - alert: WcnStakeRunningOut
         expr: wcn_stake_sufficient_seconds < 4 * 7 * 86400
         for: 1h

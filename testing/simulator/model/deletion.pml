@@ -30,7 +30,7 @@ bool isForgettable;  /* The tombstone is 24 hours old: Retention.verdictOn. */
 byte values;         /* Replicas that hold the value. */
 byte tombstones;     /* Replicas that hold a tombstone. It beats the value. */
 byte lost;           /* Replicas that may lack what they acknowledged, and may still hold something. */
-byte paused;         /* Replicas that were off since before the value was old: ForgettingPause. */
+byte paused;         /* Replicas that were off since before the value was old: GcClock. */
 bool isGone;         /* At some time no disk held the value. */
 bool mayComeBack;    /* A refill has found no complete majority, and has kept everything. */
 byte missed;         /* Replicas that had no tombstone when the deletion was acknowledged. */
