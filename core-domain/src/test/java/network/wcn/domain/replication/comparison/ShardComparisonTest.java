@@ -83,6 +83,24 @@ class ShardComparisonTest {
   }
 
   @Test
+  void manyRecordsThatOneReplicaHasMissedAreAllRepairedInOneTurn() {
+    int reads = 0;
+    Effect effect = comparison.begin();
+    while (!(effect instanceof Effect.Finished)) {
+      if (effect instanceof Effect.Compare(var request)) {
+        ShardPage full =
+            page(request, request.after().map(key -> numberOf(key) + 1).orElse(0), 5_000);
+        effect = comparison.onPages(request, List.of(full, full, page(request, 0, 0)));
+      } else {
+        reads++;
+        effect = comparison.onRead();
+      }
+    }
+
+    assertEquals(5_000, reads);
+  }
+
+  @Test
   void inventedRecordsAreNotReadForEver() {
     Effect effect = comparison.begin();
     int reads = 0;

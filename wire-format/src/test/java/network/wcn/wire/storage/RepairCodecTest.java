@@ -1,0 +1,118 @@
+package network.wcn.wire.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.GcClock;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.repair.RepairRange;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.wire.MalformedMessageException;
+import org.junit.jupiter.api.Test;
+
+/** The vectors follow docs/internals/protocol.md#full-repair. */
+class RepairCodecTest {
+  private static final RecordKey KEY =
+      new RecordKey.Field(new Namespace(OperatorId.ZERO, 7), Bytes.utf8("k"), Bytes.utf8("f"));
+  private static final String KEY_HEX = "00".repeat(20) + "07" + "016b" + "010166";
+  private static final RepairReply.Row ROW =
+      new RepairReply.Row(
+          KEY, StoredRecord.value(Bytes.utf8("v"), new Expiration(9), new RecordVersion(8)));
+  private static final String ROW_HEX = KEY_HEX + "01090800" + "0176";
+  private static final RepairRange RANGE =
+      new RepairRange(ShardSet.ALL, Optional.of(KEY), Optional.empty());
+  private static final String RANGE_HEX = "ff".repeat(8_192) + "01" + KEY_HEX + "00";
+  private static final RepairHistory HISTORY =
+      new RepairHistory(
+          1, true, new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 4, 5, false))), 6, 7, 8);
+  private static final String HISTORY_HEX = "0101" + "010203040500" + "060708";
+  private static final RepairProgress PROGRESS = new RepairProgress(300, 2);
+  private static final Bytes FILE_OF_FORMAT_1 =
+      Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "11f214d30774230b");
+
+  @Test
+  void requests() {
+    Map.of(
+            "00",
+            new RepairRequest.GetStatus(),
+            "0105",
+            new RepairRequest.Begin(5),
+            "02" + RANGE_HEX + "020504",
+            new RepairRequest.Hash(RANGE, 2, 5, 4),
+            "03" + RANGE_HEX + "0200ff07",
+            new RepairRequest.Read(RANGE, List.of(0, 1_023)),
+            "0401" + ROW_HEX,
+            new RepairRequest.Store(List.of(ROW)),
+            "0509010301" + HISTORY_HEX + "ac0202",
+            new RepairRequest.CheckIn(9, true, 3, Optional.of(HISTORY), PROGRESS),
+            "06",
+            new RepairRequest.RepairNow(),
+            "07",
+            new RepairRequest.Rebuild())
+        .forEach((hex, request) -> {
+          assertEquals(hex, RepairCodec.encodeRequest(request).toHex());
+          assertEquals(request, RepairCodec.decodeRequest(Bytes.fromHex(hex)));
+        });
+  }
+
+  @Test
+  void replies() {
+    Map.of(
+            "fe000304" + HISTORY_HEX + "ac0202" + "0100",
+            new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.DISK_FULL, false),
+            "fe01010506" + "070801" + KEY_HEX,
+            new RepairReply.Hashes(Map.of(5, 6L), 7, 8, Optional.of(KEY)),
+            "fe0201" + ROW_HEX + "01",
+            new RepairReply.Rows(List.of(ROW), true),
+            "fe03026e6f",
+            new RepairReply.Failed("no"),
+            "fe04",
+            new RepairReply.Unsupported())
+        .forEach((hex, reply) -> {
+          assertEquals(hex, RepairCodec.encodeReply(reply).toHex());
+          assertEquals(reply, RepairCodec.decodeReply(Bytes.fromHex(hex)));
+        });
+  }
+
+  @Test
+  void aTombstoneWithAValueIsMalformed() {
+    Bytes reply = Bytes.fromHex("fe0201" + KEY_HEX + "02090800" + "0176" + "00");
+
+    assertThrows(MalformedMessageException.class, () -> RepairCodec.decodeReply(reply));
+  }
+
+  @Test
+  void theGcFileOfFormat1IsReadAndWritten() {
+    GcState state = new GcState(new GcClock(10, 11, 12), 13, 14, Optional.of(HISTORY));
+
+    assertEquals(state, GcStateCodec.decode(FILE_OF_FORMAT_1));
+    assertEquals(FILE_OF_FORMAT_1, GcStateCodec.encode(state));
+  }
+
+  @Test
+  void aDamagedGcFileIsNotTakenForEvidence() {
+    for (int i = 0; i < FILE_OF_FORMAT_1.size(); i++) {
+      byte[] flipped = FILE_OF_FORMAT_1.toArray();
+      flipped[i] ^= 1;
+      for (Bytes damaged : List.of(Bytes.wrap(flipped), FILE_OF_FORMAT_1.slice(0, i))) {
+        assertThrows(MalformedMessageException.class, () -> GcStateCodec.decode(damaged));
+      }
+    }
+  }
+}
