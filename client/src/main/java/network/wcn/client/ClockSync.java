@@ -161,6 +161,11 @@ final class ClockSync implements NetworkTime {
     }
   }
 
+  @Override
+  public synchronized boolean agreesWithNodes() {
+    return isConfirmed() || !correction().isZero();
+  }
+
   private synchronized boolean isConfirmed() {
     return clock.operatorCount() > 0 && !isDisputed();
   }

@@ -11,6 +11,11 @@ interface NetworkTime {
   /** Returns the same for a write. After a jump of the machine's clock it waits for the nodes. */
   long unixMicrosForWrite();
 
+  /** Returns whether nodes have confirmed or corrected this time. Never blocks. */
+  default boolean agreesWithNodes() {
+    return true;
+  }
+
   /** Notes that a node has refused a write, perhaps for its time: nodes are asked again. */
   void askAgain();
 

@@ -27,8 +27,11 @@ final class WriteClock {
 
   RecordVersion nextVersion(RecordKey key) {
     long nowMicros = time.unixMicrosForWrite();
+    boolean isNetworkTime = time.agreesWithNodes();
     synchronized (this) {
-      return versions.next(key, nowMicros);
+      return isNetworkTime
+          ? versions.nextAtNetworkTime(key, nowMicros)
+          : versions.next(key, nowMicros);
     }
   }
 

@@ -69,6 +69,20 @@ public final class HybridLogicalClock {
     return new RecordVersion(raised == null ? last : raised);
   }
 
+  /**
+   * Returns a version as {@link #next} does, for a time that nodes have confirmed. It does not
+   * follow a version so far ahead that they would reject the write: they overwrite such a record
+   * themselves.
+   */
+  public RecordVersion nextAtNetworkTime(RecordKey key, long networkMicros) {
+    RecordVersion version = next(key, networkMicros);
+    if (version.micros() <= networkMicros + MAX_AHEAD_MICROS) {
+      return version;
+    }
+    ahead.remove(hash(key));
+    return new RecordVersion(last);
+  }
+
   /** Records the versions in a response that arrived at {@code wallMicros}. */
   public void observe(Operation asked, Answer answer, long wallMicros) {
     if (asked instanceof Operation.Get(var key) && answer instanceof Answer.Found(var found)) {

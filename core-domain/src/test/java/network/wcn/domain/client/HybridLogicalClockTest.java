@@ -132,4 +132,13 @@ class HybridLogicalClockTest {
 
     assertEquals(new RecordVersion(NOON), clock.next(KEY, NOON));
   }
+
+  @Test
+  void withTheNetworksTimeItFollowsOnlyVersionsThatNodesAccept() {
+    clock.observe(KEY, new RecordVersion(NOON + 7_200_000_000L), NOON);
+    assertEquals(new RecordVersion(NOON), clock.nextAtNetworkTime(KEY, NOON));
+
+    clock.observe(KEY, new RecordVersion(NOON + 50), NOON);
+    assertEquals(new RecordVersion(NOON + 60), clock.nextAtNetworkTime(KEY, NOON));
+  }
 }

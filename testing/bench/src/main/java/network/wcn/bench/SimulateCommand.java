@@ -11,6 +11,7 @@ import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.simulator.AbsenceSimulation;
+import network.wcn.simulator.ClockSimulation;
 import network.wcn.simulator.ConditionalSimulation;
 import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.SeededBugs;
@@ -89,14 +90,22 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       description = "Simulate concurrent compare-and-set operations and key listings.")
   private boolean isConditional;
 
+  @Option(
+      names = "--clocks",
+      description = "Simulate clocks that all jump ahead and are then corrected.")
+  private boolean hasClockJumps;
+
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
       throw new ParameterException(spec.commandLine(), "--seeds must be 1 or more, got " + seeds);
     }
-    if (Collections.frequency(List.of(hasLiar, hasOutages, hasAbsences, isConditional), true) > 1) {
+    if (Collections.frequency(
+            List.of(hasLiar, hasOutages, hasAbsences, isConditional, hasClockJumps), true)
+        > 1) {
       throw new ParameterException(
-          spec.commandLine(), "pass either --liar or --outages or --conditional or --absences");
+          spec.commandLine(),
+          "pass either --liar or --outages or --conditional or --absences or --clocks");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());
@@ -106,6 +115,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       output.warnUnused("--absences", "with --bugs");
       output.warnUnused("--outages", "with --bugs");
       output.warnUnused("--conditional", "with --bugs");
+      output.warnUnused("--clocks", "with --bugs");
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
@@ -119,6 +129,9 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     }
     if (hasAbsences) {
       return AbsenceSimulation.run(seed, AbsenceSimulation.SETTINGS);
+    }
+    if (hasClockJumps) {
+      return ClockSimulation.run(seed, ClockSimulation.SETTINGS);
     }
     if (hasOutages) {
       return OutageSimulation.run(seed, OutageSimulation.SETTINGS);
@@ -149,6 +162,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
                 + seed
                 + (isConditional ? " --conditional" : "")
                 + (hasAbsences ? " --absences" : "")
+                + (hasClockJumps ? " --clocks" : "")
                 + (hasLiar ? " --liar" : "")
                 + (hasOutages ? " --outages" : ""));
       }

@@ -46,7 +46,7 @@ record Geography(List<Labels> labels) {
     for (int slot : slots) {
       members.add(new Placement.Member(slot, labels.get(slot), random.nextInt(50, 200)));
     }
-    return new Placement(hasFive ? 5 : 3, members);
+    return new Placement(hasFive ? 5 : slots.size() == 1 ? 1 : 3, members);
   }
 
   /**

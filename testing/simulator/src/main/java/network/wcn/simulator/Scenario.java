@@ -46,7 +46,7 @@ record Scenario(
   static Scenario draw(SplittableRandom random, SimulationSettings settings) {
     Set<Integer> ofReference = new HashSet<>();
     if (random.nextInt(4) == 0) {
-      int count = random.nextInt(1, 4);
+      int count = Math.min(random.nextInt(1, 4), settings.operators());
       while (ofReference.size() < count) {
         ofReference.add(random.nextInt(settings.operators()));
       }

@@ -59,6 +59,7 @@ record SeededBug(
     return switch (kind) {
       case PLAIN -> Simulation.run(seed, settings);
       case CONDITIONAL -> ConditionalSimulation.run(seed, settings);
+      case WITH_CLOCK_JUMPS -> ClockSimulation.run(seed, settings);
       case WITH_LIAR -> VerifiedSimulation.run(seed, settings);
       case WITH_ABSENCES -> AbsenceSimulation.run(seed, settings);
       case WITH_OUTAGES -> OutageSimulation.run(seed, settings);

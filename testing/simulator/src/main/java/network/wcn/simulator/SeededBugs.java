@@ -133,8 +133,8 @@ public final class SeededBugs {
                   "aDatabaseAnswersBeforeItSyncs",
                   2,
                   "SimulatedDatabase",
-                  "waitingForSync.add(() -> answer.accept(done));",
-                  "answer.accept(done);")
+                  "waitingForSync.add(() -> answer.accept(responseTo(request)));",
+                  "answer.accept(responseTo(request));")
               .in(FEW_RECORDS),
           bug(
                   "tombstonesAreForgottenAfterAnHour",
@@ -512,7 +512,12 @@ public final class SeededBugs {
 
   static final List<SeededBug> ALL =
       Stream.of(
-              WITHOUT_LIAR, VerifiedBugs.ALL, OutageBugs.ALL, AbsenceBugs.ALL, ConditionalBugs.ALL)
+              WITHOUT_LIAR,
+              VerifiedBugs.ALL,
+              OutageBugs.ALL,
+              AbsenceBugs.ALL,
+              ConditionalBugs.ALL,
+              ClockBugs.ALL)
           .flatMap(List::stream)
           .toList();
 }

@@ -71,7 +71,9 @@ final class SimulatedChain {
     this.world = world;
     this.random = random;
     List<OperatorEntry> members =
-        IntStream.range(0, FIRST_KEYSPACE).mapToObj(SimulatedChain::entry).toList();
+        IntStream.range(0, Math.min(FIRST_KEYSPACE, world.settings.operators()))
+            .mapToObj(SimulatedChain::entry)
+            .toList();
     this.ledger = changed(Ledger.initialize(new Genesis(OWNER, latestSettings(), members)));
     for (int slot = FIRST_KEYSPACE; slot < world.settings.operators(); slot++) {
       ContractCall add = new ContractCall.AddNodeOperator(entry(slot));
@@ -94,7 +96,9 @@ final class SimulatedChain {
 
   private ContractSettings latestSettings() {
     return new ContractSettings(
-        4096, ReplicaSet.MIN_SIZE, Bytes.of((byte) (placements.size() - 1)));
+        4096,
+        Math.min(ReplicaSet.MIN_SIZE, world.settings.operators()),
+        Bytes.of((byte) (placements.size() - 1)));
   }
 
   /** Returns the owner's calls for a migration to {@code layout}. */

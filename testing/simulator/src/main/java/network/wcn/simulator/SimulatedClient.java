@@ -78,7 +78,10 @@ final class SimulatedClient {
   }
 
   RecordVersion nextVersion(RecordKey key) {
-    return versions.next(key, unixMicros());
+    // Only there do all clients have the same time as the nodes.
+    return world.kind == World.Kind.WITH_CLOCK_JUMPS
+        ? versions.nextAtNetworkTime(key, unixMicros())
+        : versions.next(key, unixMicros());
   }
 
   /** Begins an operation; {@code then} hears its end, once. */

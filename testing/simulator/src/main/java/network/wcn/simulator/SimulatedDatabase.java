@@ -29,6 +29,7 @@ import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.replication.conditional.Acceptor;
@@ -67,6 +68,7 @@ final class SimulatedDatabase {
   private boolean up = true;
   private long downSinceNanos;
   private long copiedAtNanos = Long.MIN_VALUE;
+  private long latestWriteSeconds;
   private boolean slow;
   private boolean isFull;
   private int incarnation;
@@ -246,11 +248,18 @@ final class SimulatedDatabase {
           return;
         }
         incoming.ifPresent(record -> store.write(write.recordKey(), record));
-        StorageResponse done = StorageResponse.of(Answer.Done.INSTANCE);
-        waitingForSync.add(() -> answer.accept(done));
+        waitingForSync.add(() -> answer.accept(responseTo(request)));
         scheduleSync();
       }
     }
+  }
+
+  private StorageResponse responseTo(StorageRequest request) {
+    long now = clock.unixSeconds();
+    latestWriteSeconds = Math.max(latestWriteSeconds, now);
+    return !isOfReference && FutureVersions.blocks(request, store, now, latestWriteSeconds)
+        ? StorageResponse.of(FutureVersions.REFUSAL)
+        : StorageResponse.of(Answer.Done.INSTANCE);
   }
 
   private void serve(GuardedWrite write, Consumer<StorageResponse> answer) {

@@ -3,7 +3,8 @@ package network.wcn.simulator;
 /**
  * How many operators, clients, keys and faults a run has. All probabilities are in percent.
  *
- * @param operators how many operators, 5 or more; those beyond 5 join by a migration
+ * @param operators how many operators: 5 or more, or with regions also 1 or 3; those beyond 5 join
+ *     by a migration
  * @param clients how many clients work at the same time, each one operation at a time
  * @param keys how many single records and maps each
  * @param fields how many fields a map has at the most
@@ -73,6 +74,23 @@ public record SimulationSettings(
         rarePercent,
         placedPercent,
         percent,
+        mistakePercent);
+  }
+
+  SimulationSettings withOperators(int count) {
+    return new SimulationSettings(
+        count,
+        clients,
+        keys,
+        fields,
+        equalVersionPercent,
+        lossPercent,
+        duplicatePercent,
+        faultSeconds,
+        maxPauseHours,
+        rarePercent,
+        placedPercent,
+        directPercent,
         mistakePercent);
   }
 }

@@ -53,6 +53,7 @@ final class World {
     WITH_LIAR(VerifiedSimulation.class),
     WITH_OUTAGES(OutageSimulation.class),
     WITH_ABSENCES(AbsenceSimulation.class),
+    WITH_CLOCK_JUMPS(ClockSimulation.class),
     CONDITIONAL(ConditionalSimulation.class);
 
     final Class<?> simulation;
@@ -77,6 +78,9 @@ final class World {
         switch (kind) {
           case PLAIN, CONDITIONAL -> drawn;
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
+          case WITH_CLOCK_JUMPS ->
+              drawn.withOurReplicas(
+                  Optional.of(Geography.draw(random.split(), settings.operators())));
           case WITH_OUTAGES, WITH_ABSENCES -> drawn.withOurReplicas(drawn.geography());
         };
     this.liar =

@@ -160,6 +160,7 @@ public final class DatabaseServer {
             readers,
             lister,
             committer,
+            new FutureVersionCheck(store, settings.storage().directory(), clock, metrics),
             signatures,
             new BulkTransfers(
                 store, committer, signatures, store.missing()::forRead, fill::report, fill),

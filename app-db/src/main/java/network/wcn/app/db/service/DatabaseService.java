@@ -56,6 +56,7 @@ final class DatabaseService implements RpcService {
   private final ReaderThreads readers;
   private final KeyLister lister;
   private final GroupCommitter committer;
+  private final FutureVersionCheck futureVersions;
   private final SignatureGuard signatures;
   private final BulkTransfers transfers;
   private final SwitchRouter router;
@@ -71,6 +72,7 @@ final class DatabaseService implements RpcService {
       ReaderThreads readers,
       KeyLister lister,
       GroupCommitter committer,
+      FutureVersionCheck futureVersions,
       SignatureGuard signatures,
       BulkTransfers transfers,
       SwitchRouter router,
@@ -84,6 +86,7 @@ final class DatabaseService implements RpcService {
     this.readers = readers;
     this.lister = lister;
     this.committer = committer;
+    this.futureVersions = futureVersions;
     this.signatures = signatures;
     this.transfers = transfers;
     this.router = router;
@@ -217,7 +220,11 @@ final class DatabaseService implements RpcService {
         call.deadline(),
         failure ->
             failure.ifPresentOrElse(
-                call::refuse, () -> call.answer(StorageResponse.of(Answer.Done.INSTANCE))));
+                call::refuse,
+                () ->
+                    call.answer(
+                        futureVersions.responseTo(
+                            request, StorageResponse.of(Answer.Done.INSTANCE)))));
   }
 
   /** Checks the signature on a reader's thread, behind the reads of single records. */
@@ -243,7 +250,7 @@ final class DatabaseService implements RpcService {
       committer.submit(
           new SignedWrite(merge.key(), merge.incoming()),
           call.deadline(),
-          call::answer,
+          response -> call.answer(futureVersions.responseTo(request, response)),
           call::refuse);
     }
   }

@@ -11,11 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.app.base.metrics.PrometheusMetrics;
@@ -37,6 +39,7 @@ import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.metrics.Metrics;
@@ -53,6 +56,7 @@ import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DatabaseServiceTest {
   private static final Bytes KEY = Bytes.utf8("key");
@@ -60,6 +64,8 @@ class DatabaseServiceTest {
   private static final Operation.Get GET = new Operation.Get(new RecordKey.Single(NAMESPACE, KEY));
   private static final Operation.Set SET =
       new Operation.Set(new RecordKey.Single(NAMESPACE, KEY), VALUE, IN_AN_HOUR, VERSION);
+
+  @TempDir private static Path directory;
 
   private final FakeRecordStore store = new FakeRecordStore(new FakeDisk(), Samples.CLOCK);
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
@@ -81,6 +87,7 @@ class DatabaseServiceTest {
         readers,
         new KeyLister(store, () -> MissingShards.NONE, ticker, metrics),
         committer,
+        new FutureVersionCheck(store, directory, Samples.CLOCK, metrics),
         new SignatureGuard(metrics),
         new BulkTransfers(
             store,
@@ -339,5 +346,30 @@ class DatabaseServiceTest {
                         ((StorageResponse.Succeeded) call.response()).metadata().orElseThrow())
                     .outbidBy())
             .toList());
+  }
+
+  @Test
+  void aWriteWhoseTtlLosesToAFutureVersionIsNotAcknowledged() {
+    var future =
+        new Operation.SetExp(
+            SET.recordKey(), IN_AN_HOUR, new RecordVersion((NOW_SECONDS + 7_200) * 1_000_000));
+    ask(withTrailer(future, new RequestTrailer.Repair(future.incoming().orElseThrow().header())));
+
+    assertEquals(FutureVersions.REFUSAL, refusalOf(SET));
+  }
+
+  @Test
+  void aVersionAMinuteAheadBlocksWritesOnlyAfterARestartWithAnEarlierClock(@TempDir Path own) {
+    long ahead = (NOW_SECONDS + 60) * 1_000_000;
+    StorageResponse done = ask(new Operation.Del(SET.recordKey(), new RecordVersion(ahead)));
+    LongFunction<StorageResponse> startAndWriteAt =
+        micros ->
+            new FutureVersionCheck(store, own, () -> micros, Metrics.none())
+                .responseTo(StorageRequest.ofClient(SET), done);
+
+    assertEquals(done, startAndWriteAt.apply(NOW_SECONDS * 1_000_000));
+    assertEquals(done, startAndWriteAt.apply(ahead));
+    assertEquals(
+        StorageResponse.of(FutureVersions.REFUSAL), startAndWriteAt.apply(NOW_SECONDS * 1_000_000));
   }
 }

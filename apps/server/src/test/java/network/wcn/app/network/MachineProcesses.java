@@ -130,6 +130,17 @@ final class MachineProcesses implements AutoCloseable {
     return Optional.of(result.out().strip()).filter(_ -> result.status() == 0);
   }
 
+  /** Runs a command of {@code wcn client} with the machines' clock, until it succeeds. */
+  void clientOnMachine(String words) {
+    ProcessBuilder command =
+        java(
+                network.wcn.cli.Main.class,
+                "client " + words + " --config " + directory.resolve("client.json"))
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    awaitWhileRunning().until(() -> command.start().waitFor() == 0);
+  }
+
   private ConditionFactory awaitWhileRunning() {
     return await()
         .atMost(Duration.ofMinutes(5))

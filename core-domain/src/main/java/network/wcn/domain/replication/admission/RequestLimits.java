@@ -69,6 +69,18 @@ public record RequestLimits(
           Long.MAX_VALUE,
           Retention.LEEWAY_SECONDS);
 
+  /**
+   * What a database accepts in repairs and ballots. Their versions follow what another replica has
+   * stored, which is in the future after a clock correction. The limit of 100 years moves with the
+   * clock, so there is always a higher version.
+   */
+  public static final RequestLimits OF_REPLICATION =
+      new RequestLimits(
+          Expiration.NEVER.unixSeconds(),
+          Duration.ofDays(36_525).toSeconds(),
+          Long.MAX_VALUE,
+          Retention.LEEWAY_SECONDS);
+
   /** Returns these limits in a network whose records live for up to {@code maxTtl}. */
   public RequestLimits withMaxTtl(Duration maxTtl) {
     return new RequestLimits(
@@ -83,6 +95,9 @@ public record RequestLimits(
    * trailer, since only our nodes check it against the network's setting.
    */
   public static Optional<Refusal> checkAtDatabase(StorageRequest request, long nowUnixSeconds) {
+    if (request.trailer().orElse(null) instanceof RequestTrailer.Repair) {
+      return OF_REPLICATION.check(request.operation(), nowUnixSeconds);
+    }
     RequestLimits limits =
         request.trailer().isPresent() ? OF_DATABASE.withMaxTtl(TimeToLive.UNLIMITED) : OF_DATABASE;
     return limits.check(request.operation(), nowUnixSeconds);

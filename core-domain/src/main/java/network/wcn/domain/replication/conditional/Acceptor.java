@@ -49,9 +49,9 @@ public record Acceptor(RecordKey record, RequestTrailer.Ballot ballot, BooleanSu
     return (long) record.sizeBytes() + ballot.log().map(Bytes::size).orElse(0);
   }
 
-  /** Returns a refusal if the ballot is out of range. GC would remove a ballot from the future. */
+  /** Returns a refusal if the ballot is out of range. */
   public Optional<Refusal> refusal(long nowUnixSeconds) {
-    return RequestLimits.OF_DATABASE.check(
+    return RequestLimits.OF_REPLICATION.check(
         new Operation.Del(record, ballot.number()), nowUnixSeconds);
   }
 

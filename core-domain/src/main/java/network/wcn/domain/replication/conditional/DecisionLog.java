@@ -12,6 +12,7 @@ import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.admission.FutureVersions;
 
 /**
  * The value that a record's replicas agree on through Paxos: the latest compare-and-set write, and
@@ -77,7 +78,20 @@ public record DecisionLog(
             record -> record.header().version().unixSeconds() + LIFETIME_SECONDS > nowUnixSeconds));
   }
 
-  private DecisionLog withWrite(Optional<StoredRecord> next) {
+  /**
+   * Drops the requests that were made while the clocks were far ahead. Nodes reject their retries,
+   * and they would make every request after the correction look too old.
+   */
+  public DecisionLog withoutFutureRequests(long nowUnixSeconds) {
+    return new DecisionLog(
+        write,
+        decisions.stream()
+            .filter(decision -> !FutureVersions.isFarAhead(decision.requested, nowUnixSeconds))
+            .toList(),
+        FutureVersions.isFarAhead(horizon, nowUnixSeconds) ? RecordVersion.NONE : horizon);
+  }
+
+  DecisionLog withWrite(Optional<StoredRecord> next) {
     return new DecisionLog(next, decisions, horizon);
   }
 
@@ -144,7 +158,7 @@ public record DecisionLog(
         .orElse(condition.version().isNone());
   }
 
-  private Proposal adding(Decision decision) {
+  Proposal adding(Decision decision) {
     List<Decision> kept = new ArrayList<>(decisions);
     kept.add(decision);
     kept.sort(Comparator.comparing(Decision::requested));

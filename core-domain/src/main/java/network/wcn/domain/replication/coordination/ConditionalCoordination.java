@@ -21,11 +21,12 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.conditional.DecisionLog;
 import network.wcn.domain.replication.conditional.DecisionLogFormat;
+import network.wcn.domain.replication.conditional.Overwrite;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.ReadPlan;
 
 /**
- * Coordinates a compare-and-set, in the role of a CASPaxos proposer.
+ * Coordinates a compare-and-set or an {@link Overwrite}, in the role of a CASPaxos proposer.
  *
  * <p>It collects promises from a quorum, and reads the record if those replicas disagree. It then
  * evaluates the condition and has a quorum accept the new {@link DecisionLog}. If the log contains
@@ -68,7 +69,15 @@ final class ConditionalCoordination extends Coordination {
 
   private record Committing(int round, Answer answer, Set<Integer> holders) implements State {}
 
-  private final Operation.Conditional request;
+  /** Decides the request, given the log and the record that a quorum holds. */
+  private interface Rule {
+    DecisionLog.Proposal decide(
+        DecisionLog log, Optional<StoredRecord> stored, long nowUnixSeconds);
+  }
+
+  private final Operation.Write write;
+  private final long id;
+  private final Rule rule;
   private State state = new Waiting();
   private RecordVersion ballot;
   private int ballots;
@@ -77,9 +86,24 @@ final class ConditionalCoordination extends Coordination {
   private boolean hasProposed;
 
   ConditionalCoordination(Operation.Conditional request, CoordinationContext context) {
+    this(
+        request.write(),
+        request.id(),
+        (log, digest, now) -> log.decide(request, digest, now),
+        context);
+  }
+
+  ConditionalCoordination(Overwrite overwrite, CoordinationContext context) {
+    this(overwrite.write(), overwrite.id(), overwrite::decide, context);
+  }
+
+  private ConditionalCoordination(
+      Operation.Write write, long id, Rule rule, CoordinationContext context) {
     super(context);
-    this.request = request;
-    this.ballot = request.write().version();
+    this.write = write;
+    this.id = id;
+    this.rule = rule;
+    this.ballot = write.version();
   }
 
   @Override
@@ -102,7 +126,7 @@ final class ConditionalCoordination extends Coordination {
         new BallotRound(
             calls,
             calls.request(
-                new Operation.GetExp(request.recordKey()),
+                new Operation.GetExp(write.recordKey()),
                 Optional.of(new RequestTrailer.Ballot(ballot, log))));
     votes.begin(first);
     return votes;
@@ -166,21 +190,26 @@ final class ConditionalCoordination extends Coordination {
       refuse(Refusal.internal("this node cannot read the record's log of conditional writes"));
       return;
     }
-    DecisionLog log = highest.get().withoutOldWrite(now);
+    DecisionLog log = highest.get().withoutOldWrite(now).withoutFutureRequests(now);
     List<Optional<StoredRecord>> digests =
         votes.values().stream()
             .map(vote -> vote.digest().filter(digest -> digest.header().isRemembered(now)))
             .distinct()
             .toList();
-    if (digests.stream().map(log::appliedTo).distinct().count() == 1) {
+    boolean needsValue = write instanceof Operation.SetExp;
+    if (!needsValue && digests.stream().map(log::appliedTo).distinct().count() == 1) {
       propose(log, digests, votes.keySet());
       return;
     }
     MergedRecordRead read =
         new MergedRecordRead(
-            request.recordKey(),
+            write.recordKey(),
             calls,
-            record -> propose(log, List.of(record.map(DecisionLog::digestOf)), votes.keySet()),
+            record ->
+                propose(
+                    log,
+                    List.of(needsValue ? record : record.map(DecisionLog::digestOf)),
+                    votes.keySet()),
             this::refuse);
     state = new Reading(read);
     read.begin();
@@ -192,8 +221,7 @@ final class ConditionalCoordination extends Coordination {
    */
   private void propose(
       DecisionLog log, List<Optional<StoredRecord>> digests, Set<Integer> promised) {
-    DecisionLog.Proposal proposal =
-        log.decide(request, digests.getFirst(), context.nowUnixSeconds());
+    DecisionLog.Proposal proposal = rule.decide(log, digests.getFirst(), context.nowUnixSeconds());
     hasProposed = true;
     state =
         new Accepting(
@@ -211,11 +239,15 @@ final class ConditionalCoordination extends Coordination {
     }
     int round = calls.newRound();
     state = new Committing(round, chosen.answer, new HashSet<>());
+    // As a repair, the write is accepted even if it follows a version from the future.
+    StoredRecord record = chosen.uncommitted.get();
     calls.askAll(
         context.quorum().replicas(),
         Purpose.QUERY,
         round,
-        calls.request(PendingCalls.writeOf(request.recordKey(), chosen.uncommitted.get())));
+        calls.request(
+            PendingCalls.writeOf(write.recordKey(), record),
+            Optional.of(new RequestTrailer.Repair(record.header()))));
   }
 
   private void onCommitted(Committing committing, int replica, ReplicaReply reply) {
@@ -251,7 +283,7 @@ final class ConditionalCoordination extends Coordination {
   private Duration nextPause() {
     long shortestNanos =
         Math.max(1, context.plan().hedgeDelay().toNanos() / BALLOTS_PER_HEDGE_DELAY);
-    long drawn = Hashing.xxh3_64().hashLongLongToLong(request.id(), ballot.micros());
+    long drawn = Hashing.xxh3_64().hashLongLongToLong(id, ballot.micros());
     return Duration.ofNanos(
         shortestNanos + Math.floorMod(drawn, shortestNanos << Math.min(pauses++, MAX_DOUBLINGS)));
   }

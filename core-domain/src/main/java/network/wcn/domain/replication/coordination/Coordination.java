@@ -20,6 +20,7 @@ import network.wcn.domain.replication.StorageResponse;
  */
 public abstract sealed class Coordination
     permits WriteCoordination,
+        OverwritingCoordination,
         SetExpCoordination,
         RecordReadCoordination,
         MapReadCoordination,
@@ -36,6 +37,10 @@ public abstract sealed class Coordination
   /** Returns the coordination of any operation, ready to begin. */
   public static Coordination of(
       Operation operation, CoordinationContext context, ClusterView view) {
+    // The version of a verified record is signed, so a node cannot raise it.
+    if (operation instanceof Operation.Write write && !write.namespace().isVerified()) {
+      return new OverwritingCoordination(write, context);
+    }
     return operation instanceof Operation.ListKeys list
         ? new ListCoordination(list, context, view)
         : of(operation, context);

@@ -1,0 +1,49 @@
+package network.wcn.app.network;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.harness.Extended;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** All machines run once with their clocks ahead, and then with the correct time. */
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+@Timeout(1_800)
+@Extended
+class CorrectedClockIT {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource({"1,rocksdb,PT2H", "3,lmdb,P3650D"})
+  void recordsSurviveAndLaterWritesTakeEffect(int count, String engine, Duration error)
+      throws IOException {
+    try (MachineProcesses machines = new MachineProcesses(directory, count, engine)) {
+      machines.pass(error);
+      machines.start(machines.all());
+      for (String key : List.of("kept", "replaced", "deleted")) {
+        machines.clientOnMachine("set " + key + " old --ttl unlimited");
+      }
+      machines.kill(machines.all());
+      machines.pass(error.negated());
+      machines.start(machines.all());
+
+      var _ = machines.client("set replaced new --ttl 1h");
+      var _ = machines.client("del deleted");
+      machines.kill(List.of(1));
+      var _ = machines.db(1, "compact");
+      machines.start(List.of(1));
+
+      assertEquals(Optional.of("old"), machines.client("get kept"));
+      assertEquals(Optional.of("new"), machines.client("get replaced"));
+      assertEquals(Optional.empty(), machines.client("get deleted"));
+    }
+  }
+}

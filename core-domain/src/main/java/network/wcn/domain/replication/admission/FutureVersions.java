@@ -1,0 +1,79 @@
+package network.wcn.domain.replication.admission;
+
+import java.util.Optional;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
+
+/**
+ * Recognizes records that were written while the clocks were ahead. Under last-write-wins, such a
+ * record would silently defeat every write until real time reaches its version.
+ *
+ * <p>A database therefore does not acknowledge a write that loses to one. The coordinator then
+ * repeats that write with a higher version.
+ *
+ * @see "docs/internals/consistency.md#after-a-clock-correction"
+ */
+public final class FutureVersions {
+  /** A database's response to a write that lost to a future version. Its text is protocol. */
+  public static final Refusal REFUSAL =
+      Refusal.internal(
+          "the record has a version in the future, because it was written while a clock was ahead");
+
+  /** Synchronized clocks can be in adjacent seconds. */
+  private static final long SKEW_SECONDS = 1;
+
+  private FutureVersions() {}
+
+  /** Returns whether a synchronized clock cannot have given {@code version} yet. */
+  public static boolean isAhead(RecordVersion version, long nowUnixSeconds) {
+    return version.unixSeconds() > nowUnixSeconds + SKEW_SECONDS;
+  }
+
+  /** Returns whether {@code version} is further ahead than tolerated clock skew can explain. */
+  public static boolean isFarAhead(RecordVersion version, long nowUnixSeconds) {
+    return version.unixSeconds() > nowUnixSeconds + Retention.LEEWAY_SECONDS;
+  }
+
+  /**
+   * Returns whether a database responds to a write with {@link #REFUSAL}. A version that is only
+   * slightly ahead counts if the database's clock was set back. Otherwise it comes from a client
+   * with a fast clock, and wins as usual.
+   *
+   * @param records the database after the write was merged
+   * @param latestUnixSeconds the latest time that the database's clock has shown at any write
+   */
+  public static boolean blocks(
+      StorageRequest request, RecordReader records, long nowUnixSeconds, long latestUnixSeconds) {
+    if (!(request.operation() instanceof Operation.Write write)
+        || write.version().isNone()
+        || request.trailer().orElse(null) instanceof RequestTrailer.Repair) {
+      return false;
+    }
+    RecordVersion stored =
+        records.readHeader(write.recordKey()).map(RecordHeader::version).orElse(RecordVersion.NONE);
+    boolean wasSetBack = latestUnixSeconds > nowUnixSeconds + SKEW_SECONDS;
+    boolean isFuture =
+        wasSetBack ? isAhead(stored, nowUnixSeconds) : isFarAhead(stored, nowUnixSeconds);
+    return isFuture && (stored.isAfter(write.version()) || hasLostTie(write, records));
+  }
+
+  /** Two clients that have read the same future version choose the same next one. */
+  private static boolean hasLostTie(Operation.Write write, RecordReader records) {
+    Optional<StoredRecord> stored = records.read(write.recordKey());
+    return switch (write) {
+      case Operation.Set _ -> !stored.equals(write.incoming());
+      case Operation.SetExp change ->
+          stored
+              .filter(record -> record.header().expiration().equals(change.expiration()))
+              .isEmpty();
+      case Operation.Del _ -> false; // A tombstone wins a tie.
+    };
+  }
+}

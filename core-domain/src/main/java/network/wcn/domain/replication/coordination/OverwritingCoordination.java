@@ -1,0 +1,145 @@
+package network.wcn.domain.replication.coordination;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FutureVersions;
+import network.wcn.domain.replication.conditional.Overwrite;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.ReadPlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Coordinates a plain write at a node. If it fails because of a {@linkplain FutureVersions future
+ * version}, it is repeated as an {@link Overwrite}.
+ */
+final class OverwritingCoordination extends Coordination {
+  private static final ReplicaReply BLOCKED =
+      new ReplicaReply.Answered(StorageResponse.of(FutureVersions.REFUSAL));
+  private static final int WAKE_OVERWRITE = -1;
+
+  /** When a replica counts as slow. The plan of a write has no such estimate. */
+  private static final Duration HEDGE_DELAY = Duration.ofMillis(50);
+
+  private final Operation.Write write;
+  private final Coordination plain;
+  private @Nullable Coordination overwrite;
+  private boolean isBlocked;
+
+  /** The timers of both steps; the index is the number by which the caller knows one. */
+  private final List<Timer> timers = new ArrayList<>();
+
+  private record Timer(Purpose step, int wake) {}
+
+  OverwritingCoordination(Operation.Write write, CoordinationContext context) {
+    super(context);
+    this.write = write;
+    this.plain = Coordination.of(write, context);
+  }
+
+  /**
+   * Calls of the plain write have the purpose {@code QUERY}, those of the overwrite {@code REPAIR}.
+   */
+  private Coordination coordinationOf(Purpose step) {
+    return step == Purpose.QUERY ? plain : Objects.requireNonNull(overwrite);
+  }
+
+  @Override
+  void askFirst() {
+    passOn(Purpose.QUERY, plain.begin());
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (!isBlocked && reply.equals(BLOCKED)) {
+      // A silent replica must not keep the plain write undecided until the deadline.
+      isBlocked = true;
+      calls.wakeAfter(WAKE_OVERWRITE, HEDGE_DELAY);
+    }
+    passOn(call.purpose(), coordinationOf(call.purpose()).onReply(call.round(), reply));
+  }
+
+  @Override
+  void wakeUp(int wake) {
+    if (wake == WAKE_OVERWRITE) {
+      beginOverwrite();
+      return;
+    }
+    Timer timer = timers.get(wake);
+    passOn(timer.step, coordinationOf(timer.step).onWake(timer.wake));
+  }
+
+  private void passOn(Purpose step, List<CoordinatorEffect> effects) {
+    for (CoordinatorEffect effect : effects) {
+      switch (effect) {
+        case CoordinatorEffect.Ask(int call, int replica, var request) ->
+            calls.ask(replica, step, call, request);
+        case CoordinatorEffect.WakeAfter(int wake, var delay) -> {
+          calls.wakeAfter(timers.size(), delay);
+          timers.add(new Timer(step, wake));
+        }
+        case CoordinatorEffect.Answer(var response) when step == Purpose.QUERY ->
+            onPlainResult(response);
+        case CoordinatorEffect.Answer(var response) -> calls.answer(resultOfOverwrite(response));
+      }
+    }
+  }
+
+  private void onPlainResult(StorageResponse response) {
+    if (isBlocked && response instanceof StorageResponse.Refused) {
+      beginOverwrite();
+    } else if (overwrite == null) {
+      calls.answer(response);
+    }
+  }
+
+  private void beginOverwrite() {
+    if (overwrite == null && !calls.isAnswered()) {
+      List<Integer> replicas = context.plan().order();
+      ReadPlan plan = new ReadPlan(replicas, replicas.size(), HEDGE_DELAY);
+      overwrite =
+          new ConditionalCoordination(
+              new Overwrite(write),
+              new CoordinationContext(
+                  context.keyspaceVersion(),
+                  context.nowUnixSeconds(),
+                  context.quorum(),
+                  plan,
+                  context.budget()));
+      passOn(Purpose.REPAIR, overwrite.begin());
+    }
+  }
+
+  private static StorageResponse resultOfOverwrite(StorageResponse response) {
+    String cause = FutureVersions.REFUSAL.message().orElseThrow();
+    return switch (response) {
+      case StorageResponse.Succeeded(Answer.Decided decided, _)
+          when decided.outcome() == Answer.Decided.Outcome.APPLIED ->
+          WriteCoordination.DONE;
+      case StorageResponse.Succeeded _ ->
+          StorageResponse.of(Refusal.invalid(cause + "; write it again in three minutes"));
+      case StorageResponse.Refused(var refusal) ->
+          StorageResponse.of(
+              Refusal.internal(
+                  cause
+                      + "; overwriting it failed: "
+                      + refusal.message().orElse(refusal.code().name())));
+    };
+  }
+
+  @Override
+  void refuse(Refusal refusal) {
+    super.refuse(refusal);
+    // Stop both steps, so that neither begins a write after the deadline.
+    plain.refuse(refusal);
+    if (overwrite != null) {
+      overwrite.refuse(refusal);
+    }
+  }
+}

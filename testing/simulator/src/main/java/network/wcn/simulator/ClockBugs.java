@@ -1,0 +1,41 @@
+package network.wcn.simulator;
+
+import java.util.List;
+
+/** Lists the {@link SeededBugs} that only show after a clock correction. */
+final class ClockBugs {
+  static final List<SeededBug> ALL =
+      List.of(
+          bug(
+              "futureVersionsAreErased",
+              1,
+              "Retention",
+              "if (header.kind() == PayloadKind.VALUE) {",
+              "if (header.version().unixSeconds() > nowUnixSeconds + 360) { return Verdict.REMOVE; } if (header.kind() == PayloadKind.VALUE) {"),
+          bug(
+              "ignoredWritesAreAcknowledged",
+              0,
+              "FutureVersions",
+              "return isFuture",
+              "return false && isFuture"),
+          bug("smallCorrectionsGoUnnoticed", 0, "FutureVersions", "wasSetBack ?", "false ?"),
+          bug(
+              "aRetryOverwritesALaterWrite",
+              1,
+              "Overwrite",
+              "other.id() == id || isReplacedBy(other)",
+              "false"),
+          bug(
+              "futureRequestsStayInTheLog",
+              1,
+              "ConditionalCoordination",
+              ".withoutFutureRequests(now)",
+              ""));
+
+  private ClockBugs() {}
+
+  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
+    return new SeededBug(
+        name, seed, file, line, broken, ClockSimulation.SETTINGS, World.Kind.WITH_CLOCK_JUMPS);
+  }
+}

@@ -1,0 +1,241 @@
+package network.wcn.simulator;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.client.ClientResult;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+
+/**
+ * Simulates networks of one, three or five operators whose clocks all jump ahead, by a minute or by
+ * years, and are then corrected. The same seed repeats the same run.
+ *
+ * <p>Clients take turns, so every read must return exactly the last write. Meanwhile messages are
+ * lost, old writes are sent again, a database is down, and the others compact.
+ */
+public final class ClockSimulation {
+  /** The number of operators is a maximum: each seed has 1, 3 or 5. */
+  public static final SimulationSettings SETTINGS =
+      new SimulationSettings(5, 3, 2, 1, 0, 3, 3, 1, 1, 0, 100, 50, 0);
+
+  private static final long YEAR_SECONDS = 365 * 86_400L;
+  private static final List<Long> JUMP_SECONDS =
+      List.of(90L, 7_200L, 90 * 86_400L, 10 * YEAR_SECONDS);
+  private static final int WRITES_PER_PHASE = 12;
+  private static final int MAX_ATTEMPTS = 20;
+
+  /** How long before the last wrong version writes may fail, provided that they name the cause. */
+  private static final long REFUSAL_WINDOW_SECONDS = 1_800;
+
+  private final World world;
+  private final SplittableRandom random;
+  private final List<SimulatedClient> clients = new ArrayList<>();
+  private final List<RecordKey> keys = new ArrayList<>();
+  private final Map<RecordKey, Value> expected = new HashMap<>();
+  private long wrongUntilSeconds;
+  private long answered;
+  private long failed;
+
+  private record Value(Bytes bytes, Expiration expiration) {}
+
+  private ClockSimulation(long seed, SimulationSettings settings) {
+    this.world = new World(seed, settings, World.Kind.WITH_CLOCK_JUMPS);
+    this.random = world.splitRandom();
+    for (int i = 0; i < settings.clients(); i++) {
+      clients.add(new SimulatedClient(world, world.clocks.ofProcess()));
+    }
+    for (int i = 0; i < settings.keys(); i++) {
+      keys.add(new RecordKey.Single(Workload.NAMESPACE, Workload.key(i)));
+      keys.add(new RecordKey.Field(Workload.NAMESPACE, Workload.key(i), Workload.field(0)));
+    }
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    int operators = Math.min(settings.operators(), 1 + 2 * Math.floorMod(seed, 3));
+    return new ClockSimulation(seed, settings.withOperators(operators)).run();
+  }
+
+  private SimulationReport run() {
+    long jumpSeconds = JUMP_SECONDS.get(random.nextInt(JUMP_SECONDS.size()));
+    work();
+    repair();
+    moveClocks(jumpSeconds);
+    work();
+    if (jumpSeconds > REFUSAL_WINDOW_SECONDS) {
+      moveClocks(1_000); // Long enough for decision logs to drop their first requests.
+      work();
+    }
+    wrongUntilSeconds = world.clocks.unixSeconds();
+    moveClocks(-jumpSeconds);
+    world.operators.forEach(operator -> operator.database.compact());
+    work();
+    work();
+    repair();
+    // Real time is about to reach the wrong versions.
+    moveClocks(Math.max(0, wrongUntilSeconds - world.clocks.unixSeconds() - 150));
+    work();
+    return new SimulationReport(answered, failed, world.directAnswers, world.nowNanos());
+  }
+
+  private void moveClocks(long seconds) {
+    world.clocks.leap(seconds * World.SECOND);
+    world.nodes().forEach(SimulatedNode::sampleClocks);
+  }
+
+  /** Brings every record to all replicas, so that any majority can serve it once it is old. */
+  private void repair() {
+    world.network.heal();
+    world.letReadsAskAll(true);
+    keys.forEach(this::read);
+    pass(5 * World.SECOND);
+    world.letReadsAskAll(false);
+  }
+
+  private void work() {
+    SimulatedDatabase away = world.operator(random.nextInt(world.operators.size())).database;
+    away.crash();
+    if (world.operators.size() == 1 || random.nextBoolean()) {
+      away.restart();
+    }
+    world.network.breakAgain(world.settings.lossPercent());
+    List<Operation> sent = new ArrayList<>();
+    for (int i = 0; i < WRITES_PER_PHASE; i++) {
+      RecordKey key = keys.get(random.nextInt(keys.size()));
+      sent.add(write(key));
+      if (random.nextInt(3) == 0) {
+        var _ = attempt(sent.get(random.nextInt(sent.size())));
+      }
+      var _ = read(key);
+    }
+    keys.forEach(this::read);
+    away.restart();
+    pass(10 * World.SECOND);
+  }
+
+  /** Makes a random write, and returns it once it is acknowledged. */
+  private Operation write(RecordKey key) {
+    pass(World.SECOND / 2); // More than the clients' clocks differ.
+    Optional<LiveRecord> before = read(key);
+    skipToleratedSkew(key);
+    RecordVersion version = anyClient().nextVersion(key);
+    Expiration expiration =
+        random.nextBoolean()
+            ? Expiration.NEVER
+            : new Expiration(world.clocks.unixSeconds() + 20 * YEAR_SECONDS);
+    Operation.Write write =
+        switch (random.nextInt(5)) {
+          case 0 -> new Operation.Del(key, version);
+          case 1 ->
+              before.isPresent()
+                  ? new Operation.SetExp(key, expiration, version)
+                  : new Operation.Del(key, version);
+          default -> new Operation.Set(key, Bytes.utf8("value " + answered), expiration, version);
+        };
+    Condition unchanged =
+        new Condition(before.map(LiveRecord::version).orElse(RecordVersion.NONE), Optional.empty());
+    Operation operation =
+        write instanceof Operation.Set && random.nextBoolean()
+            ? new Operation.Conditional(write, unchanged, random.nextLong())
+            : write;
+    if (!isApplied(operation)) {
+      pass((Retention.LEEWAY_SECONDS + 5) * World.SECOND);
+      write = new Operation.Del(key, anyClient().nextVersion(key));
+      operation = write;
+      if (!isApplied(write)) {
+        throw new SimulationException(Promise.MAJORITY_SERVES, write + " is still refused");
+      }
+    }
+    switch (write) {
+      case Operation.Set set -> expected.put(key, new Value(set.value(), expiration));
+      case Operation.SetExp _ ->
+          expected.put(key, new Value(before.orElseThrow().value(), expiration));
+      case Operation.Del _ -> expected.remove(key);
+    }
+    return operation;
+  }
+
+  /** Waits if real time could reach the record's version while a write is being retried. */
+  private void skipToleratedSkew(RecordKey key) {
+    for (SimulatedOperator operator : world.operators) {
+      long aheadMicros =
+          operator
+              .database
+              .store
+              .readHeader(key)
+              .map(header -> header.version().micros() - world.clocks.unixNanos() / 1_000)
+              .orElse(Long.MIN_VALUE);
+      if (aheadMicros > -200_000 && aheadMicros < 30_000_000) {
+        pass(aheadMicros * 1_000 + World.SECOND);
+      }
+    }
+  }
+
+  private boolean isApplied(Operation write) {
+    Optional<Answer> answer = retry(write);
+    if (answer.orElse(null) instanceof Answer.Decided decided
+        && decided.outcome() != Answer.Decided.Outcome.APPLIED) {
+      throw new SimulationException(Promise.CONDITIONS_HOLD, write + " ended with " + decided);
+    }
+    return answer.isPresent();
+  }
+
+  private Optional<LiveRecord> read(RecordKey key) {
+    Optional<LiveRecord> found =
+        ((Answer.Found) retry(new Operation.Get(key)).orElseThrow()).record();
+    Optional<Value> value = found.map(record -> new Value(record.value(), record.expiration()));
+    if (!value.equals(Optional.ofNullable(expected.get(key)))) {
+      throw new SimulationException(
+          Promise.WRITES_LAST, key + " is " + found + ", not " + expected.get(key));
+    }
+    return found;
+  }
+
+  /** Returns the answer, or nothing if the client is rightly told to write again later. */
+  private Optional<Answer> retry(Operation operation) {
+    for (int attempts = 1; ; attempts++) {
+      ClientResult result = attempt(operation);
+      if (result instanceof ClientResult.Answered(Answer answer)) {
+        answered++;
+        return Optional.of(answer);
+      }
+      failed++;
+      if (result.toString().contains("write it again")
+          && wrongUntilSeconds - world.clocks.unixSeconds() < REFUSAL_WINDOW_SECONDS) {
+        return Optional.empty();
+      }
+      if (attempts == MAX_ATTEMPTS) {
+        throw new SimulationException(Promise.MAJORITY_SERVES, operation + " failed: " + result);
+      }
+      pass(World.SECOND);
+    }
+  }
+
+  private ClientResult attempt(Operation operation) {
+    List<ClientResult> result = new ArrayList<>();
+    anyClient().run(operation, result::add);
+    while (result.isEmpty()) {
+      pass(10 * World.MILLI);
+    }
+    return result.getFirst();
+  }
+
+  private SimulatedClient anyClient() {
+    return clients.get(random.nextInt(clients.size()));
+  }
+
+  private void pass(long nanos) {
+    world.queue.runUntil(world.nowNanos() + nanos, () -> {});
+  }
+}
