@@ -22,8 +22,8 @@ import java.util.zip.CRC32C;
  * content; numbers are little-endian. Fewer bytes than a header are left unused at a block's end.
  */
 final class LogCheck {
-  private static final int BLOCK_BYTES = 32 << 10;
-  private static final int HEADER_BYTES = 7;
+  static final int BLOCK_BYTES = 32 << 10;
+  static final int HEADER_BYTES = 7;
 
   /** Where the kind stands in a record's header. */
   static final int KIND_OFFSET = 6;
@@ -31,9 +31,9 @@ final class LogCheck {
   /** The kind of a record in one part. */
   static final int WHOLE = 1;
 
-  private static final int FIRST = 2;
+  static final int FIRST = 2;
   private static final int MIDDLE = 3;
-  private static final int LAST = 4;
+  static final int LAST = 4;
 
   /** How much of a record a {@link Reader} gets. */
   private static final int HEAD_BYTES = 256;
@@ -140,8 +140,11 @@ final class LogCheck {
   }
 
   private boolean matches(int at, CRC32C checksum) {
-    int masked = Integer.rotateRight((int) checksum.getValue(), 15) + 0xa282ead8;
-    return numbers.getInt(at) == masked;
+    return numbers.getInt(at) == masked(checksum);
+  }
+
+  static int masked(CRC32C checksum) {
+    return Integer.rotateRight((int) checksum.getValue(), 15) + 0xa282ead8;
   }
 
   private boolean isZero(int from) {

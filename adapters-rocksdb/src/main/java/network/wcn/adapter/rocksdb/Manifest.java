@@ -101,7 +101,7 @@ final class Manifest {
     }
   }
 
-  private static long varint(ByteBuffer from) {
+  static long varint(ByteBuffer from) {
     long value = 0;
     for (int shift = 0; ; shift += 7) {
       byte next = from.get();

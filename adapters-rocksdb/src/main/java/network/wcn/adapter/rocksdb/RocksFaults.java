@@ -10,7 +10,7 @@ import org.rocksdb.Status;
 /** Turns RocksDB's errors into {@link StoreException}s, which are the same for all engines. */
 final class RocksFaults {
   private static final String REMEDY =
-      ". Restore a backup or begin with an empty directory; or, if only the write-ahead log is"
+      ". Alternatively, if only the write-ahead log is"
           + " damaged, try ROCKSDB_WAL_RECOVERY=prefix once, which keeps the writes before the damage"
           + " and fails if later ones are in other files already";
 
@@ -22,8 +22,9 @@ final class RocksFaults {
         status == null
             ? StoreException.Kind.IO
             : kind(status.getCode(), status.getSubCode(), String.valueOf(status.getState()));
+    String advice = kind == StoreException.Kind.CORRUPT ? StoreException.DAMAGE_ADVICE : "";
     return new StoreException(
-        kind, "RocksDB failed while " + doing + ": " + text(cause, status), cause);
+        kind, "RocksDB failed while " + doing + ": " + text(cause, status) + advice, cause);
   }
 
   static StoreException ofOpening(String directory, RocksDBException cause) {
@@ -39,7 +40,8 @@ final class RocksFaults {
   }
 
   static StoreException damaged(String what) {
-    return new StoreException(StoreException.Kind.CORRUPT, what + REMEDY);
+    return new StoreException(
+        StoreException.Kind.CORRUPT, what + StoreException.DAMAGE_ADVICE + REMEDY);
   }
 
   private static String text(RocksDBException cause, @Nullable Status status) {

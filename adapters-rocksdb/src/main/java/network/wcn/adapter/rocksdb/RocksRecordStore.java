@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
@@ -33,7 +34,6 @@ import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
-import org.rocksdb.Checkpoint;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -312,6 +312,11 @@ public final class RocksRecordStore implements CopyableStore {
   }
 
   @Override
+  public void scrub(IntConsumer throttle) {
+    TableScrub.run(() -> inside("listing table files", database::getLiveFilesMetaData), throttle);
+  }
+
+  @Override
   public SpaceUse spaceUse() {
     return new SpaceUse(0, inside("measuring memtables", metrics::memtableBytes));
   }
@@ -351,18 +356,9 @@ public final class RocksRecordStore implements CopyableStore {
     changing(
         "copying",
         () -> {
-          StoreDirectory.make(target, RocksStoreEngine.FORMAT, this::checkpoint);
+          StoreDirectory.make(target, RocksStoreEngine.FORMAT, files::checkpoint);
           return target;
         });
-  }
-
-  /** Flushes memtables, so that the copy has no log, and links the tables. */
-  private void checkpoint(Path data) {
-    try (Checkpoint checkpoint = Checkpoint.create(database)) {
-      checkpoint.createCheckpoint(data.toString());
-    } catch (RocksDBException e) {
-      throw RocksFaults.of("copying to " + data, e);
-    }
   }
 
   /** {@inheritDoc} Tables are never changed, and so shared. */

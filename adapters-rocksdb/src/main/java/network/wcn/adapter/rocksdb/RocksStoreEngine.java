@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import network.wcn.port.backup.CopyableStore;
+import network.wcn.port.backup.SalvageSink;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
@@ -39,6 +40,20 @@ public record RocksStoreEngine(RocksSettings settings, WallClock clock, Metrics 
       return LogChain.findLoss(data, LogPosition.of(commitPosition), settings.walRecovery());
     } catch (IOException e) {
       throw StoreDirectory.failed("checking the logs in " + data, e);
+    }
+  }
+
+  @Override
+  public boolean canSalvage() {
+    return true;
+  }
+
+  @Override
+  public void salvage(Path directory, SalvageSink sink) {
+    try {
+      RocksSalvage.run(directory, settings, sink);
+    } catch (IOException e) {
+      throw StoreDirectory.failed("salvaging " + directory, e);
     }
   }
 

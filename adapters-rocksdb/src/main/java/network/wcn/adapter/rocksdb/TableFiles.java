@@ -1,9 +1,11 @@
 package network.wcn.adapter.rocksdb;
 
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import network.wcn.wire.stored.RowTable;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactionOptions;
@@ -14,7 +16,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Rewrites RocksDB's files, which leaves out expired records: all at once, or one at a time. */
+/** Links RocksDB's files into a copy, or rewrites them, which leaves out expired records. */
 final class TableFiles {
   private final RocksDB database;
   private final Rows rows;
@@ -58,6 +60,15 @@ final class TableFiles {
       if (code != Status.Code.InvalidArgument && code != Status.Code.Aborted) {
         throw e;
       }
+    }
+  }
+
+  /** Flushes memtables, so that the copy has no log, and links the tables. */
+  void checkpoint(Path data) {
+    try (Checkpoint checkpoint = Checkpoint.create(database)) {
+      checkpoint.createCheckpoint(data.toString());
+    } catch (RocksDBException e) {
+      throw RocksFaults.of("copying to " + data, e);
     }
   }
 

@@ -1,6 +1,7 @@
 package network.wcn.port.backup;
 
 import java.nio.file.Path;
+import java.util.function.IntConsumer;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.SpaceUse;
 
@@ -48,6 +49,18 @@ public interface CopyableStore extends RecordStore {
    * the default.
    */
   default void reclaim() {}
+
+  /**
+   * Reads all stored data and verifies its checksums, while the store is in use. The default
+   * implementation exports all records, a megabyte at a time.
+   *
+   * @param throttle receives the number of bytes after each read. It may block, so hold no lock or
+   *     snapshot while calling it. An exception from it aborts the scrub
+   * @throws network.wcn.port.storage.StoreException of kind {@code CORRUPT} at the first damage
+   */
+  default void scrub(IntConsumer throttle) {
+    ExportScrub.run(this, throttle);
+  }
 
   /** Returns how many records this store has removed since it was opened, by any mechanism. */
   long forgotten();

@@ -3,6 +3,7 @@ package network.wcn.port.backup;
 import java.nio.file.Path;
 import java.util.Optional;
 import network.wcn.port.storage.ExportCursor;
+import network.wcn.port.storage.StoreException;
 
 /**
  * Lets the database server create and open databases with any storage engine, such as RocksDB.
@@ -55,4 +56,24 @@ public interface StoreEngine {
    * @throws network.wcn.port.storage.StoreException of kind {@code FOREIGN} if there is no database
    */
   ExportCursor examine(Path directory);
+
+  /**
+   * Passes every readable record of a damaged database, and all damage, to {@code sink}. The
+   * database is closed and the caller has locked it. Changes nothing in {@code directory}.
+   *
+   * <p>The default implementation fails, so the server leaves such a database as it is.
+   */
+  default void salvage(Path directory, SalvageSink sink) {
+    throw new StoreException(
+        StoreException.Kind.FOREIGN,
+        "the engine "
+            + name()
+            + " cannot salvage a database: restore a backup, or start with an"
+            + " empty directory if there are other replicas");
+  }
+
+  /** Returns whether this engine implements {@link #salvage}. */
+  default boolean canSalvage() {
+    return false;
+  }
 }

@@ -5,6 +5,11 @@ package network.wcn.port.storage;
 public sealed class StoreException extends RuntimeException permits StoreFault {
   private static final long serialVersionUID = 1L;
 
+  /** The end of every message about corruption. */
+  public static final String DAMAGE_ADVICE =
+      ". Check the disk. Unless the server repairs this from other replicas, stop it and run"
+          + " wcn db salvage, or restore a backup: see docs/operate/recovery.md#damaged-files";
+
   /** What kind of failure, and so what an operator can do. */
   public enum Kind {
     /** The disk is full. Reads still work. */
@@ -40,7 +45,14 @@ public sealed class StoreException extends RuntimeException permits StoreFault {
   /** Returns the exception for corrupt data that was found during the activity {@code doing}. */
   public static StoreException ofDamage(String doing, Throwable cause) {
     return new StoreException(
-        Kind.CORRUPT, "found corruption while " + doing + ": " + cause, cause);
+        Kind.CORRUPT, "found corruption while " + doing + ": " + cause + DAMAGE_ADVICE, cause);
+  }
+
+  /** Returns the message without the advice about corruption. */
+  public String finding() {
+    String message = String.valueOf(getMessage());
+    int advice = message.indexOf(DAMAGE_ADVICE);
+    return advice < 0 ? message : message.substring(0, advice);
   }
 
   public Kind kind() {

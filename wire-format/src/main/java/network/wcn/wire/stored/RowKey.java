@@ -1,5 +1,6 @@
 package network.wcn.wire.stored;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -25,6 +26,15 @@ public record RowKey(RowTable table, byte[] content) {
     return from.filter(key -> key.table == table)
         .map(RowKey::content)
         .orElseGet(StoredKeyCodec.lowerBound(position)::unsafeArray);
+  }
+
+  /** Returns a key whose table is unknown. Only the key of a field continues after its map's. */
+  public static RowKey ofEitherTable(byte[] content) {
+    int headBytes = Long.BYTES + Integer.BYTES;
+    boolean isSingle =
+        content.length >= headBytes
+            && ByteBuffer.wrap(content).getInt(Long.BYTES) == content.length - headBytes;
+    return new RowKey(isSingle ? RowTable.RECORDS : RowTable.FIELDS, content);
   }
 
   public RecordKey decode() {

@@ -38,21 +38,21 @@ final class DataFileCheck {
   private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED;
 
   // Kinds of pages.
-  private static final int BRANCH = 1;
-  private static final int LEAF = 2;
-  private static final int OVERFLOW = 4;
+  static final int BRANCH = 1;
+  static final int LEAF = 2;
+  static final int OVERFLOW = 4;
   private static final int META = 8;
 
   // Offsets in a meta page. The tree of free pages begins with the size of a page.
   private static final int MAGIC_AND_VERSION_AT = 16;
-  private static final int FREE_TREE_AT = 40;
-  private static final int TABLES_TREE_AT = 88;
+  static final int FREE_TREE_AT = 40;
+  static final int TABLES_TREE_AT = 88;
   private static final int LAST_PAGE_AT = 136;
-  private static final int TRANSACTION_AT = 144;
+  static final int TRANSACTION_AT = 144;
 
   private static final long MAGIC_AND_VERSION = 0x1_BEEF_C0DEL;
-  private static final int TREE_BYTES = 48;
-  private static final int NO_PAGE = -1;
+  static final int TREE_BYTES = 48;
+  static final int NO_PAGE = -1;
   private static final int KEYS_ARE_NUMBERS = 8;
   private static final int IS_TREE = 2;
 

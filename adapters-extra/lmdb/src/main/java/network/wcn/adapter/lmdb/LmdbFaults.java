@@ -76,7 +76,8 @@ final class LmdbFaults {
     if (isResult(cause, READERS_FULL)) {
       return "its reader table is full: there are too many reads, exports and inspects at once";
     }
-    return String.valueOf(cause.getMessage());
+    return cause.getMessage()
+        + (kind == StoreException.Kind.CORRUPT ? StoreException.DAMAGE_ADVICE : "");
   }
 
   private static boolean isResult(LmdbException cause, int code) {
@@ -88,11 +89,7 @@ final class LmdbFaults {
   }
 
   static StoreException damaged(String what) {
-    return new StoreException(
-        StoreException.Kind.CORRUPT,
-        what
-            + ". Check the disk, then restore a backup (wcn db backup restore) or start with"
-            + " an empty directory; missing data is rebuilt from the other replicas");
+    return new StoreException(StoreException.Kind.CORRUPT, what + StoreException.DAMAGE_ADVICE);
   }
 
   private static String place(RowKey key) {

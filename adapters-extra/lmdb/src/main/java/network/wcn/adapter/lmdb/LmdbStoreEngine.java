@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import network.wcn.port.backup.CopyableStore;
+import network.wcn.port.backup.SalvageSink;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.engine.StoreDirectory;
@@ -44,6 +45,20 @@ public record LmdbStoreEngine(LmdbSettings settings, WallClock clock) implements
                   .formatted(data.resolve("data.mdb"), newest, commitPosition));
     } catch (IOException e) {
       throw StoreDirectory.failed("checking " + directory, e);
+    }
+  }
+
+  @Override
+  public boolean canSalvage() {
+    return true;
+  }
+
+  @Override
+  public void salvage(Path directory, SalvageSink sink) {
+    try {
+      LmdbSalvage.run(StoreDirectory.dataOf(directory, FORMAT), sink);
+    } catch (IOException e) {
+      throw StoreDirectory.failed("salvaging " + directory, e);
     }
   }
 
