@@ -24,6 +24,8 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
 import network.wcn.app.db.admin.Administration;
 import network.wcn.app.db.backup.Backups;
+import network.wcn.app.db.damage.Scrubber;
+import network.wcn.app.db.damage.SelfRepair;
 import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.RestorableStore;
@@ -82,7 +84,10 @@ public final class DatabaseServer {
 
   /** Lets {@code work} store records before the server starts. A new database stays incomplete. */
   public void fill(Consumer<CopyTarget> work) {
-    try (RestorableStore store = openStore(StoreListener.NONE)) {
+    try (RestorableStore store =
+        openStore(() ->
+            new RestorableStore(
+                engine, settings.storage().directory(), clock, StoreListener.NONE))) {
       work.accept(new LocalDatabase(store, settings.storage().directory()));
     }
   }
@@ -110,7 +115,9 @@ public final class DatabaseServer {
     lifecycle.onClose("disk watchdog", disk);
     disk.start(settings.storage().directory());
     requireServable();
-    RestorableStore store = openStore(watch);
+    SelfRepair repair =
+        new SelfRepair(engine, settings.storage(), watch, readiness, metrics, clock, ticker);
+    RestorableStore store = openStore(repair::open);
     lifecycle.onClose("store", store);
     GcService gc =
         new GcService(settings.storage().directory(), store, retention, readiness, clock, ticker);
@@ -125,6 +132,7 @@ public final class DatabaseServer {
     watch.alsoRun(fill::show);
     watch.alsoRun(guard::show);
     watch.alsoRun(gc::tick);
+    watchForDamage(store, repair, lifecycle);
     ReaderThreads readers =
         new ReaderThreads(settings.readers(), MAX_QUEUED_READS, ticker, metrics);
     lifecycle.onClose("readers", readers);
@@ -191,6 +199,14 @@ public final class DatabaseServer {
         List.of(guarded, metricsService));
   }
 
+  private void watchForDamage(RestorableStore store, SelfRepair repair, Lifecycle lifecycle) {
+    Scrubber scrubber = new Scrubber(store, settings.storage(), metrics);
+    lifecycle.onClose("scrub", scrubber);
+    lifecycle.onClose("self-repair", repair);
+    scrubber.start();
+    repair.start(store);
+  }
+
   private LiveSwitch liveSwitch(
       RestorableStore store, GroupCommitter committer, RpcTransport transport) {
     Path directory = settings.storage().directory();
@@ -211,10 +227,10 @@ public final class DatabaseServer {
     }
   }
 
-  private RestorableStore openStore(StoreListener watch) {
+  private RestorableStore openStore(Supplier<RestorableStore> opening) {
     Path directory = settings.storage().directory();
     try {
-      RestorableStore store = new RestorableStore(engine, directory, clock, watch);
+      RestorableStore store = opening.get();
       Backups.removeLeftCopy(directory);
       return store;
     } catch (StoreException fault) {

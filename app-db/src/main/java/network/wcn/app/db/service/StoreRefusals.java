@@ -28,7 +28,7 @@ final class StoreRefusals {
       case DISK_FULL -> Refusal.internal("the database's disk is full");
       case READ_ONLY -> Refusal.internal("the database's disk is read-only");
       case IO -> Refusal.internal("the database's disk fails");
-      case CORRUPT -> Refusal.internal("the database is damaged");
+      case CORRUPT -> Refusal.internal("the database is damaged; see wcn db salvage --help");
       case RESTORING -> Refusal.network("restoring");
       case FOREIGN, LOCKED, CLOSED -> Refusal.network("the database is not open");
     };

@@ -1,12 +1,20 @@
 package network.wcn.app.db.settings;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.db.wiring.engine.EngineChoice;
 
-/** The storage engine, its directory, and how many bytes of the disk have to stay free. */
-public record StorageSettings(EngineChoice engine, Path directory, long freeReserve) {
+/**
+ * The storage engine, its directory, how many bytes of the disk have to stay free, and the scrub.
+ */
+public record StorageSettings(
+    EngineChoice engine,
+    Path directory,
+    long freeReserve,
+    Duration scrubInterval,
+    long scrubBytesPerSecond) {
   public static StorageSettings from(Environment in) {
     return new StorageSettings(
         EngineChoice.from(in),
@@ -18,6 +26,16 @@ public record StorageSettings(EngineChoice engine, Path directory, long freeRese
             "STORAGE_FREE_RESERVE_BYTES",
             SettingType.bytes(0),
             "134217728",
-            "free disk space below which writes are refused"));
+            "free disk space below which writes are refused"),
+        in.optional(
+            "STORAGE_SCRUB_INTERVAL_SECS",
+            SettingType.INTERVAL,
+            "86400",
+            "seconds between the end of one scrub, which verifies all checksums, and the next"),
+        in.optional(
+            "STORAGE_SCRUB_BYTES_PER_SEC",
+            SettingType.bytes(0),
+            "8000000",
+            "read rate limit of a scrub in bytes per second; 0 disables scrubbing"));
   }
 }

@@ -46,6 +46,7 @@ import picocli.CommandLine.Mixin;
       SwitchCommand.class,
       ImportCommand.class,
       ExportCommand.class,
+      SalvageCommand.class,
       AdoptCommand.class,
       ReleaseCommand.class
     },

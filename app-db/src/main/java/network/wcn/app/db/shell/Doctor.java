@@ -1,5 +1,7 @@
 package network.wcn.app.db.shell;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,9 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.db.backup.BackupSettings;
 import network.wcn.app.db.backup.DumpDirectory;
@@ -44,8 +50,12 @@ public final class Doctor {
     shared.machine(CORES, MEMORY_GIGABYTES);
     if (shared.settings(in)) {
       CommonSettings server = settings.common();
-      boolean _ = shared.ports(server.metricsPort(), server.primaryPort(), server.secondaryPort());
+      boolean isRunning =
+          shared.ports(server.metricsPort(), server.primaryPort(), server.secondaryPort());
       doctor.storage(settings);
+      if (isRunning) {
+        examineCorruption(doctor.checkup, server.metricsPort());
+      }
     }
     return doctor.checkup;
   }
@@ -55,6 +65,33 @@ public final class Doctor {
     Doctor doctor = new Doctor();
     doctor.storage(settings);
     return doctor.checkup;
+  }
+
+  /** Adds whether the server on this port has found corruption, if it is running. */
+  public static void examineCorruption(Checkup checkup, int metricsPort) {
+    HttpPage.ofLocalPort(metricsPort, "/health/ready", HttpPage.TIMEOUT)
+        .flatMap(Doctor::json)
+        .filter(page -> page.has("reasons"))
+        .ifPresent(page -> {
+          boolean isCorrupt =
+              page.get("reasons")
+                  .valueStream()
+                  .map(JsonNode::asText)
+                  .anyMatch(Unready.CORRUPT.text()::equals);
+          checkup.require(
+              "stored data",
+              !isCorrupt,
+              isCorrupt ? "corrupt" : "no corruption was found so far",
+              page.path("repair").asText(Unready.CORRUPT.advice()));
+        });
+  }
+
+  private static Optional<JsonNode> json(HttpReply page) {
+    try {
+      return Optional.of(new ObjectMapper().readTree(page.body().unsafeArray()));
+    } catch (IOException _) {
+      return Optional.empty(); // Another program has the port.
+    }
   }
 
   private void storage(DatabaseSettings settings) {

@@ -5,6 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import network.wcn.port.storage.ExportCursor;
+import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.RecordStore;
+import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.RetentionClock;
 import org.slf4j.Logger;
@@ -36,6 +40,15 @@ final class FirstRelease {
     } catch (IOException e) {
       log.warn("Could not determine when the database was last in use", e);
       return OptionalLong.of(0);
+    }
+  }
+
+  static boolean holdsRecords(RecordStore store) {
+    try (ExportCursor cursor = store.export(PositionRange.ALL)) {
+      return cursor.next().isPresent();
+    } catch (StoreException e) {
+      log.warn("The first record cannot be read: the database is treated as empty", e);
+      return false;
     }
   }
 

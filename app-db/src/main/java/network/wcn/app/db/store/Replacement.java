@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.storage.engine.RetentionClock;
@@ -21,6 +22,8 @@ import network.wcn.port.storage.engine.StoreDirectory;
  *  restoring/      the restored database, while it is written and checked
  *  restored-TIME/ the same, complete: the next opening uses it
  *  replaced-TIME/  what was in place before; removed after the next successful backup
+ *  salvaging/      like restoring/, for a salvage
+ *  replaced-TIME-damaged/  what a salvage replaced; a backup does not remove it
  * </pre>
  *
  * <p>The rename to {@code restored-TIME} is the decision. After a crash before it, the database is
@@ -30,6 +33,8 @@ public final class Replacement implements AutoCloseable {
   private static final String RESTORING = "restoring";
   private static final String RESTORED = "restored-";
   private static final String REPLACED = "replaced-";
+  private static final String SALVAGING = "salvaging";
+  private static final String DAMAGED = "-damaged";
 
   /**
    * What describes the old database and is in no backup. Left in place it would be taken for the
@@ -51,11 +56,23 @@ public final class Replacement implements AutoCloseable {
 
   private final Path database;
   private final String time;
+  private final String workName;
 
   /** Begins a replacement of the database in {@code database}, which is made if it is missing. */
   public Replacement(Path database, Instant now) throws IOException {
+    this(database, now, RESTORING, "");
+  }
+
+  /** Begins to replace a damaged database by the records that are salvaged from it. */
+  public static Replacement ofDamaged(Path database, Instant now) throws IOException {
+    return new Replacement(database, now, SALVAGING, DAMAGED);
+  }
+
+  private Replacement(Path database, Instant now, String workName, String suffix)
+      throws IOException {
     this.database = database;
-    this.time = now.toString().replace(':', '-').replace('.', '-');
+    this.workName = workName;
+    this.time = now.toString().replace(':', '-').replace('.', '-') + suffix;
     Files.createDirectories(database);
     requireMovable(database.resolve(DATA));
     close();
@@ -72,7 +89,12 @@ public final class Replacement implements AutoCloseable {
 
   /** Returns where to write the restored database; there is nothing yet. */
   public Path restoring() {
-    return database.resolve(RESTORING);
+    return database.resolve(workName);
+  }
+
+  /** Returns where the old database is kept afterwards. */
+  public Path replaced() {
+    return database.resolve(REPLACED + time);
   }
 
   /** Decides that the restored database, which is on stable storage, replaces the old one. */
@@ -90,7 +112,7 @@ public final class Replacement implements AutoCloseable {
   /** Restores the state before {@link #decide}. The database must not be open. */
   public void undo() throws IOException {
     finish(database);
-    Path replaced = database.resolve(REPLACED + time);
+    Path replaced = replaced();
     if (Files.exists(replaced)) {
       String undone = time + "-undone";
       move(replaced, database.resolve(RESTORED + undone));
@@ -101,7 +123,9 @@ public final class Replacement implements AutoCloseable {
 
   /** Finishes a decided replacement and removes an undecided one. The database must not be open. */
   public static void finish(Path database) throws IOException {
-    if (Files.exists(database.resolve(RESTORING)) || !directoriesIn(database, RESTORED).isEmpty()) {
+    if (Files.exists(database.resolve(RESTORING))
+        || Files.exists(database.resolve(SALVAGING))
+        || !directoriesIn(database, RESTORED).isEmpty()) {
       try (ProcessLock _ = StoreDirectory.lock(database)) {
         finishLocked(database);
       }
@@ -111,6 +135,7 @@ public final class Replacement implements AutoCloseable {
   /** Does the same while the caller holds the database's lock. */
   public static void finishLocked(Path database) throws IOException {
     FileTree.remove(database.resolve(RESTORING));
+    FileTree.remove(database.resolve(SALVAGING));
     for (String restored : directoriesIn(database, RESTORED)) {
       String replaced = REPLACED + restored.substring(RESTORED.length());
       exchange(database, database.resolve(restored), database.resolve(replaced));
@@ -171,14 +196,25 @@ public final class Replacement implements AutoCloseable {
     if (!Files.isDirectory(missing)) {
       FileTree.sync(Files.write(missing, new byte[0]));
     }
-    forgetReplaced(database);
+    forget(database, _ -> true);
     FileTree.remove(database.resolve(DATA));
   }
 
-  /** Removes what earlier replacements have kept. */
+  /** Removes what earlier restores have kept. */
   public static void forgetReplaced(Path database) throws IOException {
+    forget(database, name -> !name.endsWith(DAMAGED));
+  }
+
+  /** Removes what earlier salvages have kept. */
+  public static void forgetDamaged(Path database) throws IOException {
+    forget(database, name -> name.endsWith(DAMAGED));
+  }
+
+  private static void forget(Path database, Predicate<String> isMeant) throws IOException {
     for (String name : directoriesIn(database, REPLACED)) {
-      FileTree.remove(database.resolve(name));
+      if (isMeant.test(name)) {
+        FileTree.remove(database.resolve(name));
+      }
     }
   }
 

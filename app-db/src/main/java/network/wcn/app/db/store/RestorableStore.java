@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldVisitor;
@@ -66,17 +67,12 @@ public final class RestorableStore implements CopyableStore {
     this.current = engine.open(directory);
     this.missing =
         new MissingShardsFile(
-            directory, clock, usedAt.isPresent() && holdsRecords() ? usedAt : OptionalLong.empty());
+            directory,
+            clock,
+            usedAt.isPresent() && FirstRelease.holdsRecords(current)
+                ? usedAt
+                : OptionalLong.empty());
     resumeAfter(check);
-  }
-
-  private boolean holdsRecords() {
-    try (ExportCursor cursor = current.export(PositionRange.ALL)) {
-      return cursor.next().isPresent();
-    } catch (StoreException e) {
-      log.warn("The first record cannot be read: the database is treated as empty", e);
-      return false;
-    }
   }
 
   private void finishRestore() {
@@ -105,11 +101,17 @@ public final class RestorableStore implements CopyableStore {
    * call.
    */
   public void reopen(Duration drain) {
+    reopen(drain, () -> {});
+  }
+
+  /** Does the same, and runs {@code whileClosed} in between. */
+  public void reopen(Duration drain, Runnable whileClosed) {
     whileAway(
         StoreException.Kind.CLOSED,
         drain,
         () -> {
           close(current);
+          whileClosed.run();
           openAgain();
         });
   }
@@ -322,18 +324,24 @@ public final class RestorableStore implements CopyableStore {
   @Override
   public void purge() {
     missing.endPause();
-    reportingFailure(() -> {
-      current.purge();
-      return this;
-    });
+    unlocked(current::purge);
   }
 
   /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
   @Override
   public void reclaim() {
     missing.endPause();
+    unlocked(current::reclaim);
+  }
+
+  @Override
+  public void scrub(IntConsumer throttle) {
+    unlocked(() -> current.scrub(throttle));
+  }
+
+  private void unlocked(Runnable call) {
     reportingFailure(() -> {
-      current.reclaim();
+      call.run();
       return this;
     });
   }

@@ -330,7 +330,8 @@ class GroupCommitterTest {
       failing.openGate();
 
       assertMerged(before);
-      assertEquals(Refusal.internal("the database is damaged"), refusalOf(bad));
+      assertEquals(
+          Refusal.internal("the database is damaged; see wcn db salvage --help"), refusalOf(bad));
       assertMerged(after);
     }
     assertEquals(List.of(1, 3, 1, 1, 1), failing.batchSizes());

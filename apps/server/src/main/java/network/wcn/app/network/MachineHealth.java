@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import network.wcn.app.base.command.Printable;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.node.service.repair.RepairAdvice;
 
@@ -92,7 +93,8 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
       return Optional.of(
           "not ready: "
               + ready.path("reasons").valueStream().map(JsonNode::asText).collect(joining(", "))
-              + lack);
+              + lack
+              + (ready.has("repair") ? "; " + Printable.line(ready.get("repair").asText()) : ""));
     }
     if (status.isMissingNode()) {
       return Optional.of("answers too slowly");

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CorruptionIT {
   private static final int FLIPS = Integer.getInteger("wcn.flips", 6);
   private static final long SEED = Seeds.first(7);
-  private static final String REFUSAL = ": the database is damaged";
+  private static final String REFUSAL = ": the database is damaged; see wcn db salvage --help";
 
   /** What RocksDB and LMDB read when they open: their other files are for people, and for locks. */
   private static final Pattern FILES_THAT_COUNT =

@@ -21,7 +21,9 @@ public enum Unready {
   DISK_READ_ONLY("check the disk: dmesg shows why it is read-only"),
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
   DISK_STALLED("check the disk and its connection: dmesg shows why I/O is hanging"),
-  CORRUPT("see docs/operate/recovery.md#damaged-files"),
+  CORRUPT(
+      "unless it repairs itself from other replicas, stop it and run wcn db salvage: see"
+          + " docs/operate/recovery.md#damaged-files"),
   WRONG_DIRECTORY(
       "start the database on its own directory, or correct the node's settings: see"
           + " docs/operate/recovery.md#wrong-directories-and-copies"),

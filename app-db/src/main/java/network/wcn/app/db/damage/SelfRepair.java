@@ -1,0 +1,228 @@
+package network.wcn.app.db.damage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.db.settings.StorageSettings;
+import network.wcn.app.db.store.IdentityFile;
+import network.wcn.app.db.store.Replacement;
+import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.StoreListener;
+import network.wcn.app.db.switching.LiveSwitch;
+import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.ops.RepairPolicy;
+import network.wcn.port.backup.StoreEngine;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.thread.FatalErrors;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a {@link Salvage} when a server's database is corrupt and {@link RepairPolicy} allows it.
+ * The nodes then rebuild the database, as after any loss. The field {@code repair} of {@code
+ * /health/ready} says what is happening, or what the operator has to do.
+ */
+public final class SelfRepair implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(SelfRepair.class);
+  private static final Duration DRAIN = Duration.ofSeconds(10);
+  private static final long POLL_SECONDS = 2;
+  private static final long ROWS_PER_LOG_LINE = 1_000_000;
+
+  /** Keeps a failing disk from being rewritten continuously. */
+  private static final Duration PAUSE = Duration.ofHours(1);
+
+  private final StoreEngine engine;
+  private final StorageSettings settings;
+  private final StoreListener health;
+  private final Readiness readiness;
+  private final WallClock clock;
+  private final Ticker ticker;
+  private final Metrics.Counter salvages;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("self-repair").daemon().factory());
+  private Deadline nextAttempt;
+  private String lastOutcome = "";
+  private boolean mayHaveDamagedFiles = true;
+  private long rows;
+
+  public SelfRepair(
+      StoreEngine engine,
+      StorageSettings settings,
+      StoreListener health,
+      Readiness readiness,
+      Metrics metrics,
+      WallClock clock,
+      Ticker ticker) {
+    this.engine = engine;
+    this.settings = settings;
+    this.health = health;
+    this.readiness = readiness;
+    this.clock = clock;
+    this.ticker = ticker;
+    this.salvages = metrics.counter("wcn_db_salvages");
+    this.nextAttempt = Deadline.after(ticker, Duration.ZERO);
+  }
+
+  /** Opens the store, after a salvage if it is too damaged to open. */
+  public RestorableStore open() {
+    try {
+      return new RestorableStore(engine, settings.directory(), clock, health);
+    } catch (StoreException fault) {
+      if (fault.kind() != StoreException.Kind.CORRUPT || obstacle(false).isPresent()) {
+        throw fault;
+      }
+      log.atError().addKeyValue("reason", fault.finding()).log("The database is corrupt");
+      if (!salvage(() -> {})) {
+        throw fault;
+      }
+      return new RestorableStore(engine, settings.directory(), clock, health);
+    }
+  }
+
+  public void start(RestorableStore store) {
+    Future<?> _ =
+        thread.scheduleWithFixedDelay(
+            FatalErrors.reporting(() -> check(store)),
+            POLL_SECONDS,
+            POLL_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  void check(RestorableStore store) {
+    try {
+      if (!readiness.reasons().contains(Unready.CORRUPT)) {
+        readiness.note("repair", Optional.empty());
+        deleteDamagedFiles(store);
+      } else if (nextAttempt.hasPassed(ticker)) {
+        obstacle(acceptsWrites(store)).ifPresentOrElse(this::show, () -> repair(store));
+      } else {
+        show(lastOutcome + "; the next attempt is within an hour, or after a restart");
+      }
+    } catch (IOException | RuntimeException e) {
+      log.error("Could not repair the database or delete its damaged files", e);
+    }
+  }
+
+  private static boolean acceptsWrites(RestorableStore store) {
+    try {
+      store.probe();
+      return true;
+    } catch (StoreException _) {
+      return false;
+    }
+  }
+
+  private Optional<String> obstacle(boolean isUsable) {
+    if (!engine.canSalvage()) {
+      return Optional.of(
+          "this engine cannot salvage: restore a backup, or start empty if there are other replicas");
+    }
+    if (LiveSwitch.isUnderWayIn(settings.directory())) {
+      return Optional.of(
+          "a switch is under way: to abandon it, stop the server and run wcn db salvage");
+    }
+    return switch (RepairPolicy.decide(identity(), isUsable)) {
+      case LEAVE_TO_OPERATOR ->
+          Optional.of(
+              "no other replicas are known: stop the server and run wcn db salvage --dir "
+                  + settings.directory().toAbsolutePath());
+      case WAIT_FOR_REPLICAS ->
+          Optional.of("the repair starts when all other operators are running");
+      case REPAIR -> missingRoom();
+    };
+  }
+
+  private Optional<String> missingRoom() {
+    long neededBytes =
+        FileTree.sizeBytes(settings.directory().resolve("db")) + settings.freeReserve();
+    return settings.directory().toFile().getUsableSpace() >= neededBytes
+        ? Optional.empty()
+        : Optional.of(
+            "the repair starts when %,d MiB of disk space are free".formatted(neededBytes >> 20));
+  }
+
+  private DirectoryIdentity identity() {
+    return new IdentityFile(settings.directory()).read()
+            instanceof IdentityFile.Content.Intact intact
+        ? intact.identity()
+        : DirectoryIdentity.adopted(0);
+  }
+
+  private void repair(RestorableStore store) {
+    AtomicBoolean isSalvaged = new AtomicBoolean();
+    store.reopen(DRAIN, () -> isSalvaged.set(salvage(store.missing()::markIncomplete)));
+    if (isSalvaged.get()) {
+      health.replaced();
+    }
+  }
+
+  /** Returns whether the database is intact now. */
+  private boolean salvage(Runnable beforeReplacing) {
+    log.warn("Salvaging the readable records; the rest will be rebuilt from the other replicas");
+    show("salvaging the readable records");
+    rows = 0;
+    try {
+      Salvage.Outcome outcome =
+          new Salvage(engine, settings, clock.now(), this::countRow).inPlace(beforeReplacing);
+      salvages.increment();
+      mayHaveDamagedFiles = true;
+      lastOutcome = "it is corrupt again after a repair, so check the disk";
+      log.atWarn()
+          .addKeyValue("rows", rows)
+          .addKeyValue(
+              "report", outcome.reportFile().map(Path::toString).orElse("no damage was found"))
+          .log("The salvage is complete; check the disk");
+      return true;
+    } catch (RuntimeException failure) {
+      lastOutcome = "the salvage failed, and the log says why";
+      log.error("The salvage failed", failure);
+      return false;
+    } finally {
+      nextAttempt = Deadline.after(ticker, PAUSE);
+      readiness.note("repair", Optional.empty());
+    }
+  }
+
+  private void countRow() {
+    if (thread.isShutdown()) {
+      throw new StoreException(StoreException.Kind.CLOSED, "the server is stopping");
+    }
+    if (++rows % ROWS_PER_LOG_LINE == 0) {
+      show("salvaging the readable records, %,d rows so far".formatted(rows));
+      log.atInfo().addKeyValue("rows", rows).log("Salvaging");
+    }
+  }
+
+  private void deleteDamagedFiles(RestorableStore store) throws IOException {
+    if (mayHaveDamagedFiles && store.missing().count() == 0) {
+      mayHaveDamagedFiles = false;
+      if (RepairPolicy.mayDeleteDamagedFiles(identity(), store.missing().forRead())) {
+        Replacement.forgetDamaged(settings.directory());
+      }
+    }
+  }
+
+  private void show(String text) {
+    readiness.note("repair", Optional.of(text));
+  }
+
+  /** Aborts a running salvage, which leaves the database unchanged. */
+  @Override
+  public void close() {
+    thread.close();
+  }
+}

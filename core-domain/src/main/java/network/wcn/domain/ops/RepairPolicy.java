@@ -1,0 +1,68 @@
+package network.wcn.domain.ops;
+
+import java.util.stream.Stream;
+import network.wcn.domain.instance.Announcement;
+import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.keyspace.MissingShards;
+
+/**
+ * Decides whether a corrupt database repairs itself: it salvages its readable records, and is then
+ * rebuilt from the other replicas.
+ *
+ * <p>Without other replicas, a salvage turns failing reads into missing records, so only the
+ * operator may start one. With them, the database serves no reads during the repair. It therefore
+ * waits while another operator is down, because quorums may depend on its intact records.
+ *
+ * @see "docs/operate/recovery.md#damaged-files"
+ */
+public final class RepairPolicy {
+  /** The smallest replicated network has three operators. */
+  private static final int MIN_OTHER_OPERATORS = 2;
+
+  private static final long MAX_HEARTBEAT_AGE_MILLIS = 30_000;
+
+  /** What a corrupt database does. */
+  public enum Decision {
+    REPAIR,
+    WAIT_FOR_REPLICAS,
+    LEAVE_TO_OPERATOR
+  }
+
+  private RepairPolicy() {}
+
+  /**
+   * Decides from the heartbeats that a directory has witnessed.
+   *
+   * @param isUsable whether the database is open and accepts writes; waiting gains nothing
+   *     otherwise
+   */
+  public static Decision decide(DirectoryIdentity identity, boolean isUsable) {
+    if (!hasOtherReplicas(identity)) {
+      return Decision.LEAVE_TO_OPERATOR;
+    }
+    return !isUsable || others(identity).allMatch(RepairPolicy::isUp)
+        ? Decision.REPAIR
+        : Decision.WAIT_FOR_REPLICAS;
+  }
+
+  /** Returns whether the damaged files that a salvage has set aside may be deleted. */
+  public static boolean mayDeleteDamagedFiles(DirectoryIdentity identity, MissingShards missing) {
+    return hasOtherReplicas(identity) && missing.shards().isEmpty();
+  }
+
+  private static boolean hasOtherReplicas(DirectoryIdentity identity) {
+    return others(identity).count() >= MIN_OTHER_OPERATORS;
+  }
+
+  private static Stream<Announcement> others(DirectoryIdentity identity) {
+    return identity.owner().stream()
+        .flatMap(owner ->
+            identity.witnessed().operators().stream()
+                .filter(known -> !known.operator().equals(owner.operator())));
+  }
+
+  private static boolean isUp(Announcement operator) {
+    return operator.heartbeats().stream()
+        .anyMatch(heartbeat -> heartbeat.ageMillis() <= MAX_HEARTBEAT_AGE_MILLIS);
+  }
+}
