@@ -8,7 +8,8 @@ public sealed class StoreException extends RuntimeException permits StoreFault {
   /** The end of every message about corruption. */
   public static final String DAMAGE_ADVICE =
       ". Check the disk. Unless the server repairs this from other replicas, stop it and run"
-          + " wcn db salvage, or restore a backup: see docs/operate/recovery.md#damaged-files";
+          + " wcn db salvage. You can also restore a backup (wcn db backup restore), or start with"
+          + " an empty directory if there are other replicas. See docs/operate/recovery.md#damaged-files";
 
   /** What kind of failure, and so what an operator can do. */
   public enum Kind {
