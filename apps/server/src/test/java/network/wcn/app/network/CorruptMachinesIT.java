@@ -90,6 +90,7 @@ class CorruptMachinesIT {
       var _ = server.awaitLine(Pattern.compile("The scrub ended early"));
       await()
           .until(() -> wcn("network status --dir %s", directory).out().contains("wcn db salvage"));
+      assertThat(client("keys").err()).contains("wcn db salvage");
       assertThat(wcn("server --dir %s doctor", directory).out()).contains("wcn db salvage");
     }
 

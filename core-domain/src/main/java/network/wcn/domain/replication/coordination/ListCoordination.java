@@ -44,6 +44,9 @@ final class ListCoordination extends Coordination {
   private final Map<Integer, Answer.Keys> pages = new LinkedHashMap<>();
   private final Set<Integer> ofEarlierRelease = new HashSet<>();
 
+  /** Why a replica refused, as the end of an error message. */
+  private String cause = "";
+
   ListCoordination(Operation.ListKeys list, CoordinationContext context, ClusterView view) {
     super(context);
     this.list = list;
@@ -89,8 +92,8 @@ final class ListCoordination extends Coordination {
       refuse(
           haveQuorumsWithout(ofEarlierRelease::contains)
               ? Refusal.network(
-                  "a listing needs a majority of every shard's replicas, and only %d of %d operators answered"
-                      .formatted(pages.size(), members.size()))
+                  "a listing needs a majority of every shard's replicas, and only %d of %d operators answered%s"
+                      .formatted(pages.size(), members.size(), cause))
               : Failures.ofEarlierReplicas("a listing"));
     }
   }
@@ -107,6 +110,8 @@ final class ListCoordination extends Coordination {
         if (refusal.equals(Refusal.refilling()) && !primary.members().contains(replica)) {
           // A joiner counts as empty, as in any read.
           pages.put(replica, new Answer.Keys(List.of(), ShardId.COUNT));
+        } else {
+          cause = refusal.message().map(message -> "; one refused: " + message).orElse(cause);
         }
       }
     }

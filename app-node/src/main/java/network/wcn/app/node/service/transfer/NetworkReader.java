@@ -89,7 +89,8 @@ public final class NetworkReader implements AutoCloseable {
         if (deadline.hasPassed(ticker) || Thread.currentThread().isInterrupted()) {
           throw new TransferException(
               "too few replicas answer, so records would be missing: "
-                  + String.join("; ", failures.values()));
+                  + String.join("; ", failures.values())
+                  + ". wcn network status shows why, and what to do");
         }
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
         failures.clear();
