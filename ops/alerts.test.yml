@@ -352,6 +352,24 @@ tests:
           - exp_annotations:
               summary: 2 of the machines are not ready, so some or all records have no quorum. See wcn network status.
 
+  - name: a corrupt database repairs itself
+    interval: 1m
+    input_series:
+      - {series: 'wcn_db_store_trouble{instance="a",kind="corrupt"}', values: 1x5 0x90}
+      - {series: 'wcn_db_salvages{instance="a"}', values: 0x5 1x90}
+    alert_rule_test:
+      - alertname: WcnDataCorrupt
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {instance: a, kind: corrupt}
+            exp_annotations: {summary: "a has corrupt data. Its /health/ready says whether it is repairing itself or needs wcn db salvage. See docs/operate/recovery.md#damaged-files."}
+      - alertname: WcnDataSalvaged
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations: {summary: "a found corrupt data and salvaged its database. Check its disk."}
+      - {alertname: WcnDataSalvaged, eval_time: 80m}
+
   - name: a network's backups stop
     interval: 1m
     input_series:

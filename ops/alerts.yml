@@ -46,10 +46,19 @@ groups:
           summary: The operator was up for {{ $value | humanizePercentage }} of the last day. The network expects 99 %.
 
       - alert: WcnStoreTrouble
-        expr: wcn_db_store_trouble > 0
+        expr: wcn_db_store_trouble{kind!="corrupt"} > 0
         for: 1m
         annotations:
           summary: "{{ $labels.instance }} refuses writes: {{ $labels.kind }}. See docs/operate/recovery.md#full-or-failing-disks."
+      - alert: WcnDataCorrupt
+        expr: wcn_db_store_trouble{kind="corrupt"} > 0
+        for: 1m
+        annotations:
+          summary: "{{ $labels.instance }} has corrupt data. Its /health/ready says whether it is repairing itself or needs wcn db salvage. See docs/operate/recovery.md#damaged-files."
+      - alert: WcnDataSalvaged
+        expr: wcn_db_salvages > 0 unless wcn_db_salvages == wcn_db_salvages offset 1h
+        annotations:
+          summary: "{{ $labels.instance }} found corrupt data and salvaged its database. Check its disk."
       - alert: WcnDiskStalled
         expr: wcn_disk_oldest_call_seconds >= 15 or increase(wcn_disk_stalls[10m]) > 0
         annotations:
