@@ -8,7 +8,7 @@ import network.wcn.domain.instance.ClaimAnswer.Verdict;
 import network.wcn.domain.operation.Refusal;
 
 /**
- * Decides whether one run of a database server may serve a node.
+ * Detects that a database runs on a wrong or outdated directory, or is a duplicate instance.
  *
  * <p>A database knows neither its network nor the other operators, so its nodes tell it in a {@link
  * Claim}. The first claim binds the directory to its owner, and nodes of others are refused.
@@ -66,26 +66,10 @@ public final class DatabaseInstance {
     boolean save(DirectoryIdentity identity);
   }
 
-  /** Whom the database serves. Immutable, so that any thread can judge requests by it. */
+  /** The verdict for the replica's state machine. A refusal lasts until {@code untilMillis}. */
   public record Standing(long run, Verdict verdict, long untilMillis) {
     public Verdict at(long nowMillis) {
       return nowMillis < untilMillis ? verdict : Verdict.ACCEPTED;
-    }
-
-    /**
-     * Returns why a request is not served, if so.
-     *
-     * @param claimedRun empty from nodes that make no claims, such as those of the reference
-     */
-    public Optional<Refusal> refusal(OptionalLong claimedRun, long nowMillis) {
-      if (claimedRun.isPresent() && claimedRun.getAsLong() != run) {
-        return Optional.of(OTHER_RUN);
-      }
-      return switch (at(nowMillis)) {
-        case ACCEPTED -> Optional.empty();
-        case WRONG_OWNER -> Optional.of(Refusal.network("the database has a wrong directory"));
-        case TWIN -> Optional.of(Refusal.network("the operator runs a second database"));
-      };
     }
   }
 

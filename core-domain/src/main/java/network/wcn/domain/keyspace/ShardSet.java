@@ -77,6 +77,13 @@ public final class ShardSet {
     return new ShardSet(both);
   }
 
+  /** Returns the shards that are not in {@code others}. */
+  public ShardSet without(ShardSet others) {
+    BitSet rest = (BitSet) shards.clone();
+    rest.andNot(others.shards);
+    return new ShardSet(rest);
+  }
+
   public ShardSet filter(Predicate<ShardId> isWanted) {
     BitSet wanted = new BitSet();
     stream().filter(isWanted).forEach(shard -> wanted.set(shard.index()));

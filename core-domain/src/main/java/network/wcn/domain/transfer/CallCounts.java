@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 
 /**
@@ -24,12 +25,17 @@ public record CallCounts(long total, Map<RpcMethod, Long> writes) {
     writes = Map.copyOf(writes);
   }
 
+  /** Returns whether the network has never had a migration. */
+  public static boolean mayBeNewNetwork(ContractView view) {
+    return view.migration().id() == 0;
+  }
+
   /**
    * Returns whether counts may stand in for a probe that was missed: only if the operator refused
    * it, and the network has never had a migration.
    */
-  public static boolean mayReplace(MigrationEffect.Probe probe, TransferSchedule.Miss miss) {
-    return probe.mayBeNewNetwork() && miss == TransferSchedule.Miss.REFUSED;
+  public static boolean mayReplace(boolean mayBeNewNetwork, TransferSchedule.Miss miss) {
+    return mayBeNewNetwork && miss == TransferSchedule.Miss.REFUSED;
   }
 
   /** Returns what the counts show; nothing if the database does not count its calls. */

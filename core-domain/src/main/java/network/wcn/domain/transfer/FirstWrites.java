@@ -2,10 +2,15 @@ package network.wcn.domain.transfer;
 
 import java.util.List;
 import java.util.Optional;
-import network.wcn.domain.transfer.MigrationStatus.Writes;
+import java.util.function.Consumer;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.replica.ReplicaEvent;
 
 /**
- * Holds back the first writes of a new network until they can outlast a machine.
+ * Finds out when the first writes of a new network can outlast a machine, and reports that to the
+ * replica's state machine.
  *
  * <p>A new database cannot tell that it has lost nothing, and is complete only when it has read all
  * other replicas. If one of them failed before that, a write could not be read until it is back. So
@@ -19,9 +24,9 @@ import network.wcn.domain.transfer.MigrationStatus.Writes;
  *
  * <p>Deterministic, and not safe for use by several threads.
  */
-final class FirstWrites {
-  /** Tells the probes of this class from those of a {@link TransferSchedule}. */
-  static final int SCHEDULE_ID = -1;
+public final class FirstWrites {
+  private final ShardSet scope;
+  private final Consumer<ReplicaEvent> replica;
 
   private boolean areTaken;
   private boolean isComplete;
@@ -29,26 +34,36 @@ final class FirstWrites {
   /** Present while writes are held back, once the database has said that it is incomplete. */
   private Optional<TransferSources> replicas = Optional.empty();
 
-  /** Notes what the node's own database has said. */
-  void checked(boolean isRefilling, OperatorShards shards) {
-    isComplete = !isRefilling;
-    if (!areTaken && replicas.isEmpty() && isRefilling) {
+  /** {@code scope} is all shards, except in tests of small networks. */
+  public FirstWrites(ShardSet scope, Consumer<ReplicaEvent> replica) {
+    this.scope = scope;
+    this.replica = replica;
+  }
+
+  /** Notes what the database of this node's operator, which is in {@code slot}, is missing. */
+  public void checked(MissingShards missing, ClusterView view, int slot) {
+    if (areTaken) {
+      return;
+    }
+    OperatorShards shards = new OperatorShards(view, slot, scope);
+    isComplete = shards.toRefill(missing).isEmpty();
+    if (replicas.isEmpty() && !isComplete) {
       replicas = Optional.of(TransferSources.toProbe(shards.refillOfAll()));
     }
     decide();
   }
 
   /** Returns the probes that are due; each must be reported as probed or missed. */
-  List<TransferSchedule.Probe> nextProbes(long nowNanos) {
+  public List<TransferSchedule.Probe> nextProbes(long nowNanos) {
     return replicas.map(others -> others.nextProbes(nowNanos)).orElse(List.of());
   }
 
-  void probed(TransferSchedule.Probe probe, TransferSchedule.Finding finding) {
+  public void probed(TransferSchedule.Probe probe, TransferSchedule.Finding finding) {
     replicas.ifPresent(others -> others.probed(probe, finding));
     decide();
   }
 
-  void probeMissed(
+  public void probeMissed(
       TransferSchedule.Probe probe, String why, TransferSchedule.Miss miss, long nowNanos) {
     replicas.ifPresent(others -> others.probeMissed(probe, why, miss, nowNanos));
     decide();
@@ -59,18 +74,12 @@ final class FirstWrites {
     if (areTaken) {
       replicas = Optional.empty();
     }
+    replica.accept(new ReplicaEvent.NetworkProbed(areTaken));
   }
 
   private boolean allowWrites(TransferSources others) {
     return others.holdAnyData()
         || others.stream().anyMatch(TransferSource::keepsRefusing)
         || (isComplete && others.stream().allMatch(one -> one.isEmpty() || one.isAway()));
-  }
-
-  Writes state() {
-    if (areTaken) {
-      return Writes.TAKEN;
-    }
-    return replicas.isPresent() ? Writes.HELD_BACK : Writes.UNDECIDED;
   }
 }

@@ -30,8 +30,8 @@ import network.wcn.domain.transfer.TransferSchedule.Miss;
  * from the cluster view, the operator's {@link TransferRecord} and the time. Progress is stored in
  * the database, so after a crash this node or another one resumes in the same state.
  *
- * <p>In every state, the driver tells the database which shards have arrived, and asks it
- * {@linkplain Completeness which are still missing}.
+ * <p>In every state, the driver tells the database which shards have arrived, and asks it which are
+ * still missing. It drops shards only with a {@link ViewConfirmation}.
  *
  * <p>This class is deterministic and does no I/O. The caller runs the effects that {@link #next}
  * returns, and reports their results through the other methods. Not thread-safe.
@@ -67,7 +67,7 @@ public final class MigrationDriver {
   private static final int MAX_MIGRATION_COPIES = 64;
 
   private final TransferState progress;
-  private final FirstWrites firstWrites = new FirstWrites();
+  private final ViewConfirmation confirmation = new ViewConfirmation();
   private final boolean signs;
   private final Function<ClusterView, OptionalInt> ownSlot;
   private final ShardSet scope;
@@ -82,6 +82,9 @@ public final class MigrationDriver {
 
   /** How many shards the database refused to read when it was last asked. */
   private int refusedShards = ShardId.COUNT;
+
+  /** The assignment that the database was last told, or is being told. */
+  private Optional<Assignment> announced = Optional.empty();
 
   private long loadedAt;
   private long latest;
@@ -150,21 +153,19 @@ public final class MigrationDriver {
       schedule = Optional.empty();
     }
     latest = nowUnixNanos;
-    if (slot().isEmpty()) {
+    OptionalInt slot = slot();
+    if (slot.isEmpty()) {
       return List.of();
     }
+    OperatorShards own = new OperatorShards(view.orElseThrow(), slot.getAsInt(), scope);
     List<MigrationEffect> effects = new ArrayList<>();
     if (step.isEmpty() && nowUnixNanos >= Math.min(nextStepAt, nextCheckAt)) {
-      step = nextStep(nowUnixNanos);
+      step = nextStep(own, nowUnixNanos);
       step.ifPresent(effects::add);
     }
     ContractView contract = view.orElseThrow().contract();
     long version = contract.keyspaceVersion();
-    boolean mayBeNewNetwork = contract.migration().id() == 0;
-    for (TransferSchedule.Probe probe : firstWrites.nextProbes(nowUnixNanos)) {
-      effects.add(
-          new MigrationEffect.Probe(FirstWrites.SCHEDULE_ID, probe, version, mayBeNewNetwork));
-    }
+    boolean mayBeNewNetwork = CallCounts.mayBeNewNetwork(contract);
     if (advance(nowUnixNanos) == MigrationState.COPYING) {
       for (TransferSchedule.Probe probe : planned().nextProbes(nowUnixNanos)) {
         effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork));
@@ -173,7 +174,16 @@ public final class MigrationDriver {
           .next(nowUnixNanos)
           .forEach(attempt -> effects.add(new MigrationEffect.Copy(scheduleId, attempt, version)));
     }
+    boolean needsConfirmation =
+        state == MigrationState.CLEANING || progress.hasExemptShards() || !isAnnounced(own);
+    if (needsConfirmation && confirmation.beginCheck(own, nowUnixNanos)) {
+      effects.add(new MigrationEffect.ConfirmView());
+    }
     return List.copyOf(effects);
+  }
+
+  private boolean isAnnounced(OperatorShards own) {
+    return announced.equals(Optional.of(own.assignment()));
   }
 
   private OptionalInt slot() {
@@ -217,12 +227,17 @@ public final class MigrationDriver {
     return doOthersSend ? MigrationState.COPYING : MigrationState.WAITING;
   }
 
-  private Optional<MigrationEffect.Step> nextStep(long now) {
+  private Optional<MigrationEffect.Step> nextStep(OperatorShards own, long now) {
+    boolean isConfirmed = confirmation.covers(own, now);
+    if (isConfirmed && !isAnnounced(own)) {
+      announced = Optional.of(own.assignment());
+      return Optional.of(new MigrationEffect.Announce(own.toAnnounce()));
+    }
     boolean wasRefilling = progress.isRefilling();
     progress.copied(schedule.map(TransferSchedule::takeComplete).orElse(ShardSet.EMPTY));
     boolean hasRefillEnded = wasRefilling && !progress.isRefilling();
     if (now >= nextCheckAt || hasRefillEnded) {
-      return Optional.of(new MigrationEffect.Check(progress.missing().orElse(MissingShards.NONE)));
+      return Optional.of(new MigrationEffect.Check(progress.toReport(own, isConfirmed)));
     }
     return switch (advance(now)) {
       case SUSPENDED -> Optional.empty();
@@ -233,13 +248,17 @@ public final class MigrationDriver {
         yield Optional.empty();
       }
       case CLAIMING -> save(now);
-      case CLEANING -> afterLoading(new MigrationEffect.Forget(shards().toForget()), now);
+      case CLEANING ->
+          isConfirmed
+              ? afterLoading(new MigrationEffect.Forget(own.removal()), now)
+              : Optional.empty();
       case WAITING, COPYING -> {
         boolean isLeaseDue = now - progress.record().savedAt() >= SAVE_INTERVAL;
         yield progress.isUnsaved() || isLeaseDue ? save(now) : Optional.empty();
       }
       case REPORTING ->
-          Optional.of(new MigrationEffect.Complete(progress.record().stage().migration()));
+          Optional.of(
+              new MigrationEffect.Complete(progress.record().stage().migration(), own.arrival()));
       case IDLE -> progress.isUnsaved() ? save(now) : Optional.empty();
     };
   }
@@ -299,15 +318,30 @@ public final class MigrationDriver {
     if (!succeeded(MigrationEffect.Check.class) || slot().isEmpty()) {
       return;
     }
-    if (progress.missing().filter(known -> known.since() == answer.since()).isEmpty()) {
+    if (progress.checked(answer, shards())) {
       // The database has lost its data since the last check, including the transfer record.
       progress.reload();
       schedule = Optional.empty();
     }
-    progress.miss(new MissingShards(answer.since(), shards().toRefill(answer)));
-    firstWrites.checked(progress.isRefilling(), shards());
+
     refusedShards = answer.shards().count();
     nextCheckAt = nowUnixNanos + (answer.shards().isEmpty() ? CHECK_INTERVAL : SECOND);
+  }
+
+  /** Reports the result of {@link MigrationEffect.ConfirmView}. */
+  public void viewChecked(ViewEvidence evidence, long nowUnixNanos) {
+    confirmation.checked(
+        evidence, slot().isPresent() ? Optional.of(shards()) : Optional.empty(), nowUnixNanos);
+    if (failures == 0) {
+      nextCheckAt = Long.MIN_VALUE; // The database may be waiting for this.
+    }
+  }
+
+  /** Reports that the database knows which shards it holds and expects. */
+  public void announced() {
+    if (succeeded(MigrationEffect.Announce.class)) {
+      nextCheckAt = Long.MIN_VALUE; // It may have found that it needs a rebuild.
+    }
   }
 
   /** Reports that the transfer record was read. {@code found} is empty if there is none. */
@@ -360,26 +394,25 @@ public final class MigrationDriver {
 
   /** Reports that a step failed. It is retried with backoff. */
   public void failed(String why, long nowUnixNanos) {
+    if (step.orElse(null) instanceof MigrationEffect.Announce) {
+      announced = Optional.empty();
+    }
     step = Optional.empty();
     problem = Optional.of(why);
     nextStepAt = nowUnixNanos + BACKOFF.after(++failures).toNanos();
-    long checkInterval = takesWrites() ? CHECK_INTERVAL : SECOND;
+    long checkInterval = refusedShards == 0 ? CHECK_INTERVAL : SECOND;
     nextCheckAt = Math.max(nextCheckAt, Math.min(nextStepAt, nowUnixNanos + checkInterval));
   }
 
   /** Reports the result of a probe. */
   public void probed(MigrationEffect.Probe probe, Finding finding) {
-    if (probe.scheduleId() == FirstWrites.SCHEDULE_ID) {
-      firstWrites.probed(probe.probe(), finding);
-    }
+
     scheduleOf(probe).ifPresent(running -> running.probed(probe.probe(), finding));
   }
 
   /** Reports that a probe failed. It is retried after a pause. */
   public void probeMissed(MigrationEffect.Probe probe, String why, Miss miss, long nowUnixNanos) {
-    if (probe.scheduleId() == FirstWrites.SCHEDULE_ID) {
-      firstWrites.probeMissed(probe.probe(), why, miss, nowUnixNanos);
-    }
+
     scheduleOf(probe)
         .ifPresent(running -> running.probeMissed(probe.probe(), why, miss, nowUnixNanos));
   }
@@ -415,11 +448,6 @@ public final class MigrationDriver {
     return schedule.filter(_ -> effect.scheduleId() == scheduleId);
   }
 
-  /** Returns whether this node passes writes on to its database: see {@link FirstWrites}. */
-  public boolean takesWrites() {
-    return firstWrites.state() == MigrationStatus.Writes.TAKEN;
-  }
-
   /** Returns the last known number of shards for which the database refuses reads. */
   private int missingCount() {
     if (view.isPresent() && slot().isEmpty()) {
@@ -447,11 +475,10 @@ public final class MigrationDriver {
         schedule.map(TransferSchedule::completeCount).orElse(0),
         schedule.map(TransferSchedule::sources).orElseGet(TreeMap::new),
         awaited,
-        firstWrites.state(),
         other,
         progress.isBehind()
             ? Optional.of("another node of this operator knows of a later migration")
-            : problem);
+            : problem.or(confirmation::problem));
   }
 
   private Phase phase(long now, boolean isStandingBy, boolean awaitsOthers) {

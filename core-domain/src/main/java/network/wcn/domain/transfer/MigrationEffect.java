@@ -1,7 +1,8 @@
 package network.wcn.domain.transfer;
 
+import java.util.List;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.replica.ShardChange;
 
 /**
  * An action that {@link MigrationDriver} asks its node to do, such as copying shards. The node
@@ -26,11 +27,19 @@ public sealed interface MigrationEffect {
   /** Write the operator's record to its database. */
   record Save(TransferRecord record) implements Step {}
 
-  /** Remove everything that the operator's database holds of these shards. */
-  record Forget(ShardSet shards) implements Step {}
+  /**
+   * Get {@link ViewEvidence} from the chain or, without a current block, from the other operators.
+   */
+  record ConfirmView() implements MigrationEffect {}
 
-  /** Tell the contract that the operator has all of its data. */
-  record Complete(long migration) implements Step {}
+  /** Tell the operator's database which shards it holds and expects. */
+  record Announce(List<ShardChange> changes) implements Step {}
+
+  /** Remove everything that the operator's database holds of these shards. */
+  record Forget(ShardChange removal) implements Step {}
+
+  /** Tell the database, and then the contract, that the operator has all of its data. */
+  record Complete(long migration, ShardChange arrival) implements Step {}
 
   /**
    * Copy shards from other operators into our own database, as a {@link ShardCopy} says.

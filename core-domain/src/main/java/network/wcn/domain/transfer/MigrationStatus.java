@@ -6,9 +6,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.StorageRequest;
 
 /**
  * Shows an operator how far its nodes are with copying shards, in a migration or after a data loss.
@@ -21,7 +18,6 @@ import network.wcn.domain.replication.StorageRequest;
  * @param copiedNow how many of those were copied by this driver
  * @param sources what has come from other operators, by slot
  * @param awaited slots of the operators without which the refill cannot end
- * @param writes whether the node passes writes on to its database
  * @param otherDriver the node that drives the migration instead of this one
  * @param problem why our own database or the contract fails, if one does
  */
@@ -33,7 +29,6 @@ public record MigrationStatus(
     int copiedNow,
     SortedMap<Integer, TransferSchedule.Sent> sources,
     SortedSet<Integer> awaited,
-    Writes writes,
     Optional<PeerId> otherDriver,
     Optional<String> problem) {
   /** What an operator does. */
@@ -55,31 +50,13 @@ public record MigrationStatus(
     DONE
   }
 
-  /** What a node does with writes; it moves only downwards in this list. */
-  public enum Writes {
-    /** The database has not said yet whether it is complete. */
-    UNDECIDED,
-    /** The network may be new, and a write could not outlast a machine yet. */
-    HELD_BACK,
-    TAKEN;
-
-    /**
-     * Returns whether {@code request} has to wait until writes are taken. A repair does not: it
-     * shows that another replica holds a record, and a read of that record depends on it.
-     */
-    public static boolean mustWait(StorageRequest request) {
-      return request.operation() instanceof Operation.Write
-          && !(request.trailer().orElse(null) instanceof RequestTrailer.Repair);
-    }
-  }
-
-  /** Returns whether the node passes writes on to its database. */
-  public boolean takesWrites() {
-    return writes == Writes.TAKEN;
-  }
-
   public MigrationStatus {
     sources = new TreeMap<>(sources);
     awaited = new TreeSet<>(awaited);
+  }
+
+  /** Returns whether work is waiting for evidence that the cluster view is current. */
+  public boolean isViewUnconfirmed() {
+    return problem.equals(Optional.of(ViewConfirmation.PROBLEM));
   }
 }

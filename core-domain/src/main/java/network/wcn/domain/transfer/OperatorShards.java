@@ -10,6 +10,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.Migration;
+import network.wcn.domain.replica.ShardChange;
 
 /**
  * Tells {@link MigrationDriver} which shards an operator has to copy and which to delete.
@@ -35,6 +36,27 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
 
   private boolean willBeHeld(ShardId shard) {
     return target().filter(next -> next.replicas(shard).contains(slot)).isPresent();
+  }
+
+  Assignment assignment() {
+    return Assignment.of(view.contract(), slot);
+  }
+
+  /** Returns what the database needs to know about shards that it may have dropped. */
+  List<ShardChange> toAnnounce() {
+    return List.of(
+        new ShardChange(ShardChange.Kind.HELD, scope.filter(this::isHeld)),
+        new ShardChange(ShardChange.Kind.EXPECTED, isCopying() ? toForget() : ShardSet.EMPTY));
+  }
+
+  ShardChange removal() {
+    return new ShardChange(
+        view.migration().isPresent() ? ShardChange.Kind.CLEARED : ShardChange.Kind.GIVEN_UP,
+        toForget());
+  }
+
+  ShardChange arrival() {
+    return new ShardChange(ShardChange.Kind.ARRIVED, toForget());
   }
 
   /** Returns the shards that are new to the operator, or after a migration all that it lacks. */

@@ -23,6 +23,11 @@ final class TransferState {
   /** What the database lacks of the shards that the operator has to hold, once it is known. */
   private Optional<MissingShards> missing = Optional.empty();
 
+  /** What else the database lacks. The operator does not need it under {@link #exemptUnder}. */
+  private ShardSet exempt = ShardSet.EMPTY;
+
+  private Optional<Assignment> exemptUnder = Optional.empty();
+
   /** Whether the chain has taken back a later stage, so that the record may be too new. */
   private boolean isUndone;
 
@@ -97,6 +102,35 @@ final class TransferState {
 
   void miss(MissingShards now) {
     missing = Optional.of(now);
+  }
+
+  /** Notes what the database lacks, and returns whether the rebuild has to be planned again. */
+  boolean checked(MissingShards answer, OperatorShards shards) {
+    ShardSet needed = shards.toRefill(answer);
+    boolean isNews =
+        missing
+            .filter(known ->
+                known.since() == answer.since() && needed.without(known.shards()).isEmpty())
+            .isEmpty();
+    missing = Optional.of(new MissingShards(answer.since(), needed));
+    exempt = answer.shards().without(needed);
+    exemptUnder = Optional.of(shards.assignment());
+    return isNews;
+  }
+
+  boolean hasExemptShards() {
+    return !exempt.isEmpty();
+  }
+
+  /**
+   * Returns what to report as missing. The database answers "absent" for the shards that are left
+   * out without a copy, so that takes a confirmed view.
+   */
+  MissingShards toReport(OperatorShards shards, boolean isViewConfirmed) {
+    MissingShards known = missing.orElse(MissingShards.NONE);
+    return isViewConfirmed && exemptUnder.equals(Optional.of(shards.assignment()))
+        ? known
+        : new MissingShards(known.since(), known.shards().with(exempt));
   }
 
   /** Notes shards that have come. */

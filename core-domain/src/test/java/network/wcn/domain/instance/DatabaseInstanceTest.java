@@ -12,6 +12,9 @@ import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.instance.Claim.Purpose;
 import network.wcn.domain.instance.ClaimAnswer.Verdict;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
 import org.junit.jupiter.api.Test;
 
 class DatabaseInstanceTest {
@@ -83,7 +86,7 @@ class DatabaseInstanceTest {
   }
 
   private boolean servesReferenceNodes(DatabaseInstance instance) {
-    return instance.standing().refusal(OptionalLong.empty(), nowMillis).isEmpty();
+    return replicaOf(instance).refusalAtDatabase(OptionalLong.empty(), nowMillis).isEmpty();
   }
 
   @Test
@@ -127,8 +130,8 @@ class DatabaseInstanceTest {
   void aRequestForAnotherRunIsRefused() {
     assertEquals(
         Optional.of(DatabaseInstance.OTHER_RUN),
-        database.standing().refusal(OptionalLong.of(7), 0));
-    assertEquals(Optional.empty(), database.standing().refusal(OptionalLong.of(1), 0));
+        replicaOf(database).refusalAtDatabase(OptionalLong.of(7), 0));
+    assertEquals(Optional.empty(), replicaOf(database).refusalAtDatabase(OptionalLong.of(1), 0));
   }
 
   @Test
@@ -338,5 +341,10 @@ class DatabaseInstanceTest {
     assertEquals(
         DirectoryIdentity.Witnessed.NOTHING,
         directory.identity.withOwner(Optional.empty()).witnessed());
+  }
+
+  private static Replica replicaOf(DatabaseInstance instance) {
+    return Replica.lacking(MissingShards.NONE)
+        .on(new ReplicaEvent.ClaimJudged(instance.standing()));
   }
 }

@@ -7,16 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.domain.transfer.TransferSchedule.Miss;
 import org.junit.jupiter.api.Test;
 
 class CallCountsTest {
-  private static MigrationEffect.Probe probe(boolean mayBeNewNetwork) {
-    return new MigrationEffect.Probe(
-        1, new TransferSchedule.Probe(ShardSet.ALL, 1), 0, mayBeNewNetwork);
-  }
 
   @Test
   void aDatabaseThatHasCountedCallsButNoWriteIsUnwritten() {
@@ -39,8 +34,8 @@ class CallCountsTest {
 
   @Test
   void countsReplaceOnlyARefusedProbeInANewNetwork() {
-    assertTrue(CallCounts.mayReplace(probe(true), Miss.REFUSED));
-    assertFalse(CallCounts.mayReplace(probe(true), Miss.FAILED));
-    assertFalse(CallCounts.mayReplace(probe(false), Miss.REFUSED));
+    assertTrue(CallCounts.mayReplace(true, Miss.REFUSED));
+    assertFalse(CallCounts.mayReplace(true, Miss.FAILED));
+    assertFalse(CallCounts.mayReplace(false, Miss.REFUSED));
   }
 }

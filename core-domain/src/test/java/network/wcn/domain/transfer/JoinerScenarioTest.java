@@ -26,6 +26,8 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,7 +54,7 @@ class JoinerScenarioTest {
 
   private Ledger ledger = fiveOperators();
   private Optional<TransferRecord> disk = Optional.empty();
-  private Completeness database = Completeness.lacking(MissingShards.NONE);
+  private Replica database = Replica.lacking(MissingShards.NONE);
   private long nowSeconds = 1_800_000_000;
 
   @BeforeEach
@@ -95,7 +97,7 @@ class JoinerScenarioTest {
   @Test
   void aDiskLostAtTheEndOfAMigrationStillLacksTheNewShardsAfterIt() {
     nowSeconds += 60;
-    database = database.afterLoss(nowSeconds * 1_000_000);
+    database = database.on(new ReplicaEvent.Lost(nowSeconds * 1_000_000));
     run(5);
 
     for (int slot : ledger.view().migration().pulling().slots()) {
@@ -130,7 +132,7 @@ class JoinerScenarioTest {
   private void carryOut(MigrationEffect effect, long now) {
     switch (effect) {
       case MigrationEffect.Check(MissingShards known) -> {
-        database = database.afterReport(known);
+        database = database.on(new ReplicaEvent.Reported(known));
         driver.checked(database.missing(), now);
       }
       case MigrationEffect.Load _ -> driver.loaded(disk, now);
@@ -138,6 +140,9 @@ class JoinerScenarioTest {
         disk = Optional.of(record);
         driver.saved(now);
       }
+      case MigrationEffect.ConfirmView _ ->
+          driver.viewChecked(new ViewEvidence.FromChain(ledger.view()), now);
+      case MigrationEffect.Announce _ -> driver.announced();
       case MigrationEffect.Forget _ -> driver.forgotten(now);
       case MigrationEffect.Copy copy -> attempts.add(copy.attempt());
       case MigrationEffect.Probe _ -> {}

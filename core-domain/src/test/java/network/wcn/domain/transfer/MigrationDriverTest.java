@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.NetworkId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
@@ -21,12 +25,17 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.Ledger;
 import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ReplicaPhase;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.MigrationStatus.Phase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +64,17 @@ class MigrationDriverTest {
   private Ledger ledger = newLedger();
   private Optional<TransferRecord> disk = Optional.empty();
   private MissingShards missing = MissingShards.NONE;
+  private Supplier<ViewEvidence> evidence = () -> new ViewEvidence.FromChain(ledger.view());
+
+  /** The state of operator 0, whose database has accepted its node. */
+  private Replica replica =
+      Replica.ofStartingNode()
+          .on(
+              new ReplicaEvent.ClaimAnswered(
+                  Claim.check(new NetworkId(OWNER, 1), Optional.empty()), Optional.empty(), true));
+
+  private final FirstWrites firstWrites =
+      new FirstWrites(SCOPE, event -> replica = replica.on(event));
   private boolean isDatabaseUp = true;
   private boolean isSaving = true;
   private boolean isSavingInTime = true;
@@ -113,12 +133,24 @@ class MigrationDriverTest {
         next.forEach(effect -> carryOut(driver, effect));
         driver.follow(reader.read(ledger.view()).orElseThrow());
       }
+      firstWrites.nextProbes(now).forEach(this::answerFirstWrites);
     }
     return List.copyOf(log);
   }
 
+  private void answerFirstWrites(TransferSchedule.Probe probe) {
+    TransferSchedule.Miss miss = probeMisses.get(probe.source());
+    if (miss != null) {
+      firstWrites.probeMissed(probe, "not now", miss, now);
+    } else {
+      firstWrites.probed(probe, finding);
+    }
+  }
+
   private void carryOut(MigrationDriver driver, MigrationEffect effect) {
-    if (!isDatabaseUp && !(effect instanceof MigrationEffect.Copy)) {
+    if (!isDatabaseUp
+        && !(effect instanceof MigrationEffect.Copy
+            || effect instanceof MigrationEffect.ConfirmView)) {
       log.add("fail");
       driver.failed("the database is down", now);
       return;
@@ -128,6 +160,7 @@ class MigrationDriverTest {
         missing = missing.merge(known);
         now += readingNanos;
         driver.checked(missing, now);
+        firstWrites.checked(missing, reader.read(ledger.view()).orElseThrow(), 0);
       }
       case MigrationEffect.Load _ -> {
         log.add("load");
@@ -143,13 +176,15 @@ class MigrationDriverTest {
           driver.failed("the database is slow", now);
         }
       }
-      case MigrationEffect.Forget(ShardSet shards) -> {
+      case MigrationEffect.ConfirmView _ -> driver.viewChecked(evidence.get(), now);
+      case MigrationEffect.Announce _ -> driver.announced();
+      case MigrationEffect.Forget(ShardChange(var _, ShardSet shards)) -> {
         log.add("forget " + shards.count());
         now += forgettingNanos;
         disk = disk.filter(_ -> !isRecordForgotten);
         driver.forgotten(now);
       }
-      case MigrationEffect.Complete(long migration) -> {
+      case MigrationEffect.Complete(long migration, var _) -> {
         log.add("complete " + migration);
         completeAllBut(0, 1, 2, 3, 4);
         driver.completed(now);
@@ -245,10 +280,9 @@ class MigrationDriverTest {
     ClusterView view = reader.read(ledger.view()).orElseThrow();
     for (MigrationDriver driver : List.of(first, second)) {
       driver.follow(view);
-      driver.next(now);
-      driver.checked(MissingShards.NONE, now);
-      driver.next(now);
-      driver.loaded(Optional.empty(), now);
+      while (!log.remove("load")) {
+        driver.next(now).forEach(effect -> carryOut(driver, effect));
+      }
     }
     for (MigrationDriver driver : List.of(first, second)) {
       driver.next(now).forEach(claim -> carryOut(driver, claim));
@@ -641,12 +675,12 @@ class MigrationDriverTest {
     List.of(1, 2, 3).forEach(probeMisses::remove);
     run(driver, 60);
     assertEquals(ShardSet.EMPTY, missing.shards());
-    assertEquals(MigrationStatus.Writes.HELD_BACK, driver.status(now).writes());
+    assertEquals(ReplicaPhase.BOOTSTRAPPING, replica.phase(0));
 
     probeMisses.clear();
     run(driver, 2);
 
-    assertTrue(driver.takesWrites());
+    assertTrue(replica.takesWrites());
   }
 
   @Test
@@ -656,7 +690,7 @@ class MigrationDriverTest {
 
     run(driver, 600);
 
-    assertFalse(driver.takesWrites());
+    assertFalse(replica.takesWrites());
     assertEquals(Set.of(4), driver.status(now).awaited());
     assertEquals(Phase.UNFILLED, driver.status(now).phase());
   }
@@ -670,7 +704,7 @@ class MigrationDriverTest {
 
     run(driver, 15);
 
-    assertTrue(driver.takesWrites());
+    assertTrue(replica.takesWrites());
   }
 
   @Test
@@ -678,11 +712,11 @@ class MigrationDriverTest {
     missing = MissingShards.all(now);
     mostCopies = 0;
     MigrationDriver driver = driver(0, ViewFixture.peer(0, 0));
-    assertEquals(MigrationStatus.Writes.UNDECIDED, driver.status(now).writes());
+    assertEquals(ReplicaPhase.CHECKING, replica.phase(0));
 
     run(driver, 1);
 
-    assertTrue(driver.takesWrites());
+    assertTrue(replica.takesWrites());
   }
 
   private MigrationDriver joinerWithCopiesInFlight() {
@@ -731,7 +765,7 @@ class MigrationDriverTest {
   void aRefillCanBeAskedFor() {
     MigrationDriver driver = driver(0, ViewFixture.peer(0, 0));
 
-    assertFalse(driver.status(now).takesWrites());
+    assertFalse(replica.takesWrites());
 
     driver.refill(new MissingShards(now, SCOPE));
     run(driver, 10);
@@ -759,5 +793,69 @@ class MigrationDriverTest {
     List<String> steps = run(driver(JOINER, OTHER_NODE), 12);
 
     assertEquals(List.of("load", "load", "load"), steps);
+  }
+
+  private boolean dropsShards(MigrationDriver driver, int seconds) {
+    return run(driver, seconds).stream().anyMatch(step -> step.startsWith("forget"));
+  }
+
+  @Test
+  void aViewFromTheMiddleOfAFinishedMigrationDropsNoShards() {
+    startMigration(SIX);
+    Ledger stale = ledger;
+    completeAllBut();
+    ContractView current = ledger.view();
+    ledger = stale;
+    MigrationDriver driver = driver(JOINER, NODE);
+
+    evidence = () -> new ViewEvidence.FromChain(current);
+    assertFalse(dropsShards(driver, 100));
+    evidence = () -> new ViewEvidence.FromOperators(Collections.nCopies(5, current));
+    assertFalse(dropsShards(driver, 100));
+    assertTrue(driver.status(now).problem().orElseThrow().contains("RPC_PROVIDER_URL"));
+  }
+
+  @Test
+  void withoutACurrentBlockItTakesThreeOfFiveOtherOperatorsToDropShards() {
+    startMigration(SIX);
+    MigrationDriver driver = driver(JOINER, NODE);
+
+    evidence = () -> new ViewEvidence.FromOperators(Collections.nCopies(2, ledger.view()));
+    assertFalse(dropsShards(driver, 100));
+    evidence = () -> new ViewEvidence.FromOperators(Collections.nCopies(3, ledger.view()));
+    assertTrue(dropsShards(driver, 100));
+  }
+
+  @Test
+  void shardsThatWereGivenUpAreKeptUntilTheViewIsConfirmed() {
+    startMigration(SIX);
+    run(driver(2, ViewFixture.peer(2, 0)), 5);
+    completeAllBut();
+    MigrationDriver driver = driver(2, ViewFixture.peer(2, 0));
+
+    evidence = () -> new ViewEvidence.FromOperators(List.of());
+    assertFalse(dropsShards(driver, 3_700));
+    evidence = () -> new ViewEvidence.FromChain(ledger.view());
+    assertTrue(dropsShards(driver, 100));
+  }
+
+  @Test
+  void aViewFromBeforeTheOperatorJoinedDoesNotMakeItsEmptyDatabaseComplete() {
+    Ledger stale = ledger;
+    startMigration(SIX);
+    completeAllBut();
+    Ledger current = ledger;
+    evidence = () -> new ViewEvidence.FromChain(current.view());
+    missing = MissingShards.all(now);
+    MigrationDriver driver = driver(JOINER, NODE);
+
+    ledger = stale;
+    run(driver, 30);
+    assertEquals(ShardSet.ALL, missing.shards());
+
+    ledger = current;
+    run(driver, 30);
+    assertEquals(newShards(), copied);
+    assertEquals(ShardSet.EMPTY, missing.shards());
   }
 }

@@ -2,11 +2,13 @@ package network.wcn.domain.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.replica.ReplicaEvent;
 import org.junit.jupiter.api.Test;
 
 class OperatorShardsTest {
@@ -38,17 +40,19 @@ class OperatorShardsTest {
 
   @Test
   void oneProbeThatFindsDataLetsWritesIn() {
-    FirstWrites ofComplete = new FirstWrites();
-    FirstWrites ofRestored = new FirstWrites();
-    ofComplete.checked(true, of(1));
-    ofRestored.checked(true, of(1));
+    List<ReplicaEvent> besideComplete = new ArrayList<>();
+    List<ReplicaEvent> besideRestored = new ArrayList<>();
+    FirstWrites ofComplete = new FirstWrites(SOME, besideComplete::add);
+    FirstWrites ofRestored = new FirstWrites(SOME, besideRestored::add);
+    ofComplete.checked(MissingShards.all(1), of(1).view(), 1);
+    ofRestored.checked(MissingShards.all(1), of(1).view(), 1);
 
     ofComplete.probed(ofComplete.nextProbes(0).getFirst(), TransferSchedule.Finding.HOLDS_DATA);
     ofRestored.probeMissed(
         ofRestored.nextProbes(0).getFirst(), "refilling", TransferSchedule.Miss.LACKS_THEM, 0);
 
-    assertEquals(MigrationStatus.Writes.TAKEN, ofComplete.state());
-    assertEquals(MigrationStatus.Writes.TAKEN, ofRestored.state());
+    assertEquals(new ReplicaEvent.NetworkProbed(true), besideComplete.getLast());
+    assertEquals(new ReplicaEvent.NetworkProbed(true), besideRestored.getLast());
   }
 
   @Test

@@ -19,6 +19,7 @@ enum Promise {
   REFILLS_NAME_WHOM_THEY_AWAIT("a refill that cannot end names the operators that it waits for"),
   CUTS_ARE_BYPASSED("a node serves while another operator can forward its calls"),
   UPGRADES_KEEP_DATA("a directory of an earlier release needs no refill"),
+  STALE_VIEWS_DELETE_NOTHING("a node with an outdated view drops no shard that its operator holds"),
   LISTINGS_HARM_NOBODY("a node counts for its operator, whoever else lists it"),
   LIARS_STOP_NOTHING("one lying operator makes no operation fail"),
   LIMITS_HOLD("no operation is served beyond a limit that the pages state"),

@@ -490,8 +490,8 @@ public final class SeededBugs {
           bug(
                   "nodesMissTheRestartOfTheirDatabase",
                   4,
-                  "DatabaseInstance",
-                  "claimedRun.getAsLong() != run",
+                  "Replica",
+                  "claimedRun.getAsLong() != run()",
                   "false")
               .in(MISTAKES),
           bug(
@@ -508,6 +508,13 @@ public final class SeededBugs {
                   "view.ownSlot(self, ofDatabase)",
                   "OptionalInt.empty()")
               .in(MISTAKES),
+          bug(
+                  "aStaleProviderDropsShards",
+                  0,
+                  "ViewConfirmation",
+                  "evidence.confirms(own.view().contract(), own.slot())",
+                  "true")
+              .in(UNIFORM),
           bug("repairsNeverEnd", 0, "DelayedMapRepair", "context.budget().end();", ""));
 
   static final List<SeededBug> ALL =

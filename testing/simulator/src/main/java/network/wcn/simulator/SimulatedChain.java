@@ -65,6 +65,7 @@ final class SimulatedChain {
   private final List<Map<Integer, Placement>> placements = new ArrayList<>(List.of(Map.of()));
 
   private final Map<Integer, Integer> borrowed = new HashMap<>();
+  private final List<ContractView> pastViews = new ArrayList<>();
   private Ledger ledger;
 
   SimulatedChain(World world, SplittableRandom random) {
@@ -166,10 +167,16 @@ final class SimulatedChain {
     return ledger.view();
   }
 
+  /** Returns the views that a provider which lags could report. */
+  List<ContractView> pastViews() {
+    return List.copyOf(pastViews);
+  }
+
   /** Makes a call, which the contract may refuse, and lets every node hear of it. */
   void call(OperatorId caller, ContractCall call) {
     LedgerOutcome outcome = ledger.apply(caller, call, world.clocks.unixSeconds());
     if (outcome instanceof LedgerOutcome.Changed(Ledger next, ContractEvent event)) {
+      pastViews.add(view());
       ledger = next;
       int late = random.nextInt(2 * world.operators.size());
       for (SimulatedNode node : world.nodes()) {

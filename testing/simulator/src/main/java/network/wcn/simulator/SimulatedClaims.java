@@ -20,6 +20,7 @@ import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOwners;
+import network.wcn.domain.replica.ReplicaEvent;
 
 /**
  * Makes the claims of one life of a simulated node at its database, exchanges heartbeats, and finds
@@ -39,7 +40,7 @@ final class SimulatedClaims {
   private OptionalLong firstRoundMillis = OptionalLong.empty();
   private boolean hasAnswered;
   private boolean hasWaited;
-  private OptionalLong run = OptionalLong.empty();
+
   private Optional<OperatorId> ofDatabase = Optional.empty();
   private boolean isOver;
   private int rounds;
@@ -63,7 +64,11 @@ final class SimulatedClaims {
 
   /** Returns whether the database would serve a request of this node now. */
   boolean isAdmitted() {
-    return run.isPresent() && node.database().standing().refusal(run, world.nowMillis()).isEmpty();
+    return node.replica().isClaimed()
+        && node.database()
+            .replica()
+            .refusalAtDatabase(OptionalLong.of(node.replica().run()), world.nowMillis())
+            .isEmpty();
   }
 
   private void round() {
@@ -79,7 +84,8 @@ final class SimulatedClaims {
       rounds++;
       world.operators.forEach(this::exchange);
     }
-    world.after(run.isPresent() ? INTERVAL_NANOS : INTERVAL_WHILE_WAITING_NANOS, this::round);
+    world.after(
+        node.replica().isClaimed() ? INTERVAL_NANOS : INTERVAL_WHILE_WAITING_NANOS, this::round);
   }
 
   private Optional<OperatorId> ownOperator() {
@@ -123,10 +129,9 @@ final class SimulatedClaims {
     ofDatabase = answer.owner().map(DirectoryOwner::operator);
     witness.onAnswer(claim, answer, now);
     hasAnswered = true;
-    boolean isAccepted =
-        purpose != Claim.Purpose.CHECK && answer.verdict() == ClaimAnswer.Verdict.ACCEPTED;
-    run = isAccepted ? OptionalLong.of(answer.run()) : OptionalLong.empty();
-    if (isAccepted && !wasAdmitted) {
+    node.on(
+        new ReplicaEvent.ClaimAnswered(claim, Optional.of(answer), claim.operator().isPresent()));
+    if (node.replica().isClaimed() && !wasAdmitted) {
       node.checkDatabase();
     }
   }

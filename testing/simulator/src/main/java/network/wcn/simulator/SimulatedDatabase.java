@@ -25,6 +25,9 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
@@ -36,7 +39,6 @@ import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
-import network.wcn.domain.transfer.Completeness;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.domain.verified.SignedWrite;
@@ -62,7 +64,7 @@ final class SimulatedDatabase {
   private final StorageReads reads;
   private final List<Runnable> waitingForSync = new ArrayList<>();
   private Optional<TransferRecord> transferRecord = Optional.empty();
-  private Completeness completeness = Completeness.lacking(MissingShards.NONE);
+  private Replica replica = Replica.lacking(MissingShards.NONE);
   private DirectoryIdentity identity;
   private DatabaseInstance instance;
   private boolean up = true;
@@ -84,12 +86,13 @@ final class SimulatedDatabase {
         new StorageReads(
             store,
             SMALL_PAGES,
-            () -> completeness.missing(),
+            () -> replica.unreadable(),
             () -> false,
             _ -> true,
             () -> gc.status().forgottenBySeconds());
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
     this.instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
+    noteStanding();
   }
 
   private final class Disk implements DatabaseInstance.Disk {
@@ -106,15 +109,36 @@ final class SimulatedDatabase {
   }
 
   ClaimAnswer answer(Claim claim) {
-    return instance.answer(claim, clock.unixSeconds(), world.nowMillis());
+    ClaimAnswer answer = instance.answer(claim, clock.unixSeconds(), world.nowMillis());
+    noteStanding();
+    return answer;
   }
 
-  DatabaseInstance.Standing standing() {
-    return instance.standing();
+  private void noteStanding() {
+    replica = replica.on(new ReplicaEvent.ClaimJudged(instance.standing()));
+  }
+
+  Replica replica() {
+    return replica;
+  }
+
+  /** Notes a change of shards, and deletes their records if it says so. */
+  void reassign(ShardChange change) {
+    if (!isOfReference) {
+      replica = replica.on(new ReplicaEvent.Reassigned(change, clock.unixMicros()));
+    }
+    if (change.deletesRecords()) {
+      forget(key -> change.shards().contains(ShardId.of(key.key())));
+    }
+  }
+
+  /** Lets the record of the latest migration expire, as it does after 29 days. */
+  void expireTransferRecord() {
+    transferRecord = Optional.empty();
   }
 
   SimulatedDirectory snapshot() {
-    return new SimulatedDirectory(export(_ -> true), completeness, transferRecord, identity);
+    return new SimulatedDirectory(export(_ -> true), replica, transferRecord, identity);
   }
 
   void restartOn(SimulatedDirectory directory) {
@@ -125,20 +149,20 @@ final class SimulatedDatabase {
 
   /** Puts a backup in the place of what this database has. */
   void restore(SimulatedDirectory backup) {
-    Completeness before = completeness;
+    Replica before = replica;
     replaceBy(backup);
-    completeness = before.afterLoss(clock.unixMicros());
+    replica = before.on(new ReplicaEvent.Lost(clock.unixMicros()));
   }
 
   /** Votes with what it has. */
   void release() {
-    completeness = completeness.afterRelease();
+    replica = replica.on(new ReplicaEvent.Released());
   }
 
   private void replaceBy(SimulatedDirectory directory) {
     store.forget(_ -> true);
     load(directory.records());
-    completeness = directory.completeness();
+    replica = directory.replica();
     transferRecord = directory.transferRecord();
     identity = directory.identity();
   }
@@ -167,6 +191,7 @@ final class SimulatedDatabase {
       gc.restart();
       world.wakeRepairs();
       instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
+      noteStanding();
     }
     up = true;
   }
@@ -217,7 +242,7 @@ final class SimulatedDatabase {
               KeyScan.answer(
                   list,
                   KeyScan.Records.of(store.content()),
-                  reads.missing(),
+                  () -> replica.missing(),
                   asked.nowUnixSeconds()));
       case Operation.Extension other ->
           throw new IllegalStateException(other + " is for a coordinator");
@@ -339,21 +364,21 @@ final class SimulatedDatabase {
       transferRecord = Optional.empty();
     }
     noteCopy();
-    completeness = completeness.afterLoss(clock.unixMicros());
+    replica = replica.on(new ReplicaEvent.Lost(clock.unixMicros()));
   }
 
   /** Returns whether this database may lack some of these shards. */
   boolean lacks(ShardSet shards) {
-    return completeness.missing().includesAnyOf(shards);
+    return replica.missing().includesAnyOf(shards);
   }
 
   /** Notes what a node says is missing, and tells what is. */
   MissingShards merge(MissingShards known) {
-    if (!completeness.votes()) {
+    if (!replica.votes()) {
       noteCopy();
     }
-    completeness = completeness.afterReport(known);
-    return completeness.missing();
+    replica = replica.on(new ReplicaEvent.Reported(known));
+    return replica.missing();
   }
 
   /** Returns what the operator's nodes remember of migrations. */

@@ -12,13 +12,13 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.transfer.Completeness;
+import network.wcn.domain.replica.Replica;
 import network.wcn.domain.transfer.TransferRecord;
 
 /** All that a simulated database has on its disk at one moment, as in a snapshot. */
 record SimulatedDirectory(
     List<SimulatedDatabase.Copied> records,
-    Completeness completeness,
+    Replica replica,
     Optional<TransferRecord> transferRecord,
     DirectoryIdentity identity) {
 
@@ -37,7 +37,7 @@ record SimulatedDirectory(
                 new SimulatedDatabase.Copied(
                     new RecordKey.Single(Workload.NAMESPACE, Workload.key(key)), record))
             .toList(),
-        Completeness.lacking(MissingShards.NONE),
+        Replica.lacking(MissingShards.NONE),
         Optional.empty(),
         DirectoryIdentity.adopted(now)
             .withOwner(Optional.of(new DirectoryOwner(other, SimulatedChain.id(slot)))));

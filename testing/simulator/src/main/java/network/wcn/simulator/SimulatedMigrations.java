@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import network.wcn.domain.auth.NodeRights;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -15,6 +17,9 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ShardChange;
+import network.wcn.domain.transfer.FirstWrites;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
@@ -37,6 +42,7 @@ final class SimulatedMigrations {
   private final ShardSet scope;
   private final SplittableRandom random;
   private MigrationDriver driver;
+  private Optional<FirstWrites> firstWrites = Optional.empty();
   private int lives;
   private int wakes;
 
@@ -57,6 +63,10 @@ final class SimulatedMigrations {
 
   /** The node has started: of what it did before it knows what is in the database. */
   void restart() {
+    firstWrites =
+        node.replica().takesWrites()
+            ? Optional.empty()
+            : Optional.of(new FirstWrites(scope, node::on));
     driver = newDriver();
     driver.follow(node.view());
     lives++;
@@ -73,18 +83,14 @@ final class SimulatedMigrations {
     return List.copyOf(driver.status(node.clock.unixNanos()).awaited());
   }
 
-  boolean takesWrites() {
-    return driver.takesWrites();
-  }
-
   /** Runs the driver now, and then regularly: more often during a migration. */
   private void wake(int wake) {
     if (wake == wakes && node.isUp()) {
       goOn();
       boolean isRunning =
           node.view().migration().isPresent()
-              || !takesWrites()
-              || (node.database().isUp() && node.database().lacks(scope));
+              || !node.replica().takesWrites()
+              || (node.database().isUp() && !node.database().replica().votes());
       long running = Math.clamp(world.restNanos(), World.SECOND, RESTING_NANOS);
       world.after(isRunning ? running : IDLE_NANOS, () -> wake(wake));
     }
@@ -94,6 +100,7 @@ final class SimulatedMigrations {
     if (node.isUp()) {
       driver.onClockChecked(node.isClockWrong());
       driver.next(node.clock.unixNanos()).forEach(this::carryOut);
+      firstWrites.ifPresent(this::probeFor);
     }
   }
 
@@ -113,7 +120,7 @@ final class SimulatedMigrations {
   private void carryOut(MigrationEffect effect) {
     switch (effect) {
       case MigrationEffect.Check(MissingShards known) ->
-          inDatabase(() -> driver.checked(node.database().merge(known), node.clock.unixNanos()));
+          inDatabase(() -> checked(node.database().merge(known)));
       case MigrationEffect.Load _ ->
           inDatabase(() -> driver.loaded(node.database().transferRecord(), node.clock.unixNanos()));
       case MigrationEffect.Save(TransferRecord record) ->
@@ -121,49 +128,85 @@ final class SimulatedMigrations {
             node.database().save(record);
             driver.saved(node.clock.unixNanos());
           });
-      case MigrationEffect.Forget(ShardSet shards) ->
+      case MigrationEffect.ConfirmView _ ->
+          later(50, () -> driver.viewChecked(node.viewEvidence(), node.clock.unixNanos()));
+      case MigrationEffect.Announce(List<ShardChange> changes) ->
           inDatabase(() -> {
-            node.database().forget(key -> shards.contains(ShardId.of(key.key())));
+            changes.forEach(node.database()::reassign);
+            driver.announced();
+          });
+      case MigrationEffect.Forget(ShardChange removal) ->
+          inDatabase(() -> {
+            node.database().reassign(removal);
             driver.forgotten(node.clock.unixNanos());
           });
-      case MigrationEffect.Complete(long migration) ->
-          later(
-              300,
-              () -> {
-                if (!node.hasChain()
-                    || world.liar.filter(liar -> liar.holdsUp(node.slot)).isPresent()) {
-                  driver.failed("the chain does not answer", node.clock.unixNanos());
-                  return;
-                }
-                if (driver.status(node.clock.unixNanos()).shards() > 0) {
-                  node.database().noteCopy();
-                }
-                ContractCall call = new ContractCall.CompleteMigration(migration);
-                world.chain.call(SimulatedChain.id(node.slot), call);
-                driver.completed(node.clock.unixNanos());
-              });
+      case MigrationEffect.Complete(long migration, ShardChange arrival) ->
+          later(300, () -> complete(migration, arrival));
+
       case MigrationEffect.Copy copy -> new Copy(copy).next();
-      case MigrationEffect.Probe probe -> probe(probe);
+      case MigrationEffect.Probe probe ->
+          probe(
+              probe.probe(),
+              probe.keyspaceVersion(),
+              finding -> driver.probed(probe, finding),
+              (why, miss) -> driver.probeMissed(probe, why, miss, node.clock.unixNanos()));
     }
   }
 
-  private void probe(MigrationEffect.Probe effect) {
-    Probe probe = effect.probe();
+  private void complete(long migration, ShardChange arrival) {
+    if (!arrival.shards().isEmpty() && !node.mayUseDatabase()) {
+      driver.failed("the database does not answer", node.clock.unixNanos());
+      return;
+    }
+    node.database().reassign(arrival);
+    if (!node.hasChain() || world.liar.filter(liar -> liar.holdsUp(node.slot)).isPresent()) {
+      driver.failed("the chain does not answer", node.clock.unixNanos());
+      return;
+    }
+    if (driver.status(node.clock.unixNanos()).shards() > 0) {
+      node.database().noteCopy();
+    }
+    ContractCall call = new ContractCall.CompleteMigration(migration);
+    world.chain.call(SimulatedChain.id(node.slot), call);
+    driver.completed(node.clock.unixNanos());
+  }
+
+  private void checked(MissingShards missing) {
+    driver.checked(missing, node.clock.unixNanos());
+    node.on(new ReplicaEvent.DatabaseChecked(missing));
+    firstWrites.ifPresent(check -> check.checked(missing, node.view(), node.slot));
+  }
+
+  private void probeFor(FirstWrites check) {
+    for (Probe probe : check.nextProbes(node.clock.unixNanos())) {
+      probe(
+          probe,
+          node.view().contract().keyspaceVersion(),
+          finding -> check.probed(probe, finding),
+          (why, miss) -> check.probeMissed(probe, why, miss, node.clock.unixNanos()));
+    }
+  }
+
+  private void probe(
+      Probe probe,
+      long keyspaceVersion,
+      Consumer<Finding> found,
+      BiConsumer<String, TransferSchedule.Miss> missed) {
     later(
         100,
         () -> {
           Optional<Refusal> refusal =
-              refusal(probe.source(), probe.shards(), effect.keyspaceVersion(), false);
+              refusal(probe.source(), probe.shards(), keyspaceVersion, false);
           if (refusal.isPresent()) {
             TransferSchedule.Miss miss = TransferSchedule.Miss.of(refusal.get());
             if (miss == TransferSchedule.Miss.LACKS_THEM
                 && export(probe.source(), probe.shards()).isEmpty()) {
               miss = TransferSchedule.Miss.HAS_NOTHING;
             }
-            driver.probeMissed(effect, refusal.toString(), miss, node.clock.unixNanos());
+            missed.accept(refusal.toString(), miss);
           } else {
             boolean isEmpty = export(probe.source(), probe.shards()).isEmpty();
-            driver.probed(effect, isEmpty ? Finding.EMPTY : Finding.HOLDS_DATA);
+            found.accept(isEmpty ? Finding.EMPTY : Finding.HOLDS_DATA);
           }
         });
   }
@@ -280,7 +323,9 @@ final class SimulatedMigrations {
     Optional<Refusal> refusal =
         NodeRights.refusalOfCopy(view, self, shards, keyspaceVersion, asked.get().clock.unixNanos())
             .or(() -> NodeRights.refusalAsSource(view, OptionalInt.of(slot), shards));
-    if (refusal.isEmpty() && !allowsIncomplete && asked.get().database().lacks(shards)) {
+    if (refusal.isEmpty()
+        && !allowsIncomplete
+        && asked.get().database().replica().unreadable().includesAnyOf(shards)) {
       return Optional.of(Refusal.refilling());
     }
     return refusal.or(() ->

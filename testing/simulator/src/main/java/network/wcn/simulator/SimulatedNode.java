@@ -10,6 +10,7 @@ import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.direct.DirectRights;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
@@ -18,6 +19,8 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.ViewSuccession;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -27,7 +30,7 @@ import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.routing.ReadPlanner;
-import network.wcn.domain.transfer.MigrationStatus;
+import network.wcn.domain.transfer.ViewEvidence;
 
 /**
  * Simulates one node: runs the state machines of the production code, and passes requests on to its
@@ -44,7 +47,7 @@ final class SimulatedNode {
   final int slot;
   final PeerId peer;
   final Clocks.Clock clock;
-  private final ViewSuccession succession;
+  private ViewSuccession succession;
   private final PeerClocks peerClocks = new PeerClocks();
   private final Optional<SimulatedMigrations> migrations;
   private SimulatedRoutes routes;
@@ -56,6 +59,8 @@ final class SimulatedNode {
   /** Present while a node that was upgraded is up. */
   private Optional<SimulatedClaims> claims = Optional.empty();
 
+  private Replica replica = Replica.ofStartingNode();
+  private boolean isProviderStale;
   private ClusterView view;
   private boolean up = true;
   private boolean hasChain = true;
@@ -82,7 +87,47 @@ final class SimulatedNode {
     boolean signs = number == 0 || world.splitRandom().nextInt(4) == 0;
     this.migrations =
         signs ? Optional.of(new SimulatedMigrations(world, this, number)) : Optional.empty();
+    startReplica();
+  }
+
+  private void startReplica() {
+    replica = Replica.ofStartingNode();
+    if (!isUpgraded) {
+      on(
+          new ReplicaEvent.ClaimAnswered(
+              Claim.check(SimulatedChain.NETWORK, Optional.empty()), Optional.empty(), true));
+    }
     migrations.ifPresent(SimulatedMigrations::restart);
+  }
+
+  Replica replica() {
+    return replica;
+  }
+
+  void on(ReplicaEvent event) {
+    replica = replica.on(event);
+  }
+
+  /** Restarts with a provider that is stuck at {@code old}, until {@link #findChain}. */
+  void restartFrom(ContractView old) {
+    crash();
+    ClusterViewReader reader = world.chain.reader();
+    view = reader.read(old).orElseThrow();
+    succession = new ViewSuccession(reader, view);
+    hasChain = false;
+    isProviderStale = true;
+    restart();
+  }
+
+  ViewEvidence viewEvidence() {
+    return hasChain
+        ? new ViewEvidence.FromChain(world.chain.view())
+        : new ViewEvidence.FromOperators(
+            world.operators.stream()
+                .flatMap(other -> other.nodes.stream().filter(SimulatedNode::isUp).limit(1))
+                .filter(node -> node.slot != slot)
+                .map(node -> node.view.contract())
+                .toList());
   }
 
   boolean isUp() {
@@ -163,8 +208,10 @@ final class SimulatedNode {
       up = true;
       admission = new SimulatedAdmission(world, this);
       changedNanos = world.nowNanos();
-      migrations.ifPresent(SimulatedMigrations::restart);
-      readView();
+      startReplica();
+      if (!isProviderStale) {
+        readView();
+      }
       claims = isUpgraded ? Optional.of(new SimulatedClaims(world, this)) : Optional.empty();
     }
   }
@@ -175,10 +222,13 @@ final class SimulatedNode {
   }
 
   /** Only nodes that sign are simulated with a driver; the others follow their operator's first. */
-  private boolean takesWrites() {
-    return migrations
-        .map(SimulatedMigrations::takesWrites)
-        .orElseGet(() -> world.operator(slot).nodes.getFirst().takesWrites());
+  private Optional<Refusal> refusal(StorageRequest request) {
+    if (migrations.isEmpty()
+        && !replica.takesWrites()
+        && world.operator(slot).nodes.getFirst().replica.takesWrites()) {
+      on(new ReplicaEvent.NetworkProbed(true));
+    }
+    return replica.refusalAtNode(Replica.isClientWrite(request));
   }
 
   /** Returns the operators without which this node cannot refill its database. */
@@ -229,6 +279,7 @@ final class SimulatedNode {
   void findChain() {
     if (!hasChain) {
       hasChain = true;
+      isProviderStale = false;
       onContractEvent(Optional.empty());
     }
   }
@@ -328,8 +379,9 @@ final class SimulatedNode {
           slot,
           slot,
           () -> {
-            if (MigrationStatus.Writes.mustWait(request) && !takesWrites()) {
-              answer.accept(StorageResponse.of(Refusal.newNetwork()));
+            Optional<Refusal> refusal = refusal(request);
+            if (refusal.isPresent()) {
+              answer.accept(StorageResponse.of(refusal.get()));
             } else if (mayUseDatabase()) {
               database.serve(request, answer);
             } else if (database.isUp()) {

@@ -75,6 +75,8 @@ public final class Simulation {
       workload.pass(Recovery.SETTLING_NANOS);
       new Mistakes(world, workload, workload::pass, world.splitRandom()).makeOne();
       recovery.heal(Scenario.ReadKind.RECORDS);
+    } else {
+      new StaleProvider(world, workload, faults, recovery).maybeRun();
     }
   }
 

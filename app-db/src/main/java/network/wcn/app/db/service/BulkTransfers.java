@@ -17,6 +17,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundStream;
@@ -28,6 +29,7 @@ import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.DataTransferCodec;
+import network.wcn.wire.storage.ShardChangeCodec;
 import network.wcn.wire.storage.ShardPageCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,7 @@ final class BulkTransfers {
   private final RecordStore store;
   private final DataExport exports;
   private final DataImport imports;
+  private final ShardDrops drops;
   private final Supplier<MissingShards> missing;
   private final UnaryOperator<MissingShards> merge;
   private final Map<RpcMethod, Semaphore> permitsByMethod = new ConcurrentHashMap<>();
@@ -65,11 +68,13 @@ final class BulkTransfers {
       SignatureGuard signatures,
       Supplier<MissingShards> missing,
       UnaryOperator<MissingShards> merge,
-      FillListener listener) {
+      FillListener listener,
+      ShardDrops drops) {
+    this.drops = drops;
     this.store = store;
     this.missing = missing;
     this.merge = merge;
-    this.exports = new DataExport(store, missing);
+    this.exports = new DataExport(store, missing, drops);
     this.imports = new DataImport(committer, signatures, listener);
   }
 
@@ -135,11 +140,23 @@ final class BulkTransfers {
    * Removes shards that the operator gave up or will copy again. A removal that goes on without its
    * caller has to end before the next one does: else it would remove what is copied then.
    */
-  private synchronized Optional<Refusal> forget(Bytes form) {
+  private synchronized void remove(ShardChange change) {
+    drops.note(change);
+    log.atInfo().addKeyValue("shards", change.shards().count()).log("Removing shards");
+    store.forget(change.shards().ranges().stream().map(PositionRange::of).toList());
+  }
+
+  private Optional<Refusal> forget(Bytes form) {
     try {
-      ShardSet shards = ShardSet.fromBytes(form);
-      log.atInfo().addKeyValue("shards", shards.count()).log("Removing shards");
-      store.forget(shards.ranges().stream().map(PositionRange::of).toList());
+      Optional<ShardChange> change = ShardChangeCodec.decode(form);
+      if (change.isEmpty()) {
+        // A node of 0.5.0 never reports that shards are back, so they cannot stay marked.
+        remove(new ShardChange(ShardChange.Kind.ARRIVED, ShardSet.fromBytes(form)));
+      } else if (change.get().deletesRecords()) {
+        remove(change.get());
+      } else {
+        drops.note(change.get());
+      }
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(Refusal.internal(String.valueOf(e.getMessage())));
@@ -154,8 +171,9 @@ final class BulkTransfers {
 
   /** Returns hashes of a shard's records, by which nodes find replicas that differ. */
   private ShardPage page(ShardPage.Request request) {
-    if (missing.get().shards().contains(request.shard())) {
-      throw new IllegalArgumentException("shards that are still being copied cannot be compared");
+    if (missing.get().shards().contains(request.shard())
+        || drops.givenUp().contains(request.shard())) {
+      throw new IllegalArgumentException("missing or dropped shards cannot be compared");
     }
     ShardPage.Builder page = new ShardPage.Builder(request);
     ShardSet.Range shard = new ShardSet.Range(request.shard(), request.shard());

@@ -7,22 +7,25 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.transfer.Completeness;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaPhase;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on what bears on a database's {@link Completeness}, and shows that in {@code
- * /health/ready}. Time decides only what is shown. Safe for use by several threads.
+ * Passes on what bears on a database's {@link Replica}, and shows that in {@code /health/ready}.
+ * Time decides only what is shown. Safe for use by several threads.
  *
  * <p>A database that no node has used yet is ready, so that a script can wait for it before it
  * starts the nodes.
  *
  * @see "docs/operate/recovery.md#rebuilding-a-database"
  */
-final class CompletenessTracker implements FillListener {
+final class CompletenessTracker implements FillListener, ShardDrops {
   private static final Logger log = LoggerFactory.getLogger(CompletenessTracker.class);
 
   /** If nothing comes for this long, the database is shown as unfilled. */
@@ -47,7 +50,7 @@ final class CompletenessTracker implements FillListener {
 
   @Override
   public void requested(OptionalLong keyspaceVersion) {
-    if (!file.completeness().votes()) {
+    if (!file.replica().votes()) {
       isInUse = true;
       keyspaceVersion.ifPresent(file::noteRequest);
     }
@@ -68,6 +71,16 @@ final class CompletenessTracker implements FillListener {
     file.noteReferenceTransfer();
   }
 
+  @Override
+  public ShardSet givenUp() {
+    return file.replica().dropped().givenUp();
+  }
+
+  @Override
+  public void note(ShardChange change) {
+    file.reassign(change);
+  }
+
   /** Notes what a node of the operator says, and returns what is missing now. */
   synchronized MissingShards report(MissingShards known) {
     MissingShards missing = file.merge(known);
@@ -82,7 +95,7 @@ final class CompletenessTracker implements FillListener {
 
   /** Brings the server's readiness up to date. */
   synchronized void show() {
-    Completeness now = file.completeness();
+    Replica now = file.replica();
     boolean isFilling = refillingUntil.filter(end -> !end.hasPassed(ticker)).isPresent();
     boolean refuses = isInUse && !now.votes();
     boolean isUnfilled = refuses && !isFilling;
@@ -95,12 +108,8 @@ final class CompletenessTracker implements FillListener {
     }
     readiness.set(Unready.REFILLING, refuses && isFilling);
     readiness.set(Unready.UNFILLED, isUnfilled);
+    ReplicaPhase shown = now.votes() ? now.data() : ReplicaPhase.INCOMPLETE;
     readiness.note(
-        "data",
-        switch (now.state()) {
-          case COMPLETE -> Optional.empty();
-          case RELEASED -> Optional.of("released");
-          case NEW, UNDECIDED, INCOMPLETE -> Optional.of("incomplete");
-        });
+        "data", shown == ReplicaPhase.COMPLETE ? Optional.empty() : Optional.of(shown.text()));
   }
 }

@@ -43,8 +43,10 @@ final class DataExport {
 
   private final RecordStore store;
   private final Supplier<MissingShards> missing;
+  private final ShardDrops drops;
 
-  DataExport(RecordStore store, Supplier<MissingShards> missing) {
+  DataExport(RecordStore store, Supplier<MissingShards> missing, ShardDrops drops) {
+    this.drops = drops;
     this.store = store;
     this.missing = missing;
   }
@@ -60,7 +62,7 @@ final class DataExport {
     } catch (MalformedMessageException _) {
       return;
     }
-    if (!request.allowsIncomplete() && missing.get().includesAnyOf(request.shards())) {
+    if (!request.allowsIncomplete() && lacksAnyOf(request)) {
       // Otherwise the caller would take an incomplete copy for a complete one.
       send(frames, new ReadDataMessage.Refused(Refusal.refilling()));
       frames.finish();
@@ -75,6 +77,14 @@ final class DataExport {
       send(frames, new ReadDataMessage.Failed(StoreRefusals.of(fault)));
     }
     frames.finish();
+  }
+
+  /** Nodes name shards or a migration's version. An import names neither, and takes what is there. */
+  private boolean lacksAnyOf(ReadDataRequest request) {
+    ShardSet shards = request.shards();
+    boolean isFromNode = request.among().isPresent() || request.keyspaceVersion() != 0;
+    return missing.get().includesAnyOf(shards)
+        || (isFromNode && !drops.givenUp().and(shards).isEmpty());
   }
 
   private long sendRecords(FrameStream frames, ReadDataRequest request) {

@@ -161,7 +161,7 @@ public final class DatabaseServer {
             new StorageReads(
                 store,
                 PageLimits.DEFAULT,
-                store.missing()::forRead,
+                () -> store.missing().replica().unreadable(),
                 () -> false,
                 live::knowsDeletions,
                 () -> gc.state().forgottenBySeconds()),
@@ -171,7 +171,7 @@ public final class DatabaseServer {
             new FutureVersionCheck(store, settings.storage().directory(), clock, metrics),
             signatures,
             new BulkTransfers(
-                store, committer, signatures, store.missing()::forRead, fill::report, fill),
+                store, committer, signatures, store.missing()::forRead, fill::report, fill, fill),
             new SwitchRouter(live::route, store, readers, committer, metrics),
             fill,
             clock,
@@ -266,6 +266,8 @@ public final class DatabaseServer {
   }
 
   private void exportGauges(RestorableStore store) {
+    metrics.gauge(
+        "wcn_db_dropped_shards", () -> store.missing().replica().dropped().givenUp().count());
     metrics.gauge("wcn_db_missing_shards", () -> store.missing().count());
     SystemGauges.register(metrics);
     DiskGauges ofDisk = new DiskGauges(metrics);

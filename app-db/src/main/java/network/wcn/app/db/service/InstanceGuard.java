@@ -13,12 +13,12 @@ import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.ClaimAnswer;
-import network.wcn.domain.instance.ClaimAnswer.Verdict;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.instance.DirectoryIdentity;
 import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
@@ -43,9 +43,6 @@ final class InstanceGuard {
   @GuardedBy("this")
   private final DatabaseInstance instance;
 
-  /** Read without the lock, because its holder may be writing to the disk. */
-  private volatile DatabaseInstance.Standing standing;
-
   /**
    * Begins a run in {@code directory}, which is open but has not been used yet.
    *
@@ -68,7 +65,7 @@ final class InstanceGuard {
     boolean _ = save(identity);
     this.instance =
         new DatabaseInstance(new SecureRandom().nextLong(1, Long.MAX_VALUE), identity, new Disk());
-    this.standing = instance.standing();
+    missing.noteStanding(instance.standing());
   }
 
   private DirectoryIdentity identityAtStart() {
@@ -145,26 +142,26 @@ final class InstanceGuard {
       }
       return answer;
     } finally {
-      standing = instance.standing();
+      missing.noteStanding(instance.standing());
       show();
     }
   }
 
   /** Returns why a request with that run is not served, if so. Never blocks. */
   Optional<Refusal> refusal(OptionalLong claimedRun) {
-    return standing.refusal(claimedRun, nowMillis());
+    return missing.replica().refusalAtDatabase(claimedRun, nowMillis());
   }
 
   /** Brings the server's readiness up to date. */
   void show() {
-    Verdict verdict = standing.at(nowMillis());
+    ReplicaPhase phase = missing.replica().phase(nowMillis());
     show(
         Unready.WRONG_DIRECTORY,
-        verdict == Verdict.WRONG_OWNER,
+        phase == ReplicaPhase.WRONG_OWNER,
         "The directory belongs to a different network or operator than the nodes, so it is not served");
     show(
         Unready.TWIN_DATABASE,
-        verdict == Verdict.TWIN,
+        phase == ReplicaPhase.DUPLICATE,
         "Duplicate instance: another database of this operator is in use, so this one refuses requests");
   }
 

@@ -26,7 +26,8 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.CopyException;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.record.Retention;
-import network.wcn.domain.transfer.Completeness;
+import network.wcn.domain.replica.LossRules;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.RetentionClock;
@@ -126,8 +127,8 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
 
   private static JsonNode compact(RestorableStore store, Path directory) {
     MissingShardsFile missing = store.missing();
-    if (missing.completeness().state() != Completeness.State.NEW
-        && Completeness.compactionMayLoseWrites(
+    if (missing.replica().data() != ReplicaPhase.NEW
+        && LossRules.compactionMayLoseWrites(
             missing.lastUseBeforeOpening(), WallClock.system().unixSeconds())) {
       missing.markIncomplete();
     }

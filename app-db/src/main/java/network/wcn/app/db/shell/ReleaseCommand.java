@@ -50,7 +50,7 @@ final class ReleaseCommand implements Runnable {
       Optional<RestorableStore> open = database.open();
       if (open.isPresent()) {
         try (RestorableStore store = open.get()) {
-          boolean wasIncomplete = !store.missing().completeness().votes();
+          boolean wasIncomplete = !store.missing().replica().votes();
           store.missing().release();
           adopt(database.directory(), wasIncomplete);
         }

@@ -8,27 +8,25 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.transfer.Completeness;
+import network.wcn.domain.replica.LossRules;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.storage.engine.FileTree;
 
 /**
  * The file {@code MISSING.since}, which shows when {@code MISSING} or {@code MISSING.state} is an
  * older copy. It is one line: the format number 1, {@code since}, and {@code new} or {@code used}.
  *
- * <p>Within one loss, a database only gains shards. So an older copy claims too much only if it is
- * from before the latest loss, or from when the database was new.
- *
  * @param since that of the database's {@link network.wcn.domain.keyspace.MissingShards}
- * @param isNew whether the database is {@link Completeness.State#NEW}
+ * @param isNew whether the database is {@link ReplicaPhase#NEW}
  */
 record LatestLoss(long since, boolean isNew) {
   static final String NAME = "MISSING.since";
 
   private static final Pattern LINE = Pattern.compile("1 (-?[0-9]{1,19}) (new|used)\n");
 
-  static LatestLoss of(Completeness completeness) {
-    return new LatestLoss(
-        completeness.missing().since(), completeness.state() == Completeness.State.NEW);
+  static LatestLoss of(Replica replica) {
+    return new LatestLoss(replica.missing().since(), replica.data() == ReplicaPhase.NEW);
   }
 
   static boolean existsIn(Path directory) {
@@ -48,9 +46,8 @@ record LatestLoss(long since, boolean isNew) {
   }
 
   /** Returns whether {@code saved} is from before this was written. */
-  boolean isLaterThan(Completeness saved) {
-    LatestLoss other = of(saved);
-    return since > other.since || (other.isNew && !isNew);
+  boolean isLaterThan(Replica saved) {
+    return LossRules.isOutdated(saved, since, isNew);
   }
 
   void saveIn(Path directory) throws IOException {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import network.wcn.domain.replica.LossRules;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.ProcessLock;
@@ -17,14 +18,7 @@ import org.slf4j.LoggerFactory;
  * marked as one that lacks everything, and does not vote until it is refilled.
  *
  * <p>That happens before the engine opens the files, because opening removes the signs of a loss.
- * Files vouch for each other, and each is written after those that it vouches for:
- *
- * <pre>
- *  COMMITTED      the engine's files reach a position; MISSING exists
- *  MISSING.since  MISSING knows of the latest loss; COMMITTED exists
- * </pre>
- *
- * <p>A directory without both files is one of an earlier release, and is trusted.
+ * {@link LossRules} judges them.
  *
  * @param isLost whether the database may lack any write
  * @param position the {@linkplain CommitFile commit position} that the files are known to reach
@@ -49,11 +43,15 @@ record LossCheck(boolean isLost, long position) {
 
   private static LossCheck runLocked(StoreEngine engine, Path directory) throws IOException {
     OptionalLong committed = CommitFile.read(directory);
-    Optional<String> loss = engine.findLoss(directory, committed.orElse(0));
-    if (committed.isEmpty() && (CommitFile.existsIn(directory) || LatestLoss.existsIn(directory))) {
-      loss =
-          loss.or(() -> Optional.of(directory.resolve(CommitFile.NAME) + " is missing or damaged"));
-    }
+    Optional<String> gap = engine.findLoss(directory, committed.orElse(0));
+    boolean hasVouchingFile = CommitFile.existsIn(directory) || LatestLoss.existsIn(directory);
+    Optional<String> loss =
+        switch (LossRules.ofEngineFiles(gap.isPresent(), committed, hasVouchingFile)) {
+          case INTACT -> Optional.empty();
+          case WRITES_MISSING -> gap;
+          case POSITION_MISSING ->
+              Optional.of(directory.resolve(CommitFile.NAME) + " is missing or damaged");
+        };
     if (loss.isEmpty()) {
       return new LossCheck(false, committed.orElse(0));
     }

@@ -11,11 +11,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.ForgettingPause;
-import network.wcn.domain.transfer.Completeness;
-import network.wcn.domain.transfer.Completeness.State;
+import network.wcn.domain.replica.DroppedShards;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ReplicaPhase;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.RetentionClock;
@@ -25,14 +29,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a database's {@link Completeness} in its directory. Safe for use by several threads.
+ * Runs a database's {@link Replica} state machine, and saves it in its directory. Safe for use by
+ * several threads.
  *
  * <pre>
  *  MISSING        when the database was last in use (8 bytes, Unix seconds), then its {@link
  *                 MissingShards}; written once a minute, but not during a {@link ForgettingPause},
  *                 which so outlasts a restart. Empty in a restored database
- *  MISSING.state  the name of its {@link State}; only NEW and RELEASED add to what MISSING says
+ *  MISSING.state  the name of its {@link ReplicaPhase}; only NEW and RELEASED add to what MISSING says
  *  MISSING.since  shows that one of the two is lost or an older copy, see {@link LatestLoss}
+ *  DROPPED        the shards that it has deleted, see {@link DroppedShardsFile}
  *  RELEASE        the operator's request to a running server, see {@link #requestRelease}
  * </pre>
  *
@@ -55,7 +61,7 @@ public final class MissingShardsFile {
   private final long lastUseBeforeOpening;
 
   /** Read without the lock, because its holder may be writing to the disk. */
-  private volatile Completeness completeness;
+  private volatile Replica replica;
 
   private volatile Optional<ForgettingPause> pause = Optional.empty();
 
@@ -69,13 +75,13 @@ public final class MissingShardsFile {
     this.directory = directory;
     this.clock = clock;
     if (existsIn(directory) || (firstReleaseUsedAt.isPresent() && wasIncomplete())) {
-      completeness = read();
+      replica = read();
     } else {
       long usedAt = firstReleaseUsedAt.orElse(clock.unixSeconds());
-      completeness =
+      replica =
           firstReleaseUsedAt.isPresent()
-              ? Completeness.lacking(MissingShards.NONE)
-              : Completeness.created(clock.unixMicros());
+              ? Replica.lacking(MissingShards.NONE)
+              : Replica.created(clock.unixMicros());
       // Before the first record is written: it would make this a directory of the first release.
       trySave(usedAt);
     }
@@ -83,7 +89,7 @@ public final class MissingShardsFile {
     long now = clock.unixSeconds();
     pause =
         ForgettingPause.atStart(readForgottenBy(), now)
-            .map(begun -> completeness.votes() ? begun : begun.afterCopy(now));
+            .map(begun -> replica.votes() ? begun : begun.afterCopy(now));
     withdrawRelease(directory); // It was meant for an earlier process.
   }
 
@@ -142,7 +148,7 @@ public final class MissingShardsFile {
   /** Returns whether a release that wrote only the state besides has left it incomplete. */
   private boolean wasIncomplete() {
     try {
-      return Files.exists(directory.resolve(STATE_FILE)) && readState() != State.COMPLETE;
+      return Files.exists(directory.resolve(STATE_FILE)) && readState() != ReplicaPhase.COMPLETE;
     } catch (IOException _) {
       return true;
     }
@@ -161,14 +167,14 @@ public final class MissingShardsFile {
     return Files.exists(file) && Files.size(file) == 0;
   }
 
-  private Completeness read() {
+  private Replica read() {
     Path file = directory.resolve(SHARDS_FILE);
     long now = clock.unixMicros();
     try {
       Optional<LatestLoss> latest = LatestLoss.in(directory);
-      Completeness lost =
-          Completeness.lacking(MissingShards.all(latest.map(LatestLoss::since).orElse(0L)))
-              .afterLoss(now);
+      Replica lost =
+          Replica.lacking(MissingShards.all(latest.map(LatestLoss::since).orElse(0L)))
+              .on(new ReplicaEvent.Lost(now));
       if (isMarked(directory)) {
         log.info("The database was restored or has lost data: it may lack records of every shard");
         return lost;
@@ -177,10 +183,17 @@ public final class MissingShardsFile {
         LossCheck.report(file + " is missing or damaged");
         return lost;
       }
+      Optional<DroppedShards> dropped = DroppedShardsFile.read(directory);
+      if (dropped.isEmpty()) {
+        LossCheck.report(directory.resolve(DroppedShardsFile.NAME) + " is damaged");
+        return lost;
+      }
       Bytes form = Bytes.wrap(Files.readAllBytes(file));
-      Completeness saved =
-          Completeness.saved(
-              readState(), MissingShards.fromBytes(form.slice(Long.BYTES, form.size())));
+      Replica saved =
+          Replica.saved(
+              readState(),
+              MissingShards.fromBytes(form.slice(Long.BYTES, form.size())),
+              dropped.get());
       if (latest.map(loss -> loss.isLaterThan(saved)).orElse(LatestLoss.existsIn(directory))) {
         LossCheck.report(
             file
@@ -197,30 +210,30 @@ public final class MissingShardsFile {
           .addKeyValue("file", file)
           .setCause(e)
           .log("Could not determine which shards are missing");
-      return Completeness.lacking(MissingShards.all(now));
+      return Replica.lacking(MissingShards.all(now));
     }
   }
 
-  private State readState() throws IOException {
+  private ReplicaPhase readState() throws IOException {
     Path file = directory.resolve(STATE_FILE);
     Bytes saved = Files.exists(file) ? Bytes.wrap(Files.readAllBytes(file)) : Bytes.empty();
-    return Stream.of(State.values())
+    return Stream.of(ReplicaPhase.values())
         .filter(state -> textOf(state).equals(saved))
         .findFirst()
-        .orElse(State.INCOMPLETE);
+        .orElse(ReplicaPhase.INCOMPLETE);
   }
 
-  private static Bytes textOf(State state) {
+  private static Bytes textOf(ReplicaPhase state) {
     return Bytes.utf8(state.name() + "\n");
   }
 
-  public Completeness completeness() {
-    return completeness;
+  public Replica replica() {
+    return replica;
   }
 
-  /** Returns the shards of which no read is answered, and which no other operator can copy. */
+  /** Returns the shards that await a rebuild. */
   public MissingShards forRead() {
-    return completeness.missing();
+    return replica.missing();
   }
 
   /** Returns how many shards are missing. */
@@ -230,29 +243,51 @@ public final class MissingShardsFile {
 
   /** Notes what a node of the operator says, and returns what is missing now. */
   public synchronized MissingShards merge(MissingShards known) {
-    change(completeness.afterReport(known));
+    change(replica.on(new ReplicaEvent.Reported(known)));
     return forRead();
   }
 
   /** Notes a read or write. It changes the state, and so waits for the disk, at most twice. */
   public void noteRequest(long keyspaceVersion) {
-    Completeness before = completeness;
-    if (before.afterRequest(keyspaceVersion).state() != before.state()) {
+    Replica before = replica;
+    if (before.on(new ReplicaEvent.Requested(keyspaceVersion)).data() != before.data()) {
       synchronized (this) {
-        change(completeness.afterRequest(keyspaceVersion));
+        change(replica.on(new ReplicaEvent.Requested(keyspaceVersion)));
       }
+    }
+  }
+
+  /** Notes the verdict on a node's claim. */
+  public synchronized void noteStanding(DatabaseInstance.Standing standing) {
+    change(replica.on(new ReplicaEvent.ClaimJudged(standing)));
+  }
+
+  /**
+   * Notes a change of shards. Call it before their records are deleted.
+   *
+   * @throws StoreException if a change that deletes records cannot be saved
+   */
+  public synchronized void reassign(ShardChange change) {
+    Replica next = replica.on(new ReplicaEvent.Reassigned(change, clock.unixMicros()));
+    if (!next.missing().equals(replica.missing())) {
+      log.warn("The database has dropped shards that its operator holds; they will be rebuilt");
+    }
+    if (change.deletesRecords()) {
+      changeDurably(next);
+    } else {
+      change(next);
     }
   }
 
   /** Notes that a node of the reference has delivered a shard of a migration. */
   public synchronized void noteReferenceTransfer() {
-    change(completeness.afterReferenceTransfer());
+    change(replica.on(new ReplicaEvent.ReferenceDelivered()));
   }
 
   /** The database was replaced by a restored one, whatever the file says: nodes may have asked. */
   synchronized void loseAll() {
     pause = Optional.of(ForgettingPause.afterLoss(clock.unixSeconds()));
-    change(completeness.afterLoss(clock.unixMicros()));
+    change(replica.on(new ReplicaEvent.Lost(clock.unixMicros())));
   }
 
   /** The database was opened again. Its directory may be a new one, or could not be written to. */
@@ -268,7 +303,7 @@ public final class MissingShardsFile {
    * @throws StoreException if that cannot be saved
    */
   public synchronized void markIncomplete() {
-    changeDurably(completeness.afterLoss(clock.unixMicros()));
+    changeDurably(replica.on(new ReplicaEvent.Lost(clock.unixMicros())));
   }
 
   /**
@@ -277,7 +312,7 @@ public final class MissingShardsFile {
    * @throws StoreException if that cannot be saved
    */
   public synchronized void markComplete() {
-    changeDurably(completeness.afterImport());
+    changeDurably(replica.on(new ReplicaEvent.Imported()));
   }
 
   /**
@@ -286,9 +321,9 @@ public final class MissingShardsFile {
    * @throws StoreException if that cannot be saved
    */
   public synchronized void release() {
-    if (!completeness.votes()) {
+    if (!replica.votes()) {
       int shards = count();
-      changeDurably(completeness.afterRelease());
+      changeDurably(replica.on(new ReplicaEvent.Released()));
       log.atWarn()
           .addKeyValue("shards", shards)
           .log(
@@ -333,18 +368,19 @@ public final class MissingShardsFile {
   }
 
   @GuardedBy("this")
-  private void change(Completeness next) {
-    if (!next.equals(completeness)) {
-      completeness = next;
+  private void change(Replica next) {
+    boolean isUnsaved = !next.hasSameContents(replica);
+    replica = next;
+    if (isUnsaved) {
       trySave(clock.unixSeconds());
     }
   }
 
   @GuardedBy("this")
-  private void changeDurably(Completeness next) {
+  private void changeDurably(Replica next) {
     try {
       save(next, clock.unixSeconds());
-      completeness = next;
+      replica = next;
     } catch (IOException e) {
       throw StoreDirectory.failed("saving which shards are missing in " + directory, e);
     }
@@ -352,7 +388,7 @@ public final class MissingShardsFile {
 
   private synchronized void trySave(long usedAtSeconds) {
     try {
-      save(completeness, usedAtSeconds);
+      save(replica, usedAtSeconds);
     } catch (IOException e) {
       // On a full disk: what is copied twice does no harm, and the next touch tries again.
       savedAtSeconds = 0;
@@ -362,10 +398,10 @@ public final class MissingShardsFile {
 
   /** The state comes first: without the shards that belong to it, it has no effect. */
   @GuardedBy("this")
-  private void save(Completeness saved, long usedAtSeconds) throws IOException {
+  private void save(Replica saved, long usedAtSeconds) throws IOException {
     pause = pause.map(running -> running.afterCopy(usedAtSeconds));
-    if (readState() != saved.state()) {
-      FileTree.replace(directory.resolve(STATE_FILE), textOf(saved.state()));
+    if (readState() != saved.data()) {
+      FileTree.replace(directory.resolve(STATE_FILE), textOf(saved.data()));
     }
     byte[] time = ByteBuffer.allocate(Long.BYTES).putLong(usedAtSeconds).array();
     FileTree.replace(
@@ -373,6 +409,8 @@ public final class MissingShardsFile {
     if (CommitFile.existsIn(directory)) {
       LatestLoss.of(saved).saveIn(directory);
     }
+    // Last, because a shard that leaves this file may have to be in MISSING.
+    DroppedShardsFile.save(directory, saved.dropped());
     savedAtSeconds = usedAtSeconds;
   }
 }

@@ -45,6 +45,7 @@ public final class Replacement implements AutoCloseable {
           RetentionClock.FILE,
           CommitFile.NAME,
           LatestLoss.NAME,
+          DroppedShardsFile.NAME,
           "FORMAT.partial",
           "MISSING.state",
           "IMPORT",

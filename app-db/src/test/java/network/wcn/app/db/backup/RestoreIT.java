@@ -115,7 +115,7 @@ class RestoreIT extends BackupFixture {
       assertProblem(
           DumpProblem.RESTORE_FAILED, () -> backups.restore(Optional.of(shop.store), nameOf(row)));
 
-      assertFalse(shop.store.missing().completeness().votes());
+      assertFalse(shop.store.missing().replica().votes());
     }
   }
 

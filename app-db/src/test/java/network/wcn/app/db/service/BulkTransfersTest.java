@@ -203,7 +203,8 @@ class BulkTransfersTest extends TransferFixture {
             new SignatureGuard(Metrics.none()),
             () -> MissingShards.NONE,
             told -> told,
-            FillListener.NONE);
+            FillListener.NONE,
+            ShardDrops.NONE);
     List<Bytes> requests = new ArrayList<>();
     for (ShardId shard : List.of(ShardId.of(FIELD.key()), new ShardId(0))) {
       requests.add(

@@ -227,7 +227,8 @@ class InterruptedTransfersTest extends TransferFixture {
             new SignatureGuard(Metrics.none()),
             () -> MissingShards.NONE,
             told -> told,
-            FillListener.NONE);
+            FillListener.NONE,
+            ShardDrops.NONE);
     BlockingQueue<Thread> removals = new LinkedBlockingQueue<>();
     List<Thread> callers = new ArrayList<>();
     for (int i = 0; i < 2; i++) {

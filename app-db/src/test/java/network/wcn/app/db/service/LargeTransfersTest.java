@@ -56,7 +56,8 @@ class LargeTransfersTest {
           new SignatureGuard(Metrics.none()),
           () -> MissingShards.NONE,
           told -> told,
-          FillListener.NONE);
+          FillListener.NONE,
+          ShardDrops.NONE);
 
   @AfterEach
   void close() {

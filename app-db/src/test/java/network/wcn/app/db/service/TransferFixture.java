@@ -28,7 +28,8 @@ abstract class TransferFixture {
           new SignatureGuard(Metrics.none()),
           () -> MissingShards.NONE,
           told -> told,
-          FillListener.NONE);
+          FillListener.NONE,
+          ShardDrops.NONE);
 
   @AfterEach
   final void close() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +13,8 @@ import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.ForgettingPause;
-import network.wcn.domain.transfer.Completeness;
+import network.wcn.domain.replica.ReplicaPhase;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.port.storage.engine.RetentionClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,7 +186,7 @@ class MissingShardsFileTest {
     file.touch();
 
     assertFalse(MissingShardsFile.isReleaseRequested(directory));
-    assertEquals(Completeness.State.RELEASED, open().completeness().state());
+    assertEquals(ReplicaPhase.RELEASED, open().replica().data());
   }
 
   @Test
@@ -202,6 +204,37 @@ class MissingShardsFileTest {
     assertEquals(ShardId.COUNT, open().count());
 
     open().markComplete();
+    assertEquals(0, open().count());
+  }
+
+  private static ShardChange change(ShardChange.Kind kind, int firstShard) {
+    return new ShardChange(kind, ShardSet.ALL.filter(shard -> shard.index() / 8 == firstShard / 8));
+  }
+
+  @Test
+  void droppedShardsAreRememberedInFormat1() throws IOException {
+    copy(open(), ShardSet.ALL);
+    open().reassign(change(ShardChange.Kind.GIVEN_UP, 0));
+    open().reassign(change(ShardChange.Kind.CLEARED, 8));
+
+    assertEquals(8, open().replica().unreadable().shards().count());
+    assertEquals(0, open().count());
+    assertEquals(
+        -1,
+        Files.mismatch(
+            directory.resolve("DROPPED"), Path.of("src/test/resources/formats/dropped-1")));
+  }
+
+  @Test
+  void aDamagedListOfDroppedShardsStartsOneRebuild() throws IOException {
+    copy(open(), ShardSet.ALL);
+    open().reassign(change(ShardChange.Kind.GIVEN_UP, 0));
+    byte[] saved = Files.readAllBytes(directory.resolve("DROPPED"));
+    saved[1] = 0;
+    Files.write(directory.resolve("DROPPED"), saved);
+
+    assertEquals(ShardId.COUNT, open().count());
+    copy(open(), ShardSet.ALL);
     assertEquals(0, open().count());
   }
 }

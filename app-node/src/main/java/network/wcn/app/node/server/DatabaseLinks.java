@@ -2,7 +2,6 @@ package network.wcn.app.node.server;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
 import javax.inject.Inject;
 import javax.inject.Singleton;
 import network.wcn.app.node.service.instance.DatabaseGate;
@@ -10,7 +9,6 @@ import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.transfer.MigrationStatus.Writes;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcLink;
@@ -34,7 +32,6 @@ final class DatabaseLinks {
   private final RpcLink unguarded;
   private final OperatorLink operations;
   private final RpcLink bulk;
-  private volatile Supplier<Writes> writes = () -> Writes.UNDECIDED;
 
   @Inject
   DatabaseLinks(NodeSettings settings, RpcTransport transport, Ticker ticker) {
@@ -42,7 +39,7 @@ final class DatabaseLinks {
     this.gate = new DatabaseGate(ticker);
     this.unguarded = transport.dialPerThread(settings.database().primary(Api.DATABASE), OPERATIONS);
     this.operations =
-        new OperatorLink(List.of(gate.guard(unguarded, () -> writes.get())), CALL_TIMEOUT, ticker);
+        new OperatorLink(List.of(gate.guardOperations(unguarded)), CALL_TIMEOUT, ticker);
     this.bulk =
         gate.guard(transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK));
   }
@@ -50,11 +47,6 @@ final class DatabaseLinks {
   /** Returns what keeps calls back until the database is known to be the operator's current one. */
   DatabaseGate gate() {
     return gate;
-  }
-
-  /** Lets {@code decision} say whether the writes of clients pass; until now none does. */
-  void decideWritesBy(Supplier<Writes> decision) {
-    writes = decision;
   }
 
   OperatorLink operations() {

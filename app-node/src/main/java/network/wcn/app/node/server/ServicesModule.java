@@ -253,8 +253,8 @@ final class ServicesModule {
             disputes,
             clockCheck,
             timeouts(TransferTimeouts.OF_SHARDS, timer, ticker));
-    MigrationService service = new MigrationService(driver, parts);
-    database.decideWritesBy(() -> service.progress().status().writes());
+    MigrationService service = new MigrationService(driver, database.gate(), parts);
+
     return lifecycle.closing("migration", service);
   }
 

@@ -57,6 +57,7 @@ final class StatusModule {
         settings.viewMaxAge(),
         new Isolation(settings.isolationGrace()),
         () -> migration.progress().status(),
+        () -> database.gate().replica().takesWrites(),
         ticker,
         metrics);
   }
@@ -101,7 +102,8 @@ final class StatusModule {
       OwnOperator operator,
       MigrationService migration,
       MaintenanceReminder maintenance) {
-    return new StatusPage(self, operator::slotIn, tracker, migration::progress, maintenance);
+    return new StatusPage(
+        self, operator::slotIn, tracker, migration::progress, migration::replicaPhase, maintenance);
   }
 
   @Provides

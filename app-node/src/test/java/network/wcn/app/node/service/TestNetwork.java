@@ -33,6 +33,7 @@ import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
@@ -149,6 +150,7 @@ public final class TestNetwork {
         _ -> OptionalInt.of(slot),
         this::view,
         () -> MigrationProgress.NONE,
+        () -> ReplicaPhase.COMPLETE,
         new MaintenanceReminder(this::view, Ticker.system(), Metrics.none()));
   }
 

@@ -2,12 +2,10 @@ package network.wcn.app.node.service.instance;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
@@ -15,9 +13,11 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.transfer.MigrationStatus.Writes;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
@@ -30,7 +30,8 @@ import network.wcn.wire.storage.InstanceCodec;
 import network.wcn.wire.storage.StorageCodec;
 
 /**
- * Lets calls through to the operator's database only for the run that has accepted this node.
+ * Runs a node's {@link Replica} state machine, and lets calls through to the operator's database as
+ * that allows.
  *
  * <p>Links reconnect by themselves, maybe to a server that was started on another directory. So
  * every request names the run, and a server refuses those of another. Safe for use by many threads.
@@ -39,15 +40,12 @@ public final class DatabaseGate {
   private static final Bytes OTHER_RUN =
       StorageCodec.encodeResponse(StorageResponse.of(DatabaseInstance.OTHER_RUN));
 
-  private static final Bytes NEW_NETWORK =
-      StorageCodec.encodeResponse(StorageResponse.of(Refusal.newNetwork()));
-
   /** A read of a record that nobody writes, which every kind of database answers. */
   private static final Operation PROBE = new Operation.GetExp(Namespace.OF_NODES, Bytes.empty());
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  private final AtomicReference<OptionalLong> run = new AtomicReference<>(OptionalLong.empty());
+  private final AtomicReference<Replica> replica = new AtomicReference<>(Replica.ofStartingNode());
   private final Semaphore changes = new Semaphore(0);
   private final Ticker ticker;
 
@@ -56,13 +54,22 @@ public final class DatabaseGate {
     this.ticker = ticker;
   }
 
-  /** Opens the gate for a run, or closes it. */
-  void admit(OptionalLong accepted) {
-    run.set(accepted);
+  /** Passes an event to the state machine. */
+  public void on(ReplicaEvent event) {
+    replica.updateAndGet(before -> before.on(event));
+  }
+
+  public Replica replica() {
+    return replica.get();
+  }
+
+  /** Returns the state to display. */
+  public ReplicaPhase phase() {
+    return replica().phase(TimeUnit.NANOSECONDS.toMillis(ticker.nanos()));
   }
 
   boolean isOpen() {
-    return run.get().isPresent();
+    return replica().isClaimed();
   }
 
   /** Ends the wait of {@link #awaitChange}. */
@@ -78,12 +85,12 @@ public final class DatabaseGate {
 
   /** Returns a link that counts as connected only while the gate is open. */
   public RpcLink guard(RpcLink database) {
-    return guard(database, () -> Writes.TAKEN);
+    return new GuardedLink(database, false);
   }
 
-  /** Returns the same link, which lets writes through only while they are taken. */
-  public RpcLink guard(RpcLink database, Supplier<Writes> writes) {
-    return new GuardedLink(database, writes);
+  /** Returns the same for the operations of clients, whose writes may have to wait. */
+  public RpcLink guardOperations(RpcLink database) {
+    return new GuardedLink(database, true);
   }
 
   private static LinkException closed() {
@@ -93,17 +100,17 @@ public final class DatabaseGate {
 
   private final class GuardedLink implements RpcLink {
     private final RpcLink link;
-    private final Supplier<Writes> writes;
+    private final boolean isForClients;
 
-    GuardedLink(RpcLink link, Supplier<Writes> writes) {
+    GuardedLink(RpcLink link, boolean isForClients) {
       this.link = link;
-      this.writes = writes;
+      this.isForClients = isForClients;
     }
 
-    private static boolean mustWait(RpcMethod method, Bytes request) {
+    private static boolean isClientWrite(RpcMethod method, Bytes request) {
       try {
         return StorageMethod.WRITES.contains(method)
-            && Writes.mustWait(StorageCodec.decodeRequest(method, request));
+            && Replica.isClientWrite(StorageCodec.decodeRequest(method, request));
       } catch (MalformedMessageException _) {
         return true;
       }
@@ -111,23 +118,21 @@ public final class DatabaseGate {
 
     @Override
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
-      OptionalLong accepted = run.get();
-      if (accepted.isEmpty()) {
-        outcome.failed(closed());
-        return;
-      }
-      Writes now = writes.get();
-      if (now != Writes.TAKEN && mustWait(method, request)) {
-        if (now == Writes.HELD_BACK) {
-          outcome.answered(NEW_NETWORK);
-        } else {
+      Replica now = replica();
+      // The request is decoded only while its kind matters.
+      Optional<Refusal> refusal =
+          now.refusalAtNode(isForClients && !now.takesWrites() && isClientWrite(method, request));
+      if (refusal.isPresent()) {
+        if (refusal.get().equals(Replica.NOT_READY)) {
           outcome.failed(closed()); // So that the caller tries the operator's other node.
+        } else {
+          outcome.answered(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
         }
         return;
       }
       link.call(
           method,
-          InstanceCodec.withRun(request, accepted.getAsLong()),
+          InstanceCodec.withRun(request, now.run()),
           deadline,
           new CallOutcome() {
             @Override
@@ -136,9 +141,8 @@ public final class DatabaseGate {
                 outcome.answered(response);
                 return;
               }
-              if (run.compareAndSet(accepted, OptionalLong.empty())) {
-                noteChange();
-              }
+              on(new ReplicaEvent.ClaimEnded(now.run()));
+              noteChange();
               outcome.failed(closed());
             }
 
@@ -152,8 +156,7 @@ public final class DatabaseGate {
     /** A stream names no run, so a read after it has opened shows which server it has reached. */
     @Override
     public FrameStream open(RpcMethod method, Deadline deadline) {
-      OptionalLong accepted = run.get();
-      if (accepted.isEmpty()) {
+      if (!replica().isClaimed()) {
         throw closed();
       }
       ProbedStream stream =

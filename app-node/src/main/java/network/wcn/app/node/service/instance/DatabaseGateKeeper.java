@@ -2,7 +2,6 @@ package network.wcn.app.node.service.instance;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.node.service.membership.ClusterTracker;
@@ -10,9 +9,10 @@ import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.instance.Claim;
 import network.wcn.domain.instance.ClaimAnswer;
-import network.wcn.domain.instance.ClaimAnswer.Verdict;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.thread.FatalErrors;
@@ -44,8 +44,6 @@ public final class DatabaseGateKeeper implements AutoCloseable {
   /** Whether the database has given back what nodes have witnessed: others must hear all of it. */
   private boolean hasAnswered;
 
-  private volatile Verdict verdict = Verdict.ACCEPTED;
-
   public DatabaseGateKeeper(
       ClusterTracker views,
       OwnOperator operator,
@@ -62,12 +60,12 @@ public final class DatabaseGateKeeper implements AutoCloseable {
     this.readiness = readiness;
     metrics.gauge(
         "wcn_node_database_refused",
-        () -> verdict == Verdict.WRONG_OWNER ? 1 : 0,
+        () -> gate.phase() == ReplicaPhase.WRONG_OWNER ? 1 : 0,
         "reason",
         Unready.WRONG_DIRECTORY.text());
     metrics.gauge(
         "wcn_node_database_refused",
-        () -> verdict == Verdict.TWIN ? 1 : 0,
+        () -> gate.phase() == ReplicaPhase.DUPLICATE ? 1 : 0,
         "reason",
         Unready.TWIN_DATABASE.text());
   }
@@ -93,7 +91,7 @@ public final class DatabaseGateKeeper implements AutoCloseable {
     ClusterView view = views.view();
     boolean mayServe = operator.mayServe(view);
     if (!mayServe) {
-      gate.admit(OptionalLong.empty());
+      gate.on(new ReplicaEvent.ClaimEnded(gate.replica().run()));
     }
     boolean isConnected = claims.isConnected();
     if (isConnected && !(lacksClaims && gate.isOpen())) {
@@ -108,7 +106,7 @@ public final class DatabaseGateKeeper implements AutoCloseable {
     if (hasAnswered) {
       operator.slotIn(view).ifPresent(slot -> exchange.round(view, slot));
     }
-    boolean isWaiting = mayServe && !gate.isOpen() && verdict == Verdict.ACCEPTED;
+    boolean isWaiting = mayServe && gate.phase() == ReplicaPhase.UNCLAIMED;
     readiness.set(Unready.DB_UNCONFIRMED, isWaiting);
     return isConnected && !isWaiting;
   }
@@ -120,42 +118,35 @@ public final class DatabaseGateKeeper implements AutoCloseable {
     exchange.onAnswer(claim, answered);
     hasAnswered = true;
     lacksClaims = answered.isEmpty();
-    if (answered.isEmpty()) {
-      // If it does know claims, it refuses this run, and is asked again.
-      show(Verdict.ACCEPTED, Optional.empty());
-      operator.ofDatabase(Optional.empty());
-      gate.admit(mayServe ? OptionalLong.of(DatabaseInstance.NO_RUN) : OptionalLong.empty());
-      return;
-    }
-    ClaimAnswer answer = answered.get();
-    operator.ofDatabase(claims.operator(answer));
-    if (!operator.idIn(view).equals(own)) {
-      gate.admit(OptionalLong.empty());
+    operator.ofDatabase(answered.flatMap(claims::operator));
+    if (answered.isPresent() && !operator.idIn(view).equals(own)) {
+      gate.on(new ReplicaEvent.ClaimEnded(gate.replica().run()));
       return; // The directory has told whose node this is: the next claim says so.
     }
-    show(answer.verdict(), claims.problem(answer, own));
-    boolean isChecked = own.isEmpty() || claim.purpose() != Claim.Purpose.CHECK;
-    boolean opens = mayServe && isChecked && answer.verdict() == Verdict.ACCEPTED;
-    gate.admit(opens ? OptionalLong.of(answer.run()) : OptionalLong.empty());
+    ReplicaPhase before = gate.phase();
+    gate.on(new ReplicaEvent.ClaimAnswered(claim, answered, mayServe));
+    show(before, answered.flatMap(answer -> claims.problem(answer, own)));
   }
 
-  private void show(Verdict now, Optional<String> problem) {
-    if (now != verdict) {
+  private void show(ReplicaPhase before, Optional<String> problem) {
+    ReplicaPhase now = gate.phase();
+    if (now != before) {
       problem.ifPresent(reason ->
           log.atError()
               .addKeyValue("reason", reason)
               .addKeyValue(
                   "advice",
-                  (now == Verdict.TWIN ? Unready.TWIN_DATABASE : Unready.WRONG_DIRECTORY).advice())
+                  (now == ReplicaPhase.DUPLICATE ? Unready.TWIN_DATABASE : Unready.WRONG_DIRECTORY)
+                      .advice())
               .log("The node refuses to use its database"));
     }
-    verdict = now;
+
     // In this order, so that the node is never ready in between.
-    if (now == Verdict.ACCEPTED && !gate.isOpen() && operator.mayServe(views.view())) {
+    if (now == ReplicaPhase.UNCLAIMED && operator.mayServe(views.view())) {
       readiness.set(Unready.DB_UNCONFIRMED, true);
     }
-    readiness.set(Unready.WRONG_DIRECTORY, now == Verdict.WRONG_OWNER);
-    readiness.set(Unready.TWIN_DATABASE, now == Verdict.TWIN);
+    readiness.set(Unready.WRONG_DIRECTORY, now == ReplicaPhase.WRONG_OWNER);
+    readiness.set(Unready.TWIN_DATABASE, now == ReplicaPhase.DUPLICATE);
   }
 
   @Override

@@ -3,6 +3,7 @@ package network.wcn.app.node.service.status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
@@ -33,6 +34,7 @@ public final class NodeHealth {
   private final Duration viewMaxAge;
   private final Isolation isolation;
   private final Supplier<MigrationStatus> copying;
+  private final BooleanSupplier takesWrites;
   private final Ticker ticker;
   private volatile Isolation.State state = Isolation.State.NORMAL;
 
@@ -45,6 +47,7 @@ public final class NodeHealth {
       Duration viewMaxAge,
       Isolation isolation,
       Supplier<MigrationStatus> copying,
+      BooleanSupplier takesWrites,
       Ticker ticker,
       Metrics metrics) {
     this.self = self;
@@ -55,6 +58,7 @@ public final class NodeHealth {
     this.viewMaxAge = viewMaxAge;
     this.isolation = isolation;
     this.copying = copying;
+    this.takesWrites = takesWrites;
     this.ticker = ticker;
     metrics.gauge("wcn_isolated", () -> state == Isolation.State.ISOLATED ? 1 : 0);
     metrics.gauge("wcn_degraded", () -> state == Isolation.State.NORMAL ? 0 : 1);
@@ -100,7 +104,7 @@ public final class NodeHealth {
     MigrationStatus status = copying.get();
     boolean isUnfilled =
         status.phase() == MigrationStatus.Phase.UNFILLED || !status.awaited().isEmpty();
-    boolean isRefilling = status.missing() > 0 || (isListed && !status.takesWrites());
+    boolean isRefilling = status.missing() > 0 || (isListed && !takesWrites.getAsBoolean());
     readiness.set(Unready.REFILLING, isRefilling && !isUnfilled);
     readiness.set(Unready.UNFILLED, isUnfilled);
     readiness.note("contract", isListed ? Optional.empty() : Optional.of("not_listed"));

@@ -16,6 +16,7 @@ import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.Migration;
 import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.transfer.MigrationStatus;
 
 /**
@@ -28,6 +29,7 @@ public final class StatusPage {
   private final Function<ClusterView, OptionalInt> ownSlot;
   private final ViewSource views;
   private final Supplier<MigrationProgress> progress;
+  private final Supplier<ReplicaPhase> replica;
   private final MaintenanceReminder maintenance;
 
   /**
@@ -41,11 +43,13 @@ public final class StatusPage {
       Function<ClusterView, OptionalInt> ownSlot,
       ViewSource views,
       Supplier<MigrationProgress> progress,
+      Supplier<ReplicaPhase> replica,
       MaintenanceReminder maintenance) {
     this.self = self;
     this.ownSlot = ownSlot;
     this.views = views;
     this.progress = progress;
+    this.replica = replica;
     this.maintenance = maintenance;
   }
 
@@ -74,6 +78,7 @@ public final class StatusPage {
     page.put("keyspace_version", Long.toUnsignedString(view.contract().keyspaceVersion()));
     page.put("replicas", view.primary().replicaCount());
     MigrationProgress own = progress.get();
+    page.put("replica_state", replica.get().text());
     page.put("missing_shards", own.status().missing());
     if (own.status().phase() == MigrationStatus.Phase.REFILLING
         || own.status().phase() == MigrationStatus.Phase.UNFILLED) {

@@ -32,7 +32,6 @@ public record MigrationProgress(
               0,
               new TreeMap<>(),
               new TreeSet<>(),
-              MigrationStatus.Writes.UNDECIDED,
               Optional.empty(),
               Optional.empty()),
           0,

@@ -3,11 +3,13 @@ package network.wcn.app.node.service.transfer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.app.node.service.instance.DatabaseGate;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
@@ -23,17 +25,22 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractEvent;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ReplicaPhase;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.CallCounts;
+import network.wcn.domain.transfer.FirstWrites;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.MigrationStatus;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.transfer.TransferSchedule;
-import network.wcn.domain.transfer.TransferSchedule.Finding;
+import network.wcn.domain.transfer.ViewEvidence;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.cluster.ContractRefusedException;
@@ -58,7 +65,10 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   private final Parts parts;
   private final OwnShards shards;
   private final TransferRecords records;
-  private final WriteCounts writeCounts;
+  private final DatabaseGate gate;
+  private final FirstWrites firstWrites;
+  private final Prober prober;
+  private final ViewCheck viewCheck;
   private final TransferPace pace;
   private final Ticker ticker;
   private final WorkerThreads threads = new WorkerThreads();
@@ -89,7 +99,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
       ClockCheck clockCheck,
       TransferTimeouts streams) {}
 
-  public MigrationService(MigrationDriver driver, Parts parts) {
+  public MigrationService(MigrationDriver driver, DatabaseGate gate, Parts parts) {
     NodeAdapters adapters = parts.adapters;
     this.driver = driver;
     this.parts = parts;
@@ -102,13 +112,18 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             parts.operator::id,
             adapters.clock(),
             ticker);
-    this.writeCounts =
-        new WriteCounts(
-            new NodeInspector(
-                parts.transport,
-                adapters.addresses(),
-                adapters.settings().database().secondary(Api.METRICS),
-                ticker));
+    NodeInspector inspector = new NodeInspector(parts.transport, adapters.addresses(), ticker);
+    this.gate = gate;
+    this.firstWrites = new FirstWrites(ShardSet.ALL, gate::on);
+    this.prober =
+        new Prober(
+            threads,
+            this::copier,
+            slot -> parts.disputes.nodesOf(newest.orElseThrow(), slot),
+            new WriteCounts(inspector));
+    this.viewCheck =
+        new ViewCheck(
+            parts.contract, () -> inspector.views(parts.tracker.view(), this::nodesUnlessOwn));
     this.pace =
         new TransferPace(
             "rx",
@@ -119,6 +134,12 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     this.thread = Thread.ofVirtual().name("migration").unstarted(this::run);
   }
 
+  private List<NodeEndpoint> nodesUnlessOwn(ClusterView view, int slot) {
+    return parts.operator.slotIn(view).equals(OptionalInt.of(slot))
+        ? List.of()
+        : parts.disputes.nodesOf(view, slot);
+  }
+
   public void start() {
     parts.tracker.follow(this);
     thread.start();
@@ -126,6 +147,10 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
 
   public MigrationProgress progress() {
     return progress;
+  }
+
+  public ReplicaPhase replicaPhase() {
+    return gate.phase();
   }
 
   @Override
@@ -185,10 +210,11 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         long now = now();
         driver.onClockChecked(parts.clockCheck.isWrong());
         driver.next(now).forEach(this::carryOut);
+        firstWrites.nextProbes(now).forEach(this::probeForFirstWrites);
         MigrationStatus status = driver.status(now);
 
         publish(status);
-        if (status.phase() == MigrationStatus.Phase.IDLE && status.takesWrites()) {
+        if (status.phase() == MigrationStatus.Phase.IDLE && gate.replica().takesWrites()) {
           closeCopier();
         }
         threads.runReports(POLL_INTERVAL);
@@ -207,7 +233,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
       case MigrationEffect.Check(MissingShards known) ->
           step(() -> {
             MissingShards answer = shards.missing(known).orElse(known);
-            return () -> driver.checked(answer, now());
+            return () -> checked(answer);
           });
       case MigrationEffect.Load _ ->
           step(() -> {
@@ -219,14 +245,27 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             records.save(record);
             return () -> driver.saved(now());
           });
-      case MigrationEffect.Forget(ShardSet old) ->
+      case MigrationEffect.ConfirmView _ ->
+          threads.start(
+              "confirm-view",
+              () -> {
+                ViewEvidence evidence = viewCheck.gather();
+                return () -> driver.viewChecked(evidence, now());
+              });
+      case MigrationEffect.Announce(List<ShardChange> changes) ->
+          step(() -> {
+            changes.forEach(shards::tell);
+            return driver::announced;
+          });
+      case MigrationEffect.Forget(ShardChange old) ->
           step(() -> {
             shards.forget(old);
             return () -> driver.forgotten(now());
           });
-      case MigrationEffect.Complete(long migration) -> {
+      case MigrationEffect.Complete(long migration, ShardChange arrival) -> {
         boolean hasCopied = driver.status(now()).shards() > 0;
         step(() -> {
+          shards.tell(arrival);
           complete(migration, hasCopied);
           return () -> driver.completed(now());
         });
@@ -236,29 +275,30 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     }
   }
 
+  private void checked(MissingShards answer) {
+    driver.checked(answer, now());
+    gate.on(new ReplicaEvent.DatabaseChecked(answer));
+    ClusterView view = newest.orElseThrow();
+    parts.operator.slotIn(view).ifPresent(slot -> firstWrites.checked(answer, view, slot));
+  }
+
   private void probe(MigrationEffect.Probe effect) {
-    ShardCopier open = copier();
-    TransferSchedule.Probe probe = effect.probe();
-    List<NodeEndpoint> nodes = parts.disputes.nodesOf(newest.orElseThrow(), probe.source());
-    threads.start(
-        "probe-" + probe.source(),
-        () -> {
-          try {
-            boolean holdsData =
-                open.holdsAny(probe.source(), probe.shards(), effect.keyspaceVersion());
-            return () -> driver.probed(effect, holdsData ? Finding.HOLDS_DATA : Finding.EMPTY);
-          } catch (ShardReader.MissedException e) {
-            ShardReader.Miss miss = e.miss();
-            Optional<Finding> counted =
-                CallCounts.mayReplace(effect, miss.kind())
-                    ? writeCounts.ask(nodes)
-                    : Optional.empty();
-            return () ->
-                counted.ifPresentOrElse(
-                    finding -> driver.probed(effect, finding),
-                    () -> driver.probeMissed(effect, miss.why(), miss.kind(), now()));
-          }
-        });
+    prober.start(
+        effect.probe(),
+        effect.keyspaceVersion(),
+        effect.mayBeNewNetwork(),
+        finding -> driver.probed(effect, finding),
+        miss -> driver.probeMissed(effect, miss.why(), miss.kind(), now()));
+  }
+
+  private void probeForFirstWrites(TransferSchedule.Probe probe) {
+    ContractView view = newest.orElseThrow().contract();
+    prober.start(
+        probe,
+        view.keyspaceVersion(),
+        CallCounts.mayBeNewNetwork(view),
+        finding -> firstWrites.probed(probe, finding),
+        miss -> firstWrites.probeMissed(probe, miss.why(), miss.kind(), now()));
   }
 
   private void copy(MigrationEffect.Copy effect) {
@@ -349,6 +389,11 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
                   + " signing key. This node takes over if the other is silent for 30 s");
     }
     otherDriver = status.otherDriver();
+    if (status.isViewUnconfirmed() && !progress.status().isViewUnconfirmed()) {
+      log.atWarn()
+          .addKeyValue("reason", status.problem().orElseThrow())
+          .log("The cluster view is not confirmed");
+    }
     if (!status.awaited().isEmpty() && !status.awaited().equals(progress.status().awaited())) {
       log.atWarn()
           .addKeyValue("slots", status.awaited())

@@ -8,11 +8,13 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.storage.DataTransferCodec;
+import network.wcn.wire.storage.ShardChangeCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +40,29 @@ public final class OwnShards {
     return ask(StorageMethod.MISSING_SHARDS, known.toBytes()).map(MissingShards::fromBytes);
   }
 
-  void forget(ShardSet shards) {
+  /** Reports a change that deletes nothing. Older databases refuse it, and have no use for it. */
+  void tell(ShardChange change) {
+    if (!change.shards().isEmpty()) {
+      var _ = send(change);
+    }
+  }
+
+  private Optional<Bytes> send(ShardChange change) {
+    return ask(StorageMethod.FORGET, ShardChangeCodec.encode(change));
+  }
+
+  /** Databases up to 0.5.0 refuse anything but a plain bitmap. */
+  private boolean tracksDroppedShards() {
+    return send(new ShardChange(ShardChange.Kind.ARRIVED, ShardSet.EMPTY))
+        .flatMap(DataTransferCodec::decodeOutcome)
+        .isEmpty();
+  }
+
+  void forget(ShardChange removal) {
+    ShardSet shards = removal.shards();
     log.atInfo().addKeyValue("shards", shards.count()).log("The database is removing old shards");
-    Optional<Bytes> answer = ask(StorageMethod.FORGET, shards.toBytes());
+    Optional<Bytes> answer =
+        tracksDroppedShards() ? send(removal) : ask(StorageMethod.FORGET, shards.toBytes());
     if (answer.isEmpty()) {
       log.warn(
           "The database does not support removing shards (the reference implementation"

@@ -12,6 +12,7 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.instance.DatabaseClaims;
+import network.wcn.app.node.service.instance.DatabaseGate;
 import network.wcn.app.node.service.key.OwnClusterKey;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterLinks;
@@ -93,6 +94,7 @@ public final class Refill {
       try (MigrationService service =
           new MigrationService(
               driver,
+              new DatabaseGate(adapters.ticker()), // Guards nothing: a command has no clients.
               new MigrationService.Parts(
                   adapters,
                   transport,

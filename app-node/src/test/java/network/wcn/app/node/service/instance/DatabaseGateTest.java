@@ -16,16 +16,19 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
 import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.instance.NetworkId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.transfer.MigrationStatus.Writes;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
@@ -51,6 +54,18 @@ class DatabaseGateTest {
               TestNetwork.peer(50, 0), InetSocketAddress.createUnresolved("db", 1), Api.DATABASE));
   private final RpcLink link = gate.guard(database);
 
+  private void admit(long run) {
+    Claim claim =
+        new Claim(
+            new NetworkId(TestNetwork.OWNER, 1),
+            Optional.of(TestNetwork.operator(0)),
+            Claim.Purpose.USE,
+            List.of());
+    ClaimAnswer answer =
+        new ClaimAnswer(ClaimAnswer.Verdict.ACCEPTED, Optional.empty(), run, Optional.empty());
+    gate.on(new ReplicaEvent.ClaimAnswered(claim, Optional.of(answer), true));
+  }
+
   private CompletableFuture<Bytes> read() {
     CompletableFuture<Bytes> answer = new CompletableFuture<>();
     link.call(
@@ -71,7 +86,7 @@ class DatabaseGateTest {
 
   @Test
   void aRequestNamesTheRunWhereOtherDatabasesDoNotLook() {
-    gate.admit(OptionalLong.of(7));
+    admit(7);
 
     CompletableFuture<Bytes> answer = read();
     FakeLink.Call call = database.calls().getFirst();
@@ -84,7 +99,7 @@ class DatabaseGateTest {
 
   @Test
   void aDatabaseThatHasRestartedClosesTheGate() {
-    gate.admit(OptionalLong.of(7));
+    admit(7);
 
     CompletableFuture<Bytes> answer = read();
     database
@@ -98,7 +113,7 @@ class DatabaseGateTest {
 
   @Test
   void aRequestForDataDoesNotWaitForTheProbeButItsAnswerDoes() {
-    gate.admit(OptionalLong.of(7));
+    admit(7);
     FakeLink source = FakeLink.streamingAnew(OneFrame::new);
 
     FrameStream ofThisRun = gate.guard(source).open(StorageMethod.READ_DATA, TestNetwork.soon());
@@ -140,9 +155,9 @@ class DatabaseGateTest {
     }
   }
 
-  private CompletableFuture<Bytes> write(Writes writes) {
+  private CompletableFuture<Bytes> write() {
     CompletableFuture<Bytes> answer = new CompletableFuture<>();
-    gate.guard(database, () -> writes)
+    gate.guardOperations(database)
         .call(
             StorageMethod.HDEL, Bytes.empty(), TestNetwork.soon(), CallOutcome.completing(answer));
     return answer;
@@ -150,21 +165,24 @@ class DatabaseGateTest {
 
   @Test
   void aWriteReachesTheDatabaseOnlyOnceWritesAreTaken() {
-    gate.admit(OptionalLong.of(7));
+    admit(7);
 
-    assertTrue(write(Writes.UNDECIDED).isCompletedExceptionally());
+    assertTrue(write().isCompletedExceptionally());
+    gate.on(new ReplicaEvent.NetworkProbed(false));
+
     assertEquals(
         StorageResponse.of(Refusal.newNetwork()),
-        StorageCodec.decodeResponse(StorageMethod.HDEL, write(Writes.HELD_BACK).join()));
+        StorageCodec.decodeResponse(StorageMethod.HDEL, write().join()));
     assertEquals(List.of(), database.calls());
 
-    assertFalse(write(Writes.TAKEN).isDone());
+    gate.on(new ReplicaEvent.NetworkProbed(true));
+    assertFalse(write().isDone());
     assertEquals(1, database.calls().size());
   }
 
   @Test
   void aRepairPassesWhileFirstWritesAreHeldBack() {
-    gate.admit(OptionalLong.of(7));
+    admit(7);
     Operation.Del del =
         new Operation.Del(
             new RecordKey.Single(Namespace.SHARED, Bytes.utf8("key")), new RecordVersion(1));
@@ -174,7 +192,8 @@ class DatabaseGateTest {
         List.of(Optional.<RequestTrailer>empty(), Optional.<RequestTrailer>of(repair))) {
       Bytes request =
           StorageCodec.encodeRequest(new StorageRequest(del, OptionalLong.of(0), trailer));
-      gate.guard(database, () -> Writes.HELD_BACK)
+      gate.on(new ReplicaEvent.NetworkProbed(false));
+      gate.guardOperations(database)
           .call(
               StorageMethod.DEL,
               request,

@@ -64,6 +64,7 @@ class NodeHealthTest {
           VIEW_MAX_AGE,
           new Isolation(Duration.ofSeconds(30)),
           () -> copying,
+          () -> true,
           ticker,
           Metrics.none());
 
@@ -112,7 +113,6 @@ class NodeHealthTest {
         0,
         new TreeMap<>(),
         new TreeSet<>(),
-        MigrationStatus.Writes.TAKEN,
         Optional.empty(),
         Optional.empty());
   }

@@ -19,6 +19,7 @@ import network.wcn.app.node.service.transfer.MigrationProgress;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.transfer.MigrationStatus;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.port.metrics.Metrics;
@@ -39,6 +40,7 @@ class StatusPageTest {
             _ -> OptionalInt.of(OWN),
             network::view,
             () -> progress,
+            () -> ReplicaPhase.COMPLETE,
             maintenance);
     return new ObjectMapper().readTree(page.reply().body().toUtf8());
   }
@@ -90,7 +92,6 @@ class StatusPageTest {
                     1,
                     new TransferSchedule.Sent(0, Optional.of("it is away")))),
             new TreeSet<>(),
-            MigrationStatus.Writes.TAKEN,
             Optional.empty(),
             Optional.empty());
 

@@ -43,6 +43,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
@@ -180,6 +181,10 @@ abstract class InProcessNetwork {
   }
 
   void startNode(int slot) {
+    startNode(slot, cluster.connect(Optional.of(TestNetwork.operator(slot))));
+  }
+
+  void startNode(int slot, ClusterContract contract) {
     Readiness ready = new Readiness();
     PrometheusMetrics metrics = new PrometheusMetrics(ticker);
     Lifecycle lifecycle = new Lifecycle(ready, ticker);
@@ -187,7 +192,7 @@ abstract class InProcessNetwork {
             new TestAdapters(
                 nodeSettings(slot),
                 () -> rpc.transport(key(slot + 1).peerId()),
-                () -> cluster.connect(Optional.of(TestNetwork.operator(slot))),
+                () -> contract,
                 new OnChainData(CLUSTER_KEY),
                 metrics,
                 clock,

@@ -1,0 +1,55 @@
+package network.wcn.app.node.service.transfer;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.transfer.CallCounts;
+import network.wcn.domain.transfer.TransferSchedule;
+import network.wcn.domain.transfer.TransferSchedule.Finding;
+
+/** Asks other operators whether they hold any record of some shards. */
+final class Prober {
+  private final WorkerThreads threads;
+  private final Supplier<ShardCopier> copier;
+  private final IntFunction<List<NodeEndpoint>> nodesOfSlot;
+  private final WriteCounts writeCounts;
+
+  Prober(
+      WorkerThreads threads,
+      Supplier<ShardCopier> copier,
+      IntFunction<List<NodeEndpoint>> nodesOfSlot,
+      WriteCounts writeCounts) {
+    this.threads = threads;
+    this.copier = copier;
+    this.nodesOfSlot = nodesOfSlot;
+    this.writeCounts = writeCounts;
+  }
+
+  /** Starts a probe. One of the two callbacks gets its result, on the thread that runs reports. */
+  void start(
+      TransferSchedule.Probe probe,
+      long keyspaceVersion,
+      boolean mayBeNewNetwork,
+      Consumer<Finding> found,
+      Consumer<ShardReader.Miss> missed) {
+    ShardCopier open = copier.get();
+    List<NodeEndpoint> nodes = nodesOfSlot.apply(probe.source());
+    threads.start(
+        "probe-" + probe.source(),
+        () -> {
+          try {
+            boolean holdsData = open.holdsAny(probe.source(), probe.shards(), keyspaceVersion);
+            return () -> found.accept(holdsData ? Finding.HOLDS_DATA : Finding.EMPTY);
+          } catch (ShardReader.MissedException e) {
+            Optional<Finding> counted =
+                CallCounts.mayReplace(mayBeNewNetwork, e.miss().kind())
+                    ? writeCounts.ask(nodes)
+                    : Optional.empty();
+            return () -> counted.ifPresentOrElse(found, () -> missed.accept(e.miss()));
+          }
+        });
+  }
+}

@@ -1,0 +1,42 @@
+package network.wcn.app.node.service.transfer;
+
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.transfer.ViewEvidence;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.cluster.ClusterContract;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the chain, or else the other operators, which view is current. */
+final class ViewCheck {
+  private static final Logger log = LoggerFactory.getLogger(ViewCheck.class);
+
+  private final ClusterContract contract;
+  private final Supplier<Collection<ContractView>> otherOperators;
+
+  ViewCheck(ClusterContract contract, Supplier<Collection<ContractView>> otherOperators) {
+    this.contract = contract;
+    this.otherOperators = otherOperators;
+  }
+
+  /** Blocks until the answers have come or timed out. */
+  ViewEvidence gather() {
+    try {
+      // Unlike view(), version() fails if the provider has stopped following the chain.
+      BigInteger version = contract.version();
+      ContractView view = contract.view();
+      if (view.version().compareTo(version) >= 0) {
+        return new ViewEvidence.FromChain(view);
+      }
+    } catch (ChainException e) {
+      log.atDebug()
+          .setCause(e)
+          .log("The chain cannot confirm the view; asking the other operators");
+    }
+    return new ViewEvidence.FromOperators(List.copyOf(otherOperators.get()));
+  }
+}

@@ -1,0 +1,36 @@
+package network.wcn.domain.replica;
+
+import network.wcn.domain.keyspace.ShardSet;
+
+/**
+ * The shards whose records a database has deleted, and has not copied again.
+ *
+ * @param givenUp reads of these are refused
+ * @param incoming a running migration brings these. They are read only in joint quorums, in which
+ *     the old replicas supply the data
+ */
+public record DroppedShards(ShardSet givenUp, ShardSet incoming) {
+  public static final DroppedShards NONE = new DroppedShards(ShardSet.EMPTY, ShardSet.EMPTY);
+
+  DroppedShards after(ShardChange change) {
+    ShardSet shards = change.shards();
+    return switch (change.kind()) {
+      case GIVEN_UP -> new DroppedShards(givenUp.with(shards), incoming.without(shards));
+      case EXPECTED ->
+          new DroppedShards(givenUp.without(shards), incoming.with(givenUp.and(shards)));
+      case CLEARED -> new DroppedShards(givenUp.without(shards), incoming.with(shards));
+      case ARRIVED, HELD -> without(shards);
+    };
+  }
+
+  /** Returns the shards that {@code change} shows to have been dropped by mistake. */
+  ShardSet lostBy(ShardChange change) {
+    return change.kind() == ShardChange.Kind.HELD
+        ? givenUp.with(incoming).and(change.shards())
+        : ShardSet.EMPTY;
+  }
+
+  DroppedShards without(ShardSet shards) {
+    return new DroppedShards(givenUp.without(shards), incoming.without(shards));
+  }
+}

@@ -1,0 +1,325 @@
+package network.wcn.domain.replica;
+
+import static network.wcn.domain.replica.ReplicaPhase.BOOTSTRAPPING;
+import static network.wcn.domain.replica.ReplicaPhase.CHECKING;
+import static network.wcn.domain.replica.ReplicaPhase.CLAIMED;
+import static network.wcn.domain.replica.ReplicaPhase.COMPLETE;
+import static network.wcn.domain.replica.ReplicaPhase.DUPLICATE;
+import static network.wcn.domain.replica.ReplicaPhase.INCOMPLETE;
+import static network.wcn.domain.replica.ReplicaPhase.NEW;
+import static network.wcn.domain.replica.ReplicaPhase.RELEASED;
+import static network.wcn.domain.replica.ReplicaPhase.UNCLAIMED;
+import static network.wcn.domain.replica.ReplicaPhase.UNDECIDED;
+import static network.wcn.domain.replica.ReplicaPhase.WRITABLE;
+import static network.wcn.domain.replica.ReplicaPhase.WRONG_OWNER;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.InvariantException;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replica.ReplicaEvent.ClaimAnswered;
+import network.wcn.domain.replica.ReplicaEvent.ClaimEnded;
+import network.wcn.domain.replica.ReplicaEvent.ClaimJudged;
+import network.wcn.domain.replica.ReplicaEvent.DatabaseChecked;
+import network.wcn.domain.replica.ReplicaEvent.Imported;
+import network.wcn.domain.replica.ReplicaEvent.Lost;
+import network.wcn.domain.replica.ReplicaEvent.NetworkProbed;
+import network.wcn.domain.replica.ReplicaEvent.Reassigned;
+import network.wcn.domain.replica.ReplicaEvent.ReferenceDelivered;
+import network.wcn.domain.replica.ReplicaEvent.Released;
+import network.wcn.domain.replica.ReplicaEvent.Reported;
+import network.wcn.domain.replica.ReplicaEvent.Requested;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
+
+/**
+ * The state machine that decides whether a replica may answer. Immutable.
+ *
+ * <p>A read quorum and a write quorum always share a replica. If that replica has lost the write
+ * and answers "nothing", the write is hidden. So a replica serves reads of a shard ("votes") only
+ * from the operator's one database, and only if that holds every write that it has acknowledged.
+ * Time never makes a database complete or incomplete: one that was switched off has lost nothing.
+ *
+ * <p>{@link #on} is the transition table, and {@link ReplicaPhase} checks every move. The database
+ * and each of its nodes run an instance, and a request has to pass both.
+ *
+ * <p>Nodes of the reference send no rebuild reports, so their database must itself distinguish a
+ * joining operator from a member that lost its disk. A member gets requests before a migration
+ * starts, so it sees two keyspace versions. A joiner sees only the new one, and has never
+ * acknowledged anything.
+ *
+ * @see "docs/internals/replica-states.md"
+ */
+public final class Replica {
+  /** The refusal of a node that cannot decide yet. The caller should try another node. */
+  public static final Refusal NOT_READY =
+      Refusal.network("the database has not accepted this node");
+
+  private final Access access;
+  private final ReplicaPhase writes;
+  private final Contents contents;
+
+  /** Computed once, because every read needs it. */
+  private final MissingShards unreadable;
+
+  /** A database's refusal ends at {@code untilMillis}, unless its cause is seen again. */
+  private record Access(ReplicaPhase phase, long run, long untilMillis) {
+    ReplicaPhase at(long nowMillis) {
+      return nowMillis < untilMillis ? phase : CLAIMED;
+    }
+  }
+
+  /** The keyspace version is that of all requests so far, and is present only in UNDECIDED. */
+  private record Contents(
+      ReplicaPhase phase,
+      MissingShards missing,
+      DroppedShards dropped,
+      OptionalLong keyspaceVersion) {
+    Contents {
+      if ((phase == COMPLETE || phase == RELEASED) != missing.shards().isEmpty()) {
+        throw new InvariantException(
+            "a database that is " + phase + " cannot lack " + missing.shards());
+      }
+      dropped = dropped.without(missing.shards()); // The rebuild decides about these.
+    }
+  }
+
+  private Replica(Access access, ReplicaPhase writes, Contents contents) {
+    this.access = access;
+    this.writes = writes;
+    this.contents = contents;
+    this.unreadable =
+        new MissingShards(
+            contents.missing.since(), contents.missing.shards().with(contents.dropped.givenUp()));
+  }
+
+  /** Returns the state of a node that has not heard from its database. */
+  public static Replica ofStartingNode() {
+    return new Replica(
+        new Access(UNCLAIMED, DatabaseInstance.NO_RUN, Long.MAX_VALUE),
+        CHECKING,
+        lacking(MissingShards.all(0)).contents);
+  }
+
+  /** Returns the state of a database that was just created. */
+  public static Replica created(long nowUnixMicros) {
+    return saved(NEW, MissingShards.all(nowUnixMicros), DroppedShards.NONE);
+  }
+
+  /** Returns the state of a database that lacks exactly {@code missing}. */
+  public static Replica lacking(MissingShards missing) {
+    return saved(INCOMPLETE, missing, DroppedShards.NONE);
+  }
+
+  /**
+   * Returns the state of a database that starts. It needs no claim, since reference nodes make
+   * none.
+   */
+  public static Replica saved(ReplicaPhase data, MissingShards missing, DroppedShards dropped) {
+    boolean isNew = data == NEW && missing.shards().equals(ShardSet.ALL);
+    return new Replica(
+        new Access(CLAIMED, DatabaseInstance.NO_RUN, Long.MAX_VALUE),
+        WRITABLE,
+        new Contents(
+            isNew ? NEW : phaseWith(missing, data), missing, dropped, OptionalLong.empty()));
+  }
+
+  /**
+   * Returns the state after {@code event}.
+   *
+   * @throws InvariantException if the move is illegal
+   */
+  public Replica on(ReplicaEvent event) {
+    return switch (event) {
+      case ClaimJudged(var standing) ->
+          withAccess(phaseOf(standing.verdict()), standing.run(), standing.untilMillis());
+      case ClaimAnswered answered -> onAnswer(answered);
+      case ClaimEnded(long run) when isClaimed() && run == run() ->
+          withAccess(UNCLAIMED, run, Long.MAX_VALUE);
+      case ClaimEnded _ -> this;
+
+      case NetworkProbed(boolean areWritesSafe) ->
+          new Replica(access, writes.moveTo(areWritesSafe ? WRITABLE : BOOTSTRAPPING), contents);
+
+      case Lost(long nowUnixMicros) -> lose(ShardSet.ALL, nowUnixMicros);
+      case Reported(var reported) -> withMissing(missing().merge(reported));
+      case DatabaseChecked(var missing) -> withMissing(missing);
+      case Imported() -> serveAs(COMPLETE).withDropped(DroppedShards.NONE);
+      case Released() -> votes() ? this : serveAs(RELEASED);
+      case Reassigned(var change, long nowUnixMicros) ->
+          lose(dropped().lostBy(change), nowUnixMicros).withDropped(dropped().after(change));
+
+      case Requested(long version) when data() == NEW ->
+          withData(UNDECIDED, missing(), OptionalLong.of(version));
+      case Requested(long version) when contents.keyspaceVersion.orElse(version) != version ->
+          withData(INCOMPLETE, missing(), OptionalLong.empty());
+      case Requested _ -> this;
+      case ReferenceDelivered() when data() == NEW || data() == UNDECIDED -> serveAs(COMPLETE);
+      // Such a node never says which shards the operator has got back.
+      case ReferenceDelivered() -> withDropped(DroppedShards.NONE);
+    };
+  }
+
+  private Replica onAnswer(ClaimAnswered event) {
+    Optional<ClaimAnswer> answer = event.answer();
+    ReplicaPhase verdict = answer.map(given -> phaseOf(given.verdict())).orElse(CLAIMED);
+    // A claim that only checks has not shown the database its operator's heartbeats.
+    boolean isPreliminary =
+        answer.isPresent()
+            && event.claim().operator().isPresent()
+            && event.claim().purpose() == Claim.Purpose.CHECK;
+    boolean mustWait = verdict == CLAIMED && (isPreliminary || !event.mayServe());
+    return withAccess(
+        mustWait ? UNCLAIMED : verdict,
+        answer.map(ClaimAnswer::run).orElse(DatabaseInstance.NO_RUN),
+        Long.MAX_VALUE);
+  }
+
+  private static ReplicaPhase phaseOf(ClaimAnswer.Verdict verdict) {
+    return switch (verdict) {
+      case ACCEPTED -> CLAIMED;
+      case WRONG_OWNER -> WRONG_OWNER;
+      case TWIN -> DUPLICATE;
+    };
+  }
+
+  private static ReplicaPhase phaseWith(MissingShards missing, ReplicaPhase before) {
+    if (!missing.shards().isEmpty()) {
+      return INCOMPLETE;
+    }
+    return before == RELEASED ? RELEASED : COMPLETE;
+  }
+
+  /** Each loss is later than the one before, which invalidates the reports of earlier rebuilds. */
+  private Replica lose(ShardSet shards, long nowUnixMicros) {
+    long since = Math.max(nowUnixMicros, missing().since() + 1);
+    return shards.isEmpty()
+        ? this
+        : withMissing(new MissingShards(since, missing().shards().with(shards)));
+  }
+
+  private Replica serveAs(ReplicaPhase next) {
+    return withData(
+        next, new MissingShards(missing().since(), ShardSet.EMPTY), OptionalLong.empty());
+  }
+
+  private Replica withMissing(MissingShards missing) {
+    return withData(phaseWith(missing, data()), missing, OptionalLong.empty());
+  }
+
+  private Replica withData(ReplicaPhase next, MissingShards missing, OptionalLong version) {
+    return new Replica(
+        access, writes, new Contents(data().moveTo(next), missing, dropped(), version));
+  }
+
+  private Replica withDropped(DroppedShards dropped) {
+    return new Replica(
+        access, writes, new Contents(data(), missing(), dropped, contents.keyspaceVersion));
+  }
+
+  private Replica withAccess(ReplicaPhase next, long run, long untilMillis) {
+    return new Replica(new Access(access.phase.moveTo(next), run, untilMillis), writes, contents);
+  }
+
+  /**
+   * Returns why the node does not pass a request on to its database, if so.
+   *
+   * @param isClientWrite see {@link #isClientWrite}; ignored if the replica {@link #takesWrites}
+   */
+  public Optional<Refusal> refusalAtNode(boolean isClientWrite) {
+    if (!isClaimed() || (isClientWrite && writes == CHECKING)) {
+      return Optional.of(NOT_READY);
+    }
+    return isClientWrite && writes == BOOTSTRAPPING
+        ? Optional.of(Refusal.newNetwork())
+        : Optional.empty();
+  }
+
+  /** Returns false for reads, and for repairs, which show that another replica holds a record. */
+  public static boolean isClientWrite(StorageRequest request) {
+    return request.operation() instanceof Operation.Write
+        && !(request.trailer().orElse(null) instanceof RequestTrailer.Repair);
+  }
+
+  /**
+   * Returns why the database refuses a request whatever its shard, if so.
+   *
+   * @param claimedRun empty from nodes that make no claims
+   * @param nowMillis of a monotonic clock
+   */
+  public Optional<Refusal> refusalAtDatabase(OptionalLong claimedRun, long nowMillis) {
+    if (claimedRun.isPresent() && claimedRun.getAsLong() != run()) {
+      return Optional.of(DatabaseInstance.OTHER_RUN);
+    }
+    ReplicaPhase now = access.at(nowMillis);
+    if (now == CLAIMED) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Refusal.network(
+            now == DUPLICATE
+                ? "the operator runs a second database"
+                : "the database has a wrong directory"));
+  }
+
+  /**
+   * Returns the shards for which the database refuses reads: missing ones, and those it gave up.
+   */
+  public MissingShards unreadable() {
+    return unreadable;
+  }
+
+  /**
+   * Returns the state to display: the first that restricts the replica, or else that of its data.
+   */
+  public ReplicaPhase phase(long nowMillis) {
+    if (access.at(nowMillis) != CLAIMED) {
+      return access.phase;
+    }
+    return takesWrites() ? data() : writes;
+  }
+
+  /** Returns whether the latest claim was accepted, and is still valid. */
+  public boolean isClaimed() {
+    return access.phase == CLAIMED;
+  }
+
+  /** Returns the run of the database that has judged the latest claim. */
+  public long run() {
+    return access.run;
+  }
+
+  public boolean takesWrites() {
+    return writes == WRITABLE;
+  }
+
+  /** Returns the state of the data, from NEW to RELEASED. */
+  public ReplicaPhase data() {
+    return contents.phase;
+  }
+
+  /** Returns the shards that await a rebuild. */
+  public MissingShards missing() {
+    return contents.missing;
+  }
+
+  public DroppedShards dropped() {
+    return contents.dropped;
+  }
+
+  /** Returns whether no shard awaits a rebuild. */
+  public boolean votes() {
+    return missing().shards().isEmpty();
+  }
+
+  /** Returns whether the two states agree on everything that a database saves. */
+  public boolean hasSameContents(Replica other) {
+    return contents.equals(other.contents);
+  }
+}

@@ -1,0 +1,54 @@
+package network.wcn.domain.replica;
+
+import java.util.Optional;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.keyspace.MissingShards;
+
+/** Everything that can change a {@link Replica}. */
+public sealed interface ReplicaEvent {
+  /** The database has compared a node's claim with its directory's owner and heartbeats. */
+  record ClaimJudged(DatabaseInstance.Standing standing) implements ReplicaEvent {}
+
+  /**
+   * The node has received the answer to its claim.
+   *
+   * @param answer empty from a database that does not support claims, such as the reference's
+   * @param mayServe false while it is disputed which operator the node belongs to
+   */
+  record ClaimAnswered(Claim claim, Optional<ClaimAnswer> answer, boolean mayServe)
+      implements ReplicaEvent {}
+
+  /**
+   * The node's claim for this run is void: the database restarted, or the node's operator changed.
+   */
+  record ClaimEnded(long run) implements ReplicaEvent {}
+
+  /** The node has found out whether a write would survive the loss of a machine. */
+  record NetworkProbed(boolean areWritesSafe) implements ReplicaEvent {}
+
+  /** The database has told the node which shards it is missing. */
+  record DatabaseChecked(MissingShards missing) implements ReplicaEvent {}
+
+  /** The directory was restored, copied or outdated, or has lost files. */
+  record Lost(long nowUnixMicros) implements ReplicaEvent {}
+
+  /** A coordinator's read or write has arrived. */
+  record Requested(long keyspaceVersion) implements ReplicaEvent {}
+
+  /** A node of the reference implementation has delivered a shard of a migration. */
+  record ReferenceDelivered() implements ReplicaEvent {}
+
+  /** A node has reported which shards its rebuild has yet to copy, or has started a rebuild. */
+  record Reported(MissingShards missing) implements ReplicaEvent {}
+
+  /** Everything was copied from the operator's previous database. */
+  record Imported() implements ReplicaEvent {}
+
+  /** The operator has run {@code wcn db release}. */
+  record Released() implements ReplicaEvent {}
+
+  /** A node has reported a change in the assignment of shards. */
+  record Reassigned(ShardChange change, long nowUnixMicros) implements ReplicaEvent {}
+}

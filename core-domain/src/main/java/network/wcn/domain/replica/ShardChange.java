@@ -1,0 +1,25 @@
+package network.wcn.domain.replica;
+
+import network.wcn.domain.keyspace.ShardSet;
+
+/** What a node with a confirmed view tells its database about some shards. */
+public record ShardChange(Kind kind, ShardSet shards) {
+  /** What has happened to the shards. The order is part of the protocol. */
+  public enum Kind {
+    /** The operator no longer holds them. Their records are deleted. */
+    GIVEN_UP,
+    /** The running migration assigns them to the operator. */
+    EXPECTED,
+    /** The same, and their stale records are deleted before the copy. */
+    CLEARED,
+    /** The migration has copied them. */
+    ARRIVED,
+    /** The operator holds them in the keyspace in force. */
+    HELD
+  }
+
+  /** Returns whether the database deletes the records of the shards. */
+  public boolean deletesRecords() {
+    return kind == Kind.GIVEN_UP || kind == Kind.CLEARED;
+  }
+}

@@ -1,0 +1,58 @@
+package network.wcn.domain.transfer;
+
+import java.time.Duration;
+import java.util.Optional;
+import network.wcn.domain.Backoff;
+
+/**
+ * Tracks whether a node's view is confirmed, which it must be before the node drops shards or
+ * exempts them from a rebuild.
+ *
+ * <p>A node can start from an old view, for example if its provider is still syncing. By that view,
+ * shards that the operator holds today may look like leftovers. Times are Unix nanoseconds.
+ */
+final class ViewConfirmation {
+  static final String PROBLEM =
+      "neither a current block nor a majority of the other operators confirms this node's"
+          + " cluster view, so it drops no shards; check RPC_PROVIDER_URL";
+
+  private static final Duration MAX_AGE = Duration.ofSeconds(30);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
+
+  private Optional<Assignment> confirmed = Optional.empty();
+  private long checkedAt;
+  private boolean isChecking;
+  private int failures;
+
+  boolean covers(OperatorShards shards, long now) {
+    return Math.abs(now - checkedAt) <= MAX_AGE.toNanos()
+        && confirmed.equals(Optional.of(shards.assignment()));
+  }
+
+  /** Begins a check if one is due, and returns whether it did. */
+  boolean beginCheck(OperatorShards shards, long now) {
+    boolean isPausing =
+        failures > 0 && Math.abs(now - checkedAt) < BACKOFF.after(failures).toNanos();
+    if (isChecking || isPausing || covers(shards, now)) {
+      return false;
+    }
+    isChecking = true;
+    return true;
+  }
+
+  /** Ends a check. {@code shards} is empty if the operator has left the network meanwhile. */
+  void checked(ViewEvidence evidence, Optional<OperatorShards> shards, long now) {
+    confirmed =
+        shards
+            .filter(own -> evidence.confirms(own.view().contract(), own.slot()))
+            .map(OperatorShards::assignment);
+    checkedAt = now;
+    isChecking = false;
+    failures = confirmed.isPresent() ? 0 : failures + 1;
+  }
+
+  /** One failure is normal: the contract may have changed during the check. */
+  Optional<String> problem() {
+    return failures > 1 ? Optional.of(PROBLEM) : Optional.empty();
+  }
+}

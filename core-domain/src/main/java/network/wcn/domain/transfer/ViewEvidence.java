@@ -1,0 +1,37 @@
+package network.wcn.domain.transfer;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.membership.ContractView;
+
+/** Evidence of which cluster view is current. */
+public sealed interface ViewEvidence {
+  /** Returns whether the operator in {@code slot} has the same shards today as in {@code own}. */
+  boolean confirms(ContractView own, int slot);
+
+  /** The view in a current block, or according to the voters. */
+  record FromChain(ContractView current) implements ViewEvidence {
+    @Override
+    public boolean confirms(ContractView own, int slot) {
+      return Assignment.of(own, slot).equals(Assignment.of(current, slot));
+    }
+  }
+
+  /** One view from each other operator that answered. A majority of all the others must agree. */
+  record FromOperators(List<ContractView> views) implements ViewEvidence {
+    public FromOperators {
+      views = List.copyOf(views);
+    }
+
+    @Override
+    public boolean confirms(ContractView own, int slot) {
+      long others = own.operatorSlots().stream().filter(Optional::isPresent).count() - 1;
+      long agreeing =
+          views.stream()
+              .map(view -> Assignment.of(view, slot))
+              .filter(Assignment.of(own, slot)::equals)
+              .count();
+      return agreeing > others / 2;
+    }
+  }
+}

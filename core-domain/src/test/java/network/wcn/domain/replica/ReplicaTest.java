@@ -1,0 +1,201 @@
+package network.wcn.domain.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.InvariantException;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.instance.Claim;
+import network.wcn.domain.instance.ClaimAnswer;
+import network.wcn.domain.instance.NetworkId;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replica.ShardChange.Kind;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
+import org.junit.jupiter.api.Test;
+
+/** Checks when a replica may answer. */
+class ReplicaTest {
+  private static final long NOW_SECONDS = 1_800_000_000;
+  private static final long NOW = NOW_SECONDS * 1_000_000;
+  private static final Replica CREATED = Replica.created(NOW);
+
+  private static final ShardSet SOME = ShardSet.ALL.filter(shard -> shard.index() < 10);
+
+  @Test
+  void anEmptyDatabaseVotesOnceItsNodesHaveCopiedTheLastShard() {
+    ShardSet allButOne = ShardSet.ALL.filter(shard -> shard.index() > 0);
+    Replica nearly = CREATED.on(new ReplicaEvent.Reported(CREATED.missing().without(allButOne)));
+    assertFalse(nearly.votes());
+
+    assertEquals(
+        ReplicaPhase.COMPLETE,
+        nearly.on(new ReplicaEvent.Reported(nearly.missing().without(ShardSet.ALL))).data());
+  }
+
+  @Test
+  void aJoinerBehindNodesOfTheReferenceIsFilledByItsMigration() {
+    Replica written = CREATED.on(new ReplicaEvent.Requested(8)).on(new ReplicaEvent.Requested(8));
+    assertFalse(written.votes());
+
+    assertTrue(written.on(new ReplicaEvent.ReferenceDelivered()).votes());
+  }
+
+  @Test
+  void aMemberThatLostItsDiskIsNotFilledByTheFewShardsThatAMigrationBrings() {
+    assertFalse(
+        CREATED
+            .on(new ReplicaEvent.Requested(7))
+            .on(new ReplicaEvent.Requested(8))
+            .on(new ReplicaEvent.ReferenceDelivered())
+            .votes());
+  }
+
+  @Test
+  void aRestartDoesNotMakeAMemberAJoiner() {
+    Replica asked = CREATED.on(new ReplicaEvent.Requested(7));
+    Replica restarted = Replica.saved(asked.data(), asked.missing(), asked.dropped());
+
+    assertFalse(
+        restarted
+            .on(new ReplicaEvent.Requested(8))
+            .on(new ReplicaEvent.ReferenceDelivered())
+            .votes());
+  }
+
+  @Test
+  void aRestoredDatabaseIsNoJoiner() {
+    assertFalse(
+        CREATED.on(new ReplicaEvent.Lost(NOW)).on(new ReplicaEvent.ReferenceDelivered()).votes());
+  }
+
+  @Test
+  void onceANodeOfOursHasReportedOnlyItsReportsCount() {
+    assertFalse(
+        CREATED
+            .on(new ReplicaEvent.Reported(MissingShards.NONE))
+            .on(new ReplicaEvent.ReferenceDelivered())
+            .votes());
+  }
+
+  @Test
+  void aReleaseHoldsAgainstOlderReportsButNotAgainstTheNextLoss() {
+    Replica released =
+        CREATED.on(new ReplicaEvent.Released()).on(new ReplicaEvent.Reported(CREATED.missing()));
+    assertEquals(ReplicaPhase.RELEASED, released.data());
+
+    assertEquals(ShardSet.ALL, released.on(new ReplicaEvent.Lost(NOW)).missing().shards());
+  }
+
+  @Test
+  void aCompactionMayLoseWritesIfItsClockIsOverADayAfterTheLastUse() {
+    assertFalse(LossRules.compactionMayLoseWrites(NOW_SECONDS, NOW_SECONDS + 86_400));
+    assertTrue(LossRules.compactionMayLoseWrites(NOW_SECONDS, NOW_SECONDS + 86_401));
+  }
+
+  @Test
+  void aDatabaseThatHadNoRequestIsStillNewAfterARestart() {
+    assertTrue(
+        CREATED.hasSameContents(
+            Replica.saved(ReplicaPhase.NEW, CREATED.missing(), DroppedShards.NONE)));
+  }
+
+  @Test
+  void aSecondLossIsLaterThanTheFirstAlsoIfTheClockWentBack() {
+    assertEquals(NOW + 1, CREATED.on(new ReplicaEvent.Lost(NOW - 5)).missing().since());
+  }
+
+  @Test
+  void readsAndRepairsDoNotWaitForTheFirstWrites() {
+    RecordKey key = new RecordKey.Single(Namespace.SHARED, Bytes.utf8("key"));
+    Operation.Del del = new Operation.Del(key, new RecordVersion(1));
+    RequestTrailer repair = new RequestTrailer.Repair(del.incoming().orElseThrow().header());
+
+    assertTrue(Replica.isClientWrite(StorageRequest.ofClient(del)));
+    assertFalse(Replica.isClientWrite(StorageRequest.ofClient(new Operation.Get(key))));
+    assertFalse(
+        Replica.isClientWrite(new StorageRequest(del, OptionalLong.of(0), Optional.of(repair))));
+  }
+
+  private static Replica after(Kind... changes) {
+    Replica replica = Replica.lacking(MissingShards.NONE);
+    for (Kind kind : changes) {
+      replica = replica.on(new ReplicaEvent.Reassigned(new ShardChange(kind, SOME), NOW));
+    }
+    return replica;
+  }
+
+  @Test
+  void shardsThatWereGivenUpAreNeitherReadNorRebuilt() {
+    assertEquals(SOME, after(Kind.GIVEN_UP).unreadable().shards());
+    assertEquals(ReplicaPhase.COMPLETE, after(Kind.GIVEN_UP).phase(0));
+  }
+
+  @Test
+  void aMigrationBringsDroppedShardsBack() {
+    assertEquals(ShardSet.EMPTY, after(Kind.GIVEN_UP, Kind.EXPECTED).unreadable().shards());
+    assertTrue(
+        after(Kind.GIVEN_UP, Kind.CLEARED, Kind.ARRIVED, Kind.EXPECTED, Kind.HELD)
+            .hasSameContents(after()));
+  }
+
+  @Test
+  void droppedShardsThatTheOperatorHoldsAreRebuilt() {
+    assertEquals(SOME, after(Kind.GIVEN_UP, Kind.HELD).missing().shards());
+    assertEquals(SOME, after(Kind.GIVEN_UP, Kind.EXPECTED, Kind.HELD).missing().shards());
+    assertEquals(SOME, after(Kind.CLEARED, Kind.HELD).missing().shards());
+  }
+
+  private static Replica nodeAfter(
+      Claim.Purpose purpose, ClaimAnswer.Verdict verdict, boolean mayServe) {
+    OperatorId id = OperatorId.parse("0x" + "11".repeat(20));
+    return Replica.ofStartingNode()
+        .on(
+            new ReplicaEvent.ClaimAnswered(
+                new Claim(new NetworkId(id, 1), Optional.of(id), purpose, List.of()),
+                Optional.of(new ClaimAnswer(verdict, Optional.empty(), 7, Optional.empty())),
+                mayServe));
+  }
+
+  @Test
+  void aNodeServesOnlyAfterAFullClaimWasAccepted() {
+    assertEquals(
+        ReplicaPhase.UNCLAIMED,
+        nodeAfter(Claim.Purpose.CHECK, ClaimAnswer.Verdict.ACCEPTED, true).phase(0));
+    assertEquals(
+        ReplicaPhase.UNCLAIMED,
+        nodeAfter(Claim.Purpose.USE, ClaimAnswer.Verdict.ACCEPTED, false).phase(0));
+    assertEquals(
+        ReplicaPhase.DUPLICATE,
+        nodeAfter(Claim.Purpose.USE, ClaimAnswer.Verdict.TWIN, true).phase(0));
+    assertEquals(
+        ReplicaPhase.CHECKING,
+        nodeAfter(Claim.Purpose.USE, ClaimAnswer.Verdict.ACCEPTED, true).phase(0));
+  }
+
+  @Test
+  void aLateRefusalOfAnEarlierRunDoesNotEndTheClaim() {
+    Replica node = nodeAfter(Claim.Purpose.USE, ClaimAnswer.Verdict.ACCEPTED, true);
+
+    assertTrue(node.on(new ReplicaEvent.ClaimEnded(6)).isClaimed());
+    assertFalse(node.on(new ReplicaEvent.ClaimEnded(7)).isClaimed());
+  }
+
+  @Test
+  void aReplicaThatTakesWritesNeverBootstrapsAgain() {
+    Replica node = Replica.ofStartingNode().on(new ReplicaEvent.NetworkProbed(true));
+
+    assertThrows(InvariantException.class, () -> node.on(new ReplicaEvent.NetworkProbed(false)));
+  }
+}

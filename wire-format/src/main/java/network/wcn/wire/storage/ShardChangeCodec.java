@@ -1,0 +1,41 @@
+package network.wcn.wire.storage;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.Checks;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.replica.ShardChange;
+
+/**
+ * Encodes the request of {@code forget}: a bitmap of shards, and one byte for the kind of change.
+ *
+ * @see "docs/internals/protocol.md#our-extensions"
+ */
+public final class ShardChangeCodec {
+  private static final List<ShardChange.Kind> KINDS = List.of(ShardChange.Kind.values());
+
+  private ShardChangeCodec() {}
+
+  public static Bytes encode(ShardChange change) {
+    return change.shards().toBytes().concat(Bytes.of((byte) KINDS.indexOf(change.kind())));
+  }
+
+  /**
+   * Returns the change; nothing for a plain bitmap, which nodes up to 0.5.0 send.
+   *
+   * @throws IllegalArgumentException if {@code form} is neither
+   */
+  public static Optional<ShardChange> decode(Bytes form) {
+    if (form.size() == ShardSet.SIZE_BYTES) {
+      return Optional.empty();
+    }
+    Checks.size("a change of shards", form, ShardSet.SIZE_BYTES + 1);
+    int kind = Byte.toUnsignedInt(form.at(ShardSet.SIZE_BYTES));
+    if (kind >= KINDS.size()) {
+      throw new IllegalArgumentException("unknown change of shards: " + kind);
+    }
+    return Optional.of(
+        new ShardChange(KINDS.get(kind), ShardSet.fromBytes(form.slice(0, ShardSet.SIZE_BYTES))));
+  }
+}
