@@ -217,7 +217,9 @@ final class Admission {
       next =
           "The network exists, so it joins once the other voters have a majority. If they cannot, restore the group from wcn voter export";
     } else {
-      next = "It joins once the other voters have a majority. A new group needs wcn voter init";
+      next =
+          "It joins once the other voters have a majority. If they have all lost their logs, see"
+              + " docs/operate/recovery.md#restore-the-voters. A new group needs wcn voter init";
     }
     return new Standing(damage.isPresent() ? Phase.DAMAGED : Phase.JOINING, cause + ". " + next);
   }

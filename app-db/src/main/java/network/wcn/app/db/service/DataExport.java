@@ -79,7 +79,9 @@ final class DataExport {
     frames.finish();
   }
 
-  /** Nodes name shards or a migration's version. An import names neither, and takes what is there. */
+  /**
+   * Nodes name shards or a migration's version. An import names neither, and takes what is there.
+   */
   private boolean lacksAnyOf(ReadDataRequest request) {
     ShardSet shards = request.shards();
     boolean isFromNode = request.among().isPresent() || request.keyspaceVersion() != 0;

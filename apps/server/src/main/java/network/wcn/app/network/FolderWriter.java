@@ -34,6 +34,9 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   /** What {@code wcn network restore} gives a machine to load. */
   static final String RECORDS = "records";
 
+  /** Keeps a machine from starting without those records. */
+  static final String AWAITS_RECORDS = "awaits-records";
+
   private static final int PASSWORD_BYTES = 16;
 
   static boolean isFolder(Path path) {
@@ -84,6 +87,22 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     } else {
       Files.deleteIfExists(path.resolve(GENESIS));
     }
+    if (Files.notExists(path.resolve(RECORDS))) {
+      Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
+    }
+  }
+
+  /** Removes what only the network's first start needs, and returns whether there was any. */
+  boolean endBootstrap() throws IOException {
+    boolean awaitedRecords = Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
+    Path file = path.resolve(VOTER);
+    String old = Files.exists(file) ? TextFile.read(file).text() : "";
+    String text = new SettingsText().put("RAFT_GENESIS", "").appliedTo(old);
+    boolean hadGenesis = text.length() < old.length();
+    if (hadGenesis) {
+      SecretFolder.write(file, Bytes.utf8(text));
+    }
+    return hadGenesis || awaitedRecords;
   }
 
   private void write(

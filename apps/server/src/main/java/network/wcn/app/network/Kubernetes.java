@@ -124,7 +124,7 @@ record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
       Path folder = directory.folder(machine);
       for (String name : Files.exists(folder) ? FileTree.namesIn(folder) : List.<String>of()) {
         if (name.equals(FolderWriter.RECORDS)) {
-          files.put(prefix + "awaits-records", Bytes.utf8("\n"));
+          files.put(prefix + FolderWriter.AWAITS_RECORDS, Bytes.utf8("\n"));
         } else if (Files.isRegularFile(folder.resolve(name)) && name.matches("\\w[\\w.-]*")) {
           files.put(prefix + name, Bytes.wrap(Files.readAllBytes(folder.resolve(name))));
         }

@@ -8,6 +8,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.repair.ManualRepair;
@@ -59,8 +60,25 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
     }
     NetworkStatus status =
         options.during("Asking the machines", () -> NetworkStatus.ask(plan, PageReader.DEFAULT));
+    if (status.isHealthy()) {
+      endBootstrap(options);
+    }
     options.answer(String.join("\n", status.lines()), status.json());
     return status.isHealthy() ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+
+  private static void endBootstrap(DirectoryOptions options) {
+    try {
+      if (options.directory().endBootstrap()) {
+        options.warn(
+            "apply kubernetes.yaml again, so that pods with empty volumes cannot bootstrap a second network");
+      }
+    } catch (IOException | InputException e) {
+      options.warn(
+          "delete RAFT_GENESIS from each voter.env, so that a copy cannot bootstrap a second"
+              + " network. This command could not do so: "
+              + e.getMessage());
+    }
   }
 
   @Command(

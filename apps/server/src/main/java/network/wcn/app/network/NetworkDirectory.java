@@ -181,6 +181,25 @@ record NetworkDirectory(Path path) {
     writeAll(plan, Optional.empty());
   }
 
+  /**
+   * Makes sure that later copies of the machines' directories cannot bootstrap the network again.
+   * Call it once all machines are ready.
+   *
+   * @return whether the Kubernetes manifest has changed
+   */
+  boolean endBootstrap() throws IOException {
+    NetworkPlan plan = read();
+    boolean hasChanged = false;
+    for (Machine machine : plan.staying()) {
+      hasChanged |= new FolderWriter(folder(machine), plan, machine).endBootstrap();
+    }
+    if (!hasChanged || !Kubernetes.runs(plan)) {
+      return false;
+    }
+    write(path.resolve(KUBERNETES), new Kubernetes(this, plan).secretText());
+    return true;
+  }
+
   /** The plan comes last: a directory that has one is whole. */
   private void writeAll(NetworkPlan plan, Optional<ViewBackup> genesis) throws IOException {
     NetworkPlan before = Files.exists(planFile()) ? PlanFile.read(planFile()) : plan;

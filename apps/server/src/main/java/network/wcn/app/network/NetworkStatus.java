@@ -159,6 +159,17 @@ record NetworkStatus(
         .or(() -> machine.isVoter() ? Optional.of("not_admitted") : Optional.empty());
   }
 
+  private static Optional<String> replicaState(MachineHealth health) {
+    return Optional.ofNullable(health.status().path("replica_state").textValue());
+  }
+
+  private static String replicaNote(MachineHealth health) {
+    return replicaState(health)
+        .filter(state -> !state.equals("complete"))
+        .map(state -> " (replica: " + state + ")")
+        .orElse("");
+  }
+
   private JsonNode operator(Machine machine) {
     return NodePages.operator(cluster, machine.account().id().toString());
   }
@@ -245,6 +256,7 @@ record NetworkStatus(
         .put("stage", machine.stage().name().toLowerCase(Locale.ROOT))
         .put("ready", health.problem().isEmpty())
         .put("caught_up", health.problem().or(health.repair()::catchUp).isEmpty())
+        .put("replica_state", replicaState(health))
         .put("problem", health.problem())
         .put(AwaitedReplicas.MEMBER, AwaitedReplicas.of(health.status()).names())
         .put("voter", voterState(machine))

@@ -14,6 +14,7 @@ import network.wcn.app.backup.AccountCipher;
 import network.wcn.app.backup.BackupReader;
 import network.wcn.app.backup.BackupWriter;
 import network.wcn.cli.setup.SecretFolder;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.ShardId;
@@ -116,6 +117,8 @@ final class Restoration {
       List<BackupWriter> bySlot = new ArrayList<>();
       for (Machine machine : plan.machines()) {
         SecretFolder.create(directory.folder(machine));
+        SecretFolder.write(
+            directory.folder(machine).resolve(FolderWriter.AWAITS_RECORDS), Bytes.utf8("\n"));
         files.add(Files.newOutputStream(directory.folder(machine).resolve(FolderWriter.RECORDS)));
         bySlot.add(
             new BackupWriter(

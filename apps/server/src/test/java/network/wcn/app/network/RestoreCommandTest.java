@@ -3,7 +3,9 @@ package network.wcn.app.network;
 import static network.wcn.app.network.Commands.wcn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,5 +111,23 @@ class RestoreCommandTest {
         Files.writeString(root.resolve("other.key"), Machine.Account.random().privateKey());
     assertThat(restore(BACKUP, other, "net --host 192.0.2.1").err())
         .contains("it needs the key of " + Machine.Account.read(KEY).id());
+  }
+
+  @Test
+  void afterTheBootstrapTheOwnersCopiesNeitherBootstrapNorAwaitRecords() throws IOException {
+    NetworkPlan plan = restored("net", "--kubernetes");
+    NetworkDirectory directory = new NetworkDirectory(root.resolve("net"));
+    Path folder = directory.folder(plan.machines().getFirst());
+    assertThat(folder.resolve("awaits-records")).exists();
+    assertThat(folder.resolve("voter.env")).content().contains("RAFT_GENESIS");
+
+    assertTrue(directory.endBootstrap());
+
+    assertThat(folder.resolve("awaits-records")).doesNotExist();
+    assertThat(folder.resolve("voter.env"))
+        .content()
+        .contains("RAFT_VOTERS")
+        .doesNotContain("RAFT_GENESIS");
+    assertFalse(directory.endBootstrap());
   }
 }

@@ -102,6 +102,9 @@ class SingleMachineIT {
   }
 
   private void assertThatWrongDataIsRefused(Path restored) throws Exception {
+    Path records = Files.move(restored.resolve("records"), restored.resolve("elsewhere"));
+    assertRefused(restored, "has not loaded its share of the backup");
+    Files.move(records, restored.resolve("records"));
     FileTree.remove(restored.resolve("data"));
     Path data = Files.move(folder.resolve("data"), restored.resolve("data"));
     assertRefused(folder, "names no other voter");

@@ -77,6 +77,7 @@ class KilledMachinesIT {
   private void wipe(String path, int... numbers) throws IOException {
     for (int number : numbers) {
       FileTree.remove(machines.folder(number).resolve(path));
+      MachineFolders.putGenesisBack(machines.folder(number));
     }
   }
 

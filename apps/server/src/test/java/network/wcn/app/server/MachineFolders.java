@@ -88,6 +88,13 @@ final class MachineFolders {
     return Bytes.wrap(bytes).toHex();
   }
 
+  /** Gives a folder the setting that it had before the network was bootstrapped. */
+  static void putGenesisBack(Path folder) throws IOException {
+    Path file = folder.resolve("voter.env");
+    String line = "RAFT_GENESIS=genesis\n";
+    Files.writeString(file, Files.readString(file).replace(line, "") + line);
+  }
+
   Path folder(int number) {
     return home.resolve("machine-" + number);
   }

@@ -170,6 +170,10 @@ class MachineIT {
       Files.copy(machines.folder(0).resolve(file), withoutData.resolve(file));
     }
 
+    assertEquals("no genesis", objection(withoutData), "the machine has removed the setting");
+    MachineFolders.putGenesisBack(withoutData);
+    MachineFolders.putGenesisBack(machines.folder(0));
+
     assertEquals("no genesis", objection(machines.folder(0)));
     assertTrue(
         objection(withoutData)

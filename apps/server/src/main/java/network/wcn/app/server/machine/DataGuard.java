@@ -23,15 +23,32 @@ final class DataGuard {
    * Changes nothing on the disk.
    *
    * @throws ConfigurationException if a new network's folder has the data of an old one, or the
-   *     only machine of a network has lost its own
+   *     only machine of a network has lost its own, or a restored machine lacks its records
    */
   static void check(MachineSettings settings) {
+    requireRestoredRecords(settings);
     Optional<VoterConfig> voter = settings.voter().flatMap(VoterSettings::config);
     if (voter.flatMap(VoterConfig::firstView).isPresent()
         || settings.folder().has(MachineFolder.RECORDS)) {
       requireOwnNetwork(settings, voter);
     } else {
       settings.onlyVoter().ifPresent(only -> requireData(settings, only));
+    }
+  }
+
+  /** If all replicas of a shard started empty, they would take it for an empty shard. */
+  private static void requireRestoredRecords(MachineSettings settings) {
+    MachineFolder folder = settings.folder();
+    if (folder.has(MachineFolder.AWAITS_RECORDS)
+        && !folder.has(MachineFolder.RECORDS)
+        && isEmpty(settings.database().storage().directory())) {
+      throw refusal(
+          folder.path().resolve(MachineFolder.RECORDS),
+          "is missing, and this machine has not loaded its share of the backup",
+          "the file that wcn network restore wrote: copy it here. If the restored network is"
+              + " already serving, delete "
+              + MachineFolder.AWAITS_RECORDS
+              + " to rebuild from the other machines");
     }
   }
 

@@ -54,11 +54,11 @@ public final class FoundingGuard {
   }
 
   /**
-   * Takes the genesis from the only first voter; call it once the network is founded. Without its
-   * data the machine would found the network again, and has nobody to ask.
+   * Removes the genesis from the settings; call it once the network is bootstrapped. If all initial
+   * voters lose their data, nothing else would keep them from bootstrapping it again.
    */
   void retireGenesis() {
-    if (settings.onlyVoter().flatMap(VoterConfig::firstView).isEmpty()) {
+    if (settings.voter().flatMap(VoterSettings::config).flatMap(VoterConfig::firstView).isEmpty()) {
       return;
     }
     Path file = settings.folder().path().resolve(MachineFolder.VOTER);

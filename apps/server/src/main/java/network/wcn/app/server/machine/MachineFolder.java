@@ -28,6 +28,9 @@ public record MachineFolder(Path path, Map<String, String> environment) {
   /** What {@code wcn network restore} gives a machine to load. */
   static final String RECORDS = "records";
 
+  /** Exists until those records are loaded, so that their absence is noticed. */
+  static final String AWAITS_RECORDS = "awaits-records";
+
   public MachineFolder {
     environment = Map.copyOf(environment);
   }

@@ -59,6 +59,7 @@ final class RestoredRecords {
     try (InputStream in = Files.newInputStream(file)) {
       long all = new BackupReader(in).read(cipher, this::add);
       store();
+      Files.deleteIfExists(file.resolveSibling(MachineFolder.AWAITS_RECORDS));
       Files.delete(file);
       log.atInfo().addKeyValue("records", all).log("The restored records are loaded");
     } catch (IOException | CopyException | StoreException e) {
