@@ -510,7 +510,7 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "aStaleProviderDropsShards",
-                  0,
+                  25,
                   "ViewConfirmation",
                   "evidence.confirms(own.view().contract(), own.slot())",
                   "true")

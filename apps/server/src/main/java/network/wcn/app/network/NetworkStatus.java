@@ -199,9 +199,8 @@ record NetworkStatus(
               operator.path("shards").asText("-"),
               number(operator.at("/database/stored_bytes")).map(Amounts::size).orElse("-"),
               number(operator.at("/database/free_bytes")).map(Amounts::size).orElse("-"),
-              health
-                  .problem()
-                  .orElse(health.repair().catchUp().isEmpty() ? "ready" : "catching up")));
+              health.problem().orElse(health.repair().catchUp().isEmpty() ? "ready" : "catching up")
+                  + replicaNote(health)));
     }
     lines.add("");
     if (cluster.has("replicas")) {
