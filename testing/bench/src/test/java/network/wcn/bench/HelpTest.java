@@ -83,6 +83,12 @@ class HelpTest {
     assertEquals(List.of(), COMMANDS.stream().flatMap(HelpTest::undescribed).toList());
   }
 
+  @Test
+  void noValueHasAGeneratedPlaceholder() {
+    assertEquals(
+        List.of(), CommandReference.of(WCN).lines().filter(line -> line.contains("<arg")).toList());
+  }
+
   private static Stream<String> undescribed(CommandSpec command) {
     return CommandReference.arguments(command)
         .filter(argument -> String.join("", argument.description()).isBlank())

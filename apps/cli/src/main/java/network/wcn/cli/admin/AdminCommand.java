@@ -64,7 +64,11 @@ public final class AdminCommand extends ContractCommandGroup {
   @Command(name = "transfer-ownership", description = "Alias for wcn admin ownership transfer.")
   void transferOwnership(
       @Mixin ChangeOptions contract,
-      @Option(names = "--new-owner", required = true, description = "Account of the new owner.")
+      @Option(
+              names = "--new-owner",
+              paramLabel = "ADDRESS",
+              required = true,
+              description = "Account of the new owner.")
           OperatorId newOwner) {
     OwnershipCommand.transferTo(newOwner, contract);
   }

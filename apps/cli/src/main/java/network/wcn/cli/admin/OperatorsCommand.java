@@ -114,15 +114,18 @@ final class OperatorsCommand extends CommandGroup {
       @Mixin ChangeOptions contract,
       @Option(
               names = {"-i", "--id"},
+              paramLabel = "OPERATOR",
               required = true,
               description = WHICH)
           OperatorRef operator,
       @Option(
               names = {"-n", "--name"},
+              paramLabel = "NAME",
               description = "The operator's name, at most 32 bytes of UTF-8.")
           @Nullable String name,
       @Option(
               names = "--node",
+              paramLabel = "NODE",
               description =
                   "A node, in the same format as for add. Repeatable. Replaces all existing nodes.")
           @Nullable List<NodeEndpoint> nodes,
@@ -152,6 +155,7 @@ final class OperatorsCommand extends CommandGroup {
       @Mixin ChangeOptions contract,
       @Option(
               names = {"-i", "--id"},
+              paramLabel = "OPERATOR",
               required = true,
               description = WHICH)
           OperatorRef operator) {

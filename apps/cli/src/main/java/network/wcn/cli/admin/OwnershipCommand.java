@@ -24,7 +24,11 @@ final class OwnershipCommand extends CommandGroup {
       })
   void transfer(
       @Mixin ChangeOptions contract,
-      @Option(names = "--new-owner", required = true, description = "Account of the new owner.")
+      @Option(
+              names = "--new-owner",
+              paramLabel = "ADDRESS",
+              required = true,
+              description = "Account of the new owner.")
           OperatorId newOwner) {
     transferTo(newOwner, contract);
   }

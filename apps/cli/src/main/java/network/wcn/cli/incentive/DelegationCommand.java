@@ -44,6 +44,7 @@ public final class DelegationCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--bps",
+              paramLabel = "N",
               required = true,
               description =
                   "Commission on the backers' share of a reward, in basis points: 1000 is 10 %%.")

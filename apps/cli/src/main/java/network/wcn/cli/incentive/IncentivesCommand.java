@@ -129,6 +129,7 @@ public final class IncentivesCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--tokens",
+              paramLabel = "AMOUNT",
               required = true,
               converter = TokenAmount.class,
               description = "Amount of WCT, such as 50000.")
@@ -265,6 +266,7 @@ public final class IncentivesCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--epoch",
+              paramLabel = "N",
               required = true,
               description =
                   "The first epoch without a report, or an epoch whose report was voided.")
@@ -284,6 +286,7 @@ public final class IncentivesCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--epoch",
+              paramLabel = "N",
               required = true,
               description = "An epoch that wcn admin incentives status lists as in review.")
           int number) {

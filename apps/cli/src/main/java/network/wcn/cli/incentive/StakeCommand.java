@@ -46,11 +46,12 @@ public final class StakeCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--tokens",
+              paramLabel = "AMOUNT",
               required = true,
               converter = TokenAmount.class,
               description = TOKENS)
           BigInteger amount,
-      @Option(names = "--weeks", required = true, description = WEEKS) int weeks,
+      @Option(names = "--weeks", paramLabel = "N", required = true, description = WEEKS) int weeks,
       @Option(names = "--permanent", description = PERMANENT) boolean isPermanent) {
     change.output().requireRange("--weeks", weeks, 1, MAX_WEEKS);
     send(
@@ -68,10 +69,11 @@ public final class StakeCommand extends CommandGroup {
       @Mixin IncentiveOptions incentives,
       @Option(
               names = "--tokens",
+              paramLabel = "AMOUNT",
               converter = TokenAmount.class,
               description = "Tokens to add to the lock. " + TOKENS)
           @Nullable BigInteger amount,
-      @Option(names = "--weeks", description = WEEKS) @Nullable Integer weeks,
+      @Option(names = "--weeks", paramLabel = "N", description = WEEKS) @Nullable Integer weeks,
       @Option(names = "--permanent", description = PERMANENT) boolean isPermanent) {
     if (weeks != null) {
       change.output().requireRange("--weeks", weeks, 1, MAX_WEEKS);

@@ -18,6 +18,9 @@ class ThreeProcessesIT {
       machines.awaitStatus("Nothing to do.");
       assertThat(machines.client("set greeting hello")).isPresent();
 
+      assertThat(Commands.wcn("network repair --dir %s", directory).done())
+          .contains("The repair is complete.");
+
       machines.kill(List.of(1));
       assertThat(machines.client("get greeting")).contains("hello");
       assertThat(machines.client("set greeting again")).isPresent();

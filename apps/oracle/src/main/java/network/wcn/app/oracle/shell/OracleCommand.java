@@ -199,6 +199,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
           boolean isReplacement,
       @Option(
               names = "--epoch",
+              paramLabel = "N",
               description = "With --replace: the epoch whose voided report to replace.")
           @Nullable Integer number) {
     if (number != null && !isReplacement) {
