@@ -1,7 +1,5 @@
 package network.wcn.adapter.rocksdb;
 
-import java.util.function.Supplier;
-import network.wcn.domain.record.GcCutoff;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -15,7 +13,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.Retention;
 import network.wcn.port.metrics.Metrics;
@@ -28,8 +27,8 @@ import org.rocksdb.AbstractCompactionFilterFactory;
  * Removes expired and deleted records while RocksDB compacts its files, to free disk space.
  *
  * <p>RocksDB asks about each record with one call from native code. Each compaction has its own
- * piece of native memory, with its cutoff, counters, and room for a changed record header. So
- * a call needs no lock and takes about 10 ns.
+ * piece of native memory, with its cutoff, counters, and room for a changed record header. So a
+ * call needs no lock and takes about 10 ns.
  *
  * <p>A compaction reads some of the files, and another file may hold an older row of the same key.
  * That row stays hidden: RocksDB puts a deletion mark in the place of the removed one.
@@ -45,7 +44,7 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
   private static final long CHANGED = 24;
   private static final long STARTED_NANOS = 32;
   private static final long TOMBSTONES = 40;
-private static final long SCRATCH = 48;
+  private static final long SCRATCH = 48;
   private static final long STATE_BYTES = SCRATCH + 32;
 
   private final Arena arena = Arena.ofShared();
@@ -62,7 +61,6 @@ private static final long SCRATCH = 48;
   private final Metrics.Counter changed;
   private final Metrics.Summary duration;
 
-  
   RetentionFilterFactory(
       RowTable table, RocksSettings settings, Supplier<GcCutoff> cutoffs, Metrics metrics) {
     this.keepHistory = settings.keepHistory();
@@ -101,8 +99,8 @@ private static final long SCRATCH = 48;
     }
     state.fill((byte) 0);
     GcCutoff cutoff = forgets ? cutoffs.get() : GcCutoff.NONE;
-state.set(JAVA_LONG, EXPIRY, cutoff.expirySeconds());
-state.set(JAVA_LONG, TOMBSTONES, cutoff.tombstoneSeconds());
+    state.set(JAVA_LONG, EXPIRY, cutoff.expirySeconds());
+    state.set(JAVA_LONG, TOMBSTONES, cutoff.tombstoneSeconds());
     state.set(JAVA_LONG, STARTED_NANOS, System.nanoTime());
     return new RetentionFilter(NativeFilters.create(state.address(), destroy, filter, name));
   }
@@ -140,14 +138,15 @@ state.set(JAVA_LONG, TOMBSTONES, cutoff.tombstoneSeconds());
   }
 
   private Retention.Verdict verdict(long state, long value, long valueSize) {
-    GcCutoff cutoff = new GcCutoff(NativeFilters.MEMORY.get(JAVA_LONG, state + EXPIRY), NativeFilters.MEMORY.get(JAVA_LONG, state + TOMBSTONES));
-if ( valueSize < RowCodec.HEADER_BYTES) {
+    GcCutoff cutoff =
+        new GcCutoff(
+            NativeFilters.MEMORY.get(JAVA_LONG, state + EXPIRY),
+            NativeFilters.MEMORY.get(JAVA_LONG, state + TOMBSTONES));
+    if (valueSize < RowCodec.HEADER_BYTES) {
       return Retention.Verdict.KEEP;
     }
     byte kind = NativeFilters.MEMORY.get(JAVA_BYTE, value);
-    return RowCodec.isKind(kind)
-        ? cutoff.verdictOn(header(kind, value))
-        : Retention.Verdict.KEEP;
+    return RowCodec.isKind(kind) ? cutoff.verdictOn(header(kind, value)) : Retention.Verdict.KEEP;
   }
 
   private static RecordHeader header(byte kind, long value) {

@@ -1,12 +1,11 @@
 package network.wcn.adapter.rocksdb;
 
-import network.wcn.domain.record.GcCutoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.ExportedRecord;
@@ -40,8 +39,7 @@ final class RocksExamination implements ExportCursor {
     } catch (IOException e) {
       throw StoreDirectory.failed("examining " + directory, e);
     }
-    RocksOptions options =
-        new RocksOptions(settings, false, () -> GcCutoff.NONE, Metrics.none());
+    RocksOptions options = new RocksOptions(settings, false, () -> GcCutoff.NONE, Metrics.none());
     try {
       Map<RowTable, ColumnFamilyHandle> families = new EnumMap<>(RowTable.class);
       RocksDB database = OpenDatabase.open(options, data, true, families);

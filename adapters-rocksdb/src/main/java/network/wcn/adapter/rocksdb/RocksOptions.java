@@ -1,7 +1,5 @@
 package network.wcn.adapter.rocksdb;
 
-import java.util.function.Supplier;
-import network.wcn.domain.record.GcCutoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -11,7 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.stored.RowTable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -76,7 +75,8 @@ final class RocksOptions implements AutoCloseable {
   /** For a compaction of everything, which it can also cancel. */
   private final CompactRangeOptions purge;
 
-  RocksOptions(RocksSettings settings, boolean create, Supplier<GcCutoff> cutoffs, Metrics metrics) {
+  RocksOptions(
+      RocksSettings settings, boolean create, Supplier<GcCutoff> cutoffs, Metrics metrics) {
     RocksDB.loadLibrary();
     this.settings = settings;
     cache = owned(blockCache(settings.blockCacheBytes()));

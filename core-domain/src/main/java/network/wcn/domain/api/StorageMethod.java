@@ -75,7 +75,9 @@ public final class StorageMethod {
 
   /** What nodes may ask of their own database. */
   static final List<RpcMethod> OF_DATABASE =
-      Stream.concat(ALL.stream(), Stream.of(COMPARE, FORGET, MISSING_SHARDS, CLAIM, REPAIR_DATABASE)).toList();
+      Stream.concat(
+              ALL.stream(), Stream.of(COMPARE, FORGET, MISSING_SHARDS, CLAIM, REPAIR_DATABASE))
+          .toList();
 
   private StorageMethod() {}
 }

@@ -31,9 +31,12 @@ public record GcCutoff(long expirySeconds, long tombstoneSeconds) {
       return Retention.Verdict.KEEP;
     }
     Retention.Verdict verdict = Retention.STANDARD.verdictOn(header, expirySeconds);
-    if (verdict != Retention.Verdict.REMOVE || OldValues.isForgotten(header.version(), tombstoneSeconds)) {
+    if (verdict != Retention.Verdict.REMOVE
+        || OldValues.isForgotten(header.version(), tombstoneSeconds)) {
       return verdict;
     }
-    return header.kind() == PayloadKind.VALUE ? Retention.Verdict.DROP_PAYLOAD : Retention.Verdict.KEEP;
+    return header.kind() == PayloadKind.VALUE
+        ? Retention.Verdict.DROP_PAYLOAD
+        : Retention.Verdict.KEEP;
   }
 }

@@ -20,6 +20,8 @@ package network.wcn.domain.record;
  * <p>The reference implementation removes expired values and tombstones at its first compaction. It
  * also removes records whose version or TTL is more than 120 s beyond its limits.
  *
+ * <p>These are minimum times. {@link GcCutoff} adds the wait for other replicas.
+ *
  * @param maxTtlSeconds how far ahead of the clock a value may expire
  * @see "docs/internals/design.md#consistency"
  * @see "docs/internals/protocol.md#stored-form"
@@ -127,7 +129,7 @@ public record Retention(long maxTtlSeconds) {
    * nothing about the time.
    */
   public static boolean confirmsClock(long versionSeconds, long clockUnixSeconds) {
-    return versionSeconds <= clockUnixSeconds + MEMORY_SECONDS;
+    return versionSeconds <= clockUnixSeconds + LEEWAY_SECONDS;
   }
 
   /**

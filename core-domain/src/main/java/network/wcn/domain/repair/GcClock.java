@@ -1,6 +1,7 @@
 package network.wcn.domain.repair;
 
 import network.wcn.domain.record.Retention;
+
 /**
  * The clock of garbage collection. It advances with the database's running time, and accepts a jump
  * of the wall clock only after the database has run with the new time for a while.

@@ -1,7 +1,8 @@
 package network.wcn.domain.repair;
 
-import network.wcn.domain.record.GcCutoff;
 import java.util.Optional;
+import network.wcn.domain.record.GcCutoff;
+
 /**
  * What a database stores about garbage collection.
  *
@@ -10,7 +11,11 @@ import java.util.Optional;
  *     latest copy from other replicas. The database has every tombstone that was not a day old then
  * @param history empty while no node runs repairs, so that {@link TimeoutGc} applies
  */
-public record GcState(GcClock clock, long expiredBySeconds, long forgottenBySeconds, Optional<RepairHistory> history) {
+public record GcState(
+    GcClock clock,
+    long expiredBySeconds,
+    long forgottenBySeconds,
+    Optional<RepairHistory> history) {
   /** Returns the state of a database that is new, or was last used by an older release. */
   public static GcState lastUsedAt(long unixSeconds) {
     return new GcState(GcClock.at(unixSeconds), unixSeconds, unixSeconds, Optional.empty());
@@ -18,18 +23,22 @@ public record GcState(GcClock clock, long expiredBySeconds, long forgottenBySeco
 
   /** Returns how far GC may go if {@code expirySeconds} is the true time. */
   public GcCutoff cutoffAt(long expirySeconds) {
-    return new GcCutoff(expirySeconds, history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(TimeoutGc.NO_LIMIT));
+    return new GcCutoff(
+        expirySeconds,
+        history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(TimeoutGc.NO_LIMIT));
   }
 
   /** Returns the state after the operator has confirmed that the wall clock is right. */
   public GcState trusting(long wallSeconds) {
-    return new GcState(GcClock.at(wallSeconds), wallSeconds, forgottenBySeconds, history).after(cutoffAt(wallSeconds));
+    return new GcState(GcClock.at(wallSeconds), wallSeconds, forgottenBySeconds, history)
+        .after(cutoffAt(wallSeconds));
   }
 
   /** Returns the state after GC was given a cutoff. */
   GcState after(GcCutoff cutoff) {
     long expiredBy = cutoff.equals(GcCutoff.NONE) ? expiredBySeconds : cutoff.expirySeconds();
-    return new GcState(clock, expiredBy, forgottenBySeconds, history).forgettingUpTo(cutoff.tombstoneSeconds());
+    return new GcState(clock, expiredBy, forgottenBySeconds, history)
+        .forgettingUpTo(cutoff.tombstoneSeconds());
   }
 
   /** Returns the state of a database that may lack the tombstones that were a day old then. */

@@ -1,13 +1,14 @@
 package network.wcn.domain.repair;
 
-import java.util.Set;
-import network.wcn.domain.keyspace.ShardSet;
-import java.util.function.IntPredicate;
-import network.wcn.domain.membership.ClusterView;
 import java.util.List;
-import network.wcn.domain.keyspace.ReplicaSet;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterView;
+
 /**
  * The operators with which one operator shares shards.
  *
@@ -15,14 +16,26 @@ import network.wcn.domain.keyspace.Keyspace;
  * @param sets the distinct replica sets of these shards
  * @param slots the other operators in these sets
  */
-public record Neighbours(long keyspaceVersion, boolean isMigrating, Keyspace keyspace, int ownSlot,
-    ShardSet shards, List<ReplicaSet> sets, Set<Integer> slots) {
+public record Neighbours(
+    long keyspaceVersion,
+    boolean isMigrating,
+    Keyspace keyspace,
+    int ownSlot,
+    ShardSet shards,
+    List<ReplicaSet> sets,
+    Set<Integer> slots) {
   /** Finds them among the shards of {@code scope}, which is all shards except in simulations. */
   public static Neighbours of(ClusterView view, int ownSlot, ShardSet scope) {
-    return of(view.contract().keyspaceVersion(), view.migration().isPresent(), view.primary(), ownSlot, scope);
+    return of(
+        view.contract().keyspaceVersion(),
+        view.migration().isPresent(),
+        view.primary(),
+        ownSlot,
+        scope);
   }
 
-  static Neighbours of(long version, boolean isMigrating, Keyspace keyspace, int ownSlot, ShardSet scope) {
+  static Neighbours of(
+      long version, boolean isMigrating, Keyspace keyspace, int ownSlot, ShardSet scope) {
     ShardSet shards = scope.filter(shard -> keyspace.replicas(shard).contains(ownSlot));
     List<ReplicaSet> sets = shards.stream().map(keyspace::replicas).distinct().toList();
     Set<Integer> slots = new TreeSet<>();

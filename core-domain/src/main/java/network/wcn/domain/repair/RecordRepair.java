@@ -1,10 +1,11 @@
 package network.wcn.domain.repair;
 
-import network.wcn.domain.record.OldValues;
-import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.PayloadKind;
 import java.util.Optional;
+import network.wcn.domain.record.OldValues;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+
 /**
  * Decides what a replica needs, given its own copy of a record and that of one other replica.
  *
@@ -22,9 +23,11 @@ record RecordRepair(long nowUnixSeconds, long forgottenBySeconds) {
   }
 
   /** In a verified namespace, a dead record may have lost its signature and cannot be copied. */
-  static boolean isCompared(RecordKey key, StoredRecord record, long nowUnixSeconds, long forgottenBySeconds) {
+  static boolean isCompared(
+      RecordKey key, StoredRecord record, long nowUnixSeconds, long forgottenBySeconds) {
     return record.isLive(nowUnixSeconds)
-        || (!key.namespace().isVerified() && !OldValues.isForgotten(record.header().version(), forgottenBySeconds));
+        || (!key.namespace().isVerified()
+            && !OldValues.isForgotten(record.header().version(), forgottenBySeconds));
   }
 
   /**
@@ -32,22 +35,29 @@ record RecordRepair(long nowUnixSeconds, long forgottenBySeconds) {
    *
    * @param ownForgottenBySeconds of that replica alone
    */
-  Need needOf(RecordKey key, Optional<StoredRecord> own, StoredRecord other, long ownForgottenBySeconds) {
+  Need needOf(
+      RecordKey key, Optional<StoredRecord> own, StoredRecord other, long ownForgottenBySeconds) {
     StoredRecord merged = own.map(other::merge).orElse(other);
     boolean isVerified = key.namespace().isVerified();
-    boolean hasValue = own.filter(record -> record.header().kind() == PayloadKind.VALUE).isPresent();
-    boolean matters = isCompared(key, merged, nowUnixSeconds, forgottenBySeconds)
-        || (!isVerified && own.filter(record -> record.isLive(nowUnixSeconds)).isPresent());
+    boolean hasValue =
+        own.filter(record -> record.header().kind() == PayloadKind.VALUE).isPresent();
+    boolean matters =
+        isCompared(key, merged, nowUnixSeconds, forgottenBySeconds)
+            || (!isVerified && own.filter(record -> record.isLive(nowUnixSeconds)).isPresent());
     if (!matters || own.filter(record -> areAlike(record, merged)).isPresent()) {
       return Need.NOTHING;
     }
-    boolean mayBeDeleted = !hasValue && !isVerified && OldValues.isOldValue(merged.header(), ownForgottenBySeconds);
+    boolean mayBeDeleted =
+        !hasValue && !isVerified && OldValues.isOldValue(merged.header(), ownForgottenBySeconds);
     return mayBeDeleted && merged.isLive(nowUnixSeconds) ? Need.VOTE : Need.MERGE;
   }
 
   /** Replicas drop expired payloads at different times, which is no difference. */
   private boolean areAlike(StoredRecord left, StoredRecord right) {
-    return left.isLive(nowUnixSeconds) ? left.equals(right)
-        : left.header().withoutExpiredPayload(nowUnixSeconds).equals(right.header().withoutExpiredPayload(nowUnixSeconds));
+    return left.isLive(nowUnixSeconds)
+        ? left.equals(right)
+        : left.header()
+            .withoutExpiredPayload(nowUnixSeconds)
+            .equals(right.header().withoutExpiredPayload(nowUnixSeconds));
   }
 }

@@ -1,16 +1,17 @@
 package network.wcn.domain.repair;
 
-import java.util.Map;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.TreeMap;
-import java.util.HashSet;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.List;
 import network.wcn.domain.Backoff;
+
 /**
  * The node's side of repair: decides when to run a {@link RepairSession} with which peer, and turns
  * the results into the database's {@link RepairHistory}.
@@ -67,7 +68,12 @@ public final class RepairDriver {
     if (!leftBehindBy.isEmpty() && neighbours.outvoteUs(leftBehindBy::contains)) {
       return new RepairRequest.Rebuild();
     }
-    return new RepairRequest.CheckIn(id, !isClockWrong && neighbours.haveAnyQuorum(isReachable), generation(), lease.map(_ -> history), progress);
+    return new RepairRequest.CheckIn(
+        id,
+        !isClockWrong && neighbours.haveAnyQuorum(isReachable),
+        generation(),
+        lease.map(_ -> history),
+        progress);
   }
 
   /** Takes the database's reply to {@link #checkIn}. */
@@ -79,7 +85,9 @@ public final class RepairDriver {
       progress = status.progress();
     }
     lease = Optional.of(status).filter(RepairReply.Status::isCallerLeader);
-    work.values().forEach(each -> each.session.ifPresent(session -> session.onForgotten(status.forgottenBySeconds())));
+    work.values()
+        .forEach(each ->
+            each.session.ifPresent(session -> session.onForgotten(status.forgottenBySeconds())));
     history = history.following(neighbours, nowUnixSeconds);
     if (status.health() == DatabaseGc.Health.DISK_FULL) {
       history = history.onFullDisk();
@@ -91,27 +99,33 @@ public final class RepairDriver {
     return lease.map(RepairReply.Status::generation).orElse(0L);
   }
 
-  /** Every acknowledged write is on a majority, which overlaps with the one we have fetched from. */
+  /**
+   * Every acknowledged write is on a majority, which overlaps with the one we have fetched from.
+   */
   private void noteIfCaughtUp() {
-    if (lease.isPresent() && history.caughtUpGeneration() != generation()
+    if (lease.isPresent()
+        && history.caughtUpGeneration() != generation()
         && neighbours.haveQuorum(slot -> history.peer(slot).generation() == generation())) {
       history = history.withCaughtUp(generation());
     }
   }
 
   /** Returns the session that should make a step now, if any. */
-  public Optional<RepairSession> next(IntPredicate isReachable, long nowUnixSeconds, long nowNanos) {
-    return lease.flatMap(status -> neighbours.slots().stream()
-        .filter(slot -> isDue(slot, nowUnixSeconds) && isReachable.test(slot))
-        .filter(slot -> workWith(slot).notBeforeNanos <= nowNanos)
-        .min(Comparator.comparingLong(slot -> workWith(slot).spentNanos))
-        .flatMap(slot -> sessionWith(slot, status)));
+  public Optional<RepairSession> next(
+      IntPredicate isReachable, long nowUnixSeconds, long nowNanos) {
+    return lease.flatMap(status ->
+        neighbours.slots().stream()
+            .filter(slot -> isDue(slot, nowUnixSeconds) && isReachable.test(slot))
+            .filter(slot -> workWith(slot).notBeforeNanos <= nowNanos)
+            .min(Comparator.comparingLong(slot -> workWith(slot).spentNanos))
+            .flatMap(slot -> sessionWith(slot, status)));
   }
 
   private Optional<RepairSession> sessionWith(int slot, RepairReply.Status status) {
     Work current = workWith(slot);
     if (current.session.isEmpty()) {
-      current.session = Optional.of(new RepairSession(neighbours, slot, status.forgottenBySeconds()));
+      current.session =
+          Optional.of(new RepairSession(neighbours, slot, status.forgottenBySeconds()));
     }
     return current.session;
   }
@@ -131,7 +145,12 @@ public final class RepairDriver {
   }
 
   /** Takes the result of a step, and returns how long to pause before the next one. */
-  public Duration onStep(RepairSession session, RepairSession.Step step, Duration took, long nowUnixSeconds, long nowNanos) {
+  public Duration onStep(
+      RepairSession session,
+      RepairSession.Step step,
+      Duration took,
+      long nowUnixSeconds,
+      long nowNanos) {
     int slot = session.peer();
     Work current = workWith(slot);
     if (!current.session.equals(Optional.of(session))) {
@@ -141,7 +160,8 @@ public final class RepairDriver {
     long retryNanos = nowNanos + (wasUrgent ? URGENT_RETRY : RETRY).toNanos();
     current.spentNanos += took.toNanos();
     current.problem = Optional.empty();
-    current.unansweredCalls = step instanceof RepairSession.Step.Unsupported ? current.unansweredCalls + 1 : 0;
+    current.unansweredCalls =
+        step instanceof RepairSession.Step.Unsupported ? current.unansweredCalls + 1 : 0;
     switch (step) {
       case RepairSession.Step.Begun(boolean isLeftBehind) -> {
         boolean _ = isLeftBehind ? leftBehindBy.add(slot) : leftBehindBy.remove(slot);
@@ -160,23 +180,35 @@ public final class RepairDriver {
       }
       case RepairSession.Step.Finished result -> finish(slot, result, nowNanos);
     }
-    return wasUrgent ? Duration.ZERO : Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
+    return wasUrgent
+        ? Duration.ZERO
+        : Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
   }
 
   private void finish(int slot, RepairSession.Step.Finished result, long nowNanos) {
     RepairHistory.Peer before = history.peer(slot);
     long fetchedIn = result.hasFetchedAll() ? generation() : before.generation();
     history = history.withHeldBytes(result.heldBytes());
-    record(slot, result.isPeerConfirmed()
-        ? new RepairHistory.Peer(fetchedIn, result.startSeconds(), 0, false)
-        : new RepairHistory.Peer(fetchedIn, before.isLegacy() ? 0 : before.confirmedSeconds(), before.missedRounds(), false));
+    record(
+        slot,
+        result.isPeerConfirmed()
+            ? new RepairHistory.Peer(fetchedIn, result.startSeconds(), 0, false)
+            : new RepairHistory.Peer(
+                fetchedIn,
+                before.isLegacy() ? 0 : before.confirmedSeconds(),
+                before.missedRounds(),
+                false));
     if (result.hasFetchedAll() && result.isPeerConfirmed()) {
       work.remove(slot);
       return;
     }
     Work current = workWith(slot);
     current.session = Optional.empty();
-    current.problem = Optional.of(result.hasFetchedAll() ? "it has not caught up yet" : "some records could not be stored or read from a quorum");
+    current.problem =
+        Optional.of(
+            result.hasFetchedAll()
+                ? "it has not caught up yet"
+                : "some records could not be stored or read from a quorum");
     current.notBeforeNanos = nowNanos + RESCAN.after(++current.scans).toNanos();
   }
 

@@ -1,11 +1,12 @@
 package network.wcn.domain.repair;
 
-import java.util.function.IntPredicate;
-import java.util.function.BiFunction;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import network.wcn.domain.record.Retention;
+
 /**
  * What a database knows about its <em>peers</em>, the operators that share a shard with it. This is
  * the evidence for tombstone GC: a tombstone is purged only once every peer is known to have it.
@@ -98,7 +99,9 @@ public record RepairHistory(
     return peer(slot).isGivenUp() && forgottenBySeconds + PERIOD_SECONDS < roundSeconds;
   }
 
-  /** Starts over if the shards have moved, or if the evidence was dated by a clock that was ahead. */
+  /**
+   * Starts over if the shards have moved, or if the evidence was dated by a clock that was ahead.
+   */
   RepairHistory following(Neighbours neighbours, long nowUnixSeconds) {
     long latest = peers.values().stream().mapToLong(Peer::confirmedSeconds).max().orElse(0);
     if (keyspaceVersion == neighbours.keyspaceVersion()
@@ -109,8 +112,13 @@ public record RepairHistory(
     }
     SortedMap<Integer, Peer> next = new TreeMap<>();
     neighbours.slots().forEach(slot -> next.put(slot, peer(slot).unconfirmed()));
-    return new RepairHistory(neighbours.keyspaceVersion(), neighbours.isMigrating(), next,
-        Math.min(roundSeconds, nowUnixSeconds), caughtUpGeneration, 0);
+    return new RepairHistory(
+        neighbours.keyspaceVersion(),
+        neighbours.isMigrating(),
+        next,
+        Math.min(roundSeconds, nowUnixSeconds),
+        caughtUpGeneration,
+        0);
   }
 
   /** A rebuild brings records that no peer has been asked about. */
@@ -120,32 +128,47 @@ public record RepairHistory(
 
   /** A full disk cannot wait a week, so the peers that are overdue are given up now. */
   RepairHistory onFullDisk() {
-    return mapPeers((_, peer) -> peer.isOverdue() && !peer.isGivenUp() ? peer.withMissedRounds(MAX_MISSED_ROUNDS + 1) : peer, roundSeconds);
+    return mapPeers(
+        (_, peer) ->
+            peer.isOverdue() && !peer.isGivenUp()
+                ? peer.withMissedRounds(MAX_MISSED_ROUNDS + 1)
+                : peer,
+        roundSeconds);
   }
 
   /** Records the result of a repair, which may end a round. */
   RepairHistory with(int slot, Peer result, Neighbours neighbours) {
     RepairHistory next = mapPeers((other, peer) -> other == slot ? result : peer, roundSeconds);
-    IntPredicate isFresh = other -> next.peer(other).confirmedSeconds >= roundSeconds + PERIOD_SECONDS;
+    IntPredicate isFresh =
+        other -> next.peer(other).confirmedSeconds >= roundSeconds + PERIOD_SECONDS;
     if (!neighbours.haveQuorum(isFresh)) {
       return next;
     }
-    long confirmed = peers.keySet().stream().filter(isFresh::test)
-        .mapToLong(other -> next.peer(other).confirmedSeconds).min().orElseThrow();
-    return next.mapPeers((other, peer) -> isFresh.test(other) ? peer : peer.withMissedRounds(peer.missedRounds + 1), confirmed);
+    long confirmed =
+        peers.keySet().stream()
+            .filter(isFresh::test)
+            .mapToLong(other -> next.peer(other).confirmedSeconds)
+            .min()
+            .orElseThrow();
+    return next.mapPeers(
+        (other, peer) -> isFresh.test(other) ? peer : peer.withMissedRounds(peer.missedRounds + 1),
+        confirmed);
   }
 
   RepairHistory withCaughtUp(long generation) {
-    return new RepairHistory(keyspaceVersion, isMigrating, peers, roundSeconds, generation, heldBytes);
+    return new RepairHistory(
+        keyspaceVersion, isMigrating, peers, roundSeconds, generation, heldBytes);
   }
 
   RepairHistory withHeldBytes(long bytes) {
-    return new RepairHistory(keyspaceVersion, isMigrating, peers, roundSeconds, caughtUpGeneration, bytes);
+    return new RepairHistory(
+        keyspaceVersion, isMigrating, peers, roundSeconds, caughtUpGeneration, bytes);
   }
 
   private RepairHistory mapPeers(BiFunction<Integer, Peer, Peer> change, long round) {
     SortedMap<Integer, Peer> next = new TreeMap<>(peers);
     next.replaceAll(change);
-    return new RepairHistory(keyspaceVersion, isMigrating, next, round, caughtUpGeneration, heldBytes);
+    return new RepairHistory(
+        keyspaceVersion, isMigrating, next, round, caughtUpGeneration, heldBytes);
   }
 }

@@ -1,14 +1,15 @@
 package network.wcn.domain.repair;
 
-import network.wcn.domain.record.RecordKey;
-import java.util.function.Predicate;
-import network.wcn.domain.keyspace.ShardSet;
-import java.util.function.ToIntFunction;
-import network.wcn.domain.keyspace.ShardId;
 import java.util.Arrays;
-import network.wcn.domain.record.RecordOrder;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordOrder;
+
 /**
  * A part of the records of some shards, in the order of {@link #order}.
  *
@@ -35,10 +36,11 @@ public record RepairRange(ShardSet shards, Optional<RecordKey> after, Optional<R
    */
   Comparator<RecordKey> order() {
     int[] ends = shards.ranges().stream().mapToInt(run -> run.last().index()).toArray();
-    ToIntFunction<RecordKey> runOf = key -> {
-      int found = Arrays.binarySearch(ends, ShardId.of(key.key()).index());
-      return found >= 0 ? found : -found - 1;
-    };
+    ToIntFunction<RecordKey> runOf =
+        key -> {
+          int found = Arrays.binarySearch(ends, ShardId.of(key.key()).index());
+          return found >= 0 ? found : -found - 1;
+        };
     return Comparator.comparingInt(runOf).thenComparing(RecordOrder.INSTANCE);
   }
 

@@ -1,10 +1,11 @@
 package network.wcn.domain.repair;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.record.RecordKey;
-import java.util.List;
 import network.wcn.domain.record.StoredRecord;
+
 /** The reply to a {@link RepairRequest}. A request that returns no data gets the status. */
 public sealed interface RepairReply {
   /**
@@ -14,8 +15,14 @@ public sealed interface RepairReply {
    * @param forgottenBySeconds see {@link GcState}
    * @param isCallerLeader whether the node that checked in is the one to run the repairs
    */
-  record Status(long generation, long forgottenBySeconds, RepairHistory history, RepairProgress progress,
-      DatabaseGc.Health health, boolean isCallerLeader) implements RepairReply {
+  record Status(
+      long generation,
+      long forgottenBySeconds,
+      RepairHistory history,
+      RepairProgress progress,
+      DatabaseGc.Health health,
+      boolean isCallerLeader)
+      implements RepairReply {
     /** Returns whether the database has every write that was acknowledged while it was away. */
     public boolean isCaughtUp() {
       return history.caughtUpGeneration() == generation;
@@ -23,7 +30,9 @@ public sealed interface RepairReply {
 
     /** Returns the slots of the peers from which it has not fetched in this generation. */
     public List<Integer> pendingPeers() {
-      return history.peers().keySet().stream().filter(slot -> history.peer(slot).generation() != generation).toList();
+      return history.peers().keySet().stream()
+          .filter(slot -> history.peer(slot).generation() != generation)
+          .toList();
     }
   }
 
@@ -34,7 +43,8 @@ public sealed interface RepairReply {
    * @param heldBytes the size of the tombstones that are more than a day old
    * @param cutAt the last key of the page; empty if the page covers the whole range
    */
-  record Hashes(Map<Integer, Long> sums, long records, long heldBytes, Optional<RecordKey> cutAt) implements RepairReply {}
+  record Hashes(Map<Integer, Long> sums, long records, long heldBytes, Optional<RecordKey> cutAt)
+      implements RepairReply {}
 
   /**
    * Records, in the order of their range.

@@ -1,7 +1,8 @@
 package network.wcn.domain.repair;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+
 /**
  * A request to a database about repair. {@link RepairRights} says which of them other operators may
  * send.
@@ -22,7 +23,8 @@ public sealed interface RepairRequest {
    * @param nowUnixSeconds the time at which both sides decide what has expired
    * @param forgottenBySeconds tombstones that were a day old at this time are left out
    */
-  record Hash(RepairRange range, int scale, long nowUnixSeconds, long forgottenBySeconds) implements RepairRequest {}
+  record Hash(RepairRange range, int scale, long nowUnixSeconds, long forgottenBySeconds)
+      implements RepairRequest {}
 
   /** Asks for the {@link RepairReply.Rows} in some buckets, including all tombstones. */
   record Read(RepairRange range, List<Integer> buckets) implements RepairRequest {}
@@ -38,7 +40,13 @@ public sealed interface RepairRequest {
    * @param generation the one to which the results belong
    * @param history empty unless the node holds the lease
    */
-  record CheckIn(long id, boolean isConnected, long generation, Optional<RepairHistory> history, RepairProgress progress) implements RepairRequest {}
+  record CheckIn(
+      long id,
+      boolean isConnected,
+      long generation,
+      Optional<RepairHistory> history,
+      RepairProgress progress)
+      implements RepairRequest {}
 
   /** Starts a repair with all peers now. */
   record RepairNow() implements RepairRequest {}

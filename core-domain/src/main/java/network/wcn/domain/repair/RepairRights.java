@@ -1,12 +1,13 @@
 package network.wcn.domain.repair;
 
-import java.util.function.IntPredicate;
-import network.wcn.domain.membership.ClusterView;
 import java.util.List;
-import network.wcn.domain.keyspace.Keyspace;
-import network.wcn.domain.replication.admission.PeerClocks;
-import network.wcn.domain.identity.PeerId;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.replication.admission.PeerClocks;
+
 /** Decides which repair requests a node passes on to its database for another node. */
 public final class RepairRights {
   private RepairRights() {}
@@ -18,8 +19,14 @@ public final class RepairRights {
    * @param isPrivate whether all machines belong to one owner
    * @param isReachable whether this node can send writes to an operator
    */
-  public static Optional<String> refusal(RepairRequest request, ClusterView view, PeerId caller, int ownSlot,
-      boolean isPrivate, IntPredicate isReachable, long nowUnixSeconds) {
+  public static Optional<String> refusal(
+      RepairRequest request,
+      ClusterView view,
+      PeerId caller,
+      int ownSlot,
+      boolean isPrivate,
+      IntPredicate isReachable,
+      long nowUnixSeconds) {
     List<Integer> slots = view.slotsOfNode(caller);
     if (slots.isEmpty()) {
       return Optional.of("the caller is not a node of this network");
@@ -29,16 +36,24 @@ public final class RepairRights {
       // Until our writes reach the caller, it would miss some after its repair has begun.
       case RepairRequest.Begin(long callerSeconds) ->
           unless(slots.stream().anyMatch(isReachable::test), "it cannot connect to this operator")
-              .or(() -> unless(Math.abs(callerSeconds - nowUnixSeconds) <= PeerClocks.TOLERANCE_SECONDS, "the clocks differ by more than a minute"));
+              .or(() ->
+                  unless(
+                      Math.abs(callerSeconds - nowUnixSeconds) <= PeerClocks.TOLERANCE_SECONDS,
+                      "the clocks differ by more than a minute"));
       case RepairRequest.Hash hash -> unlessShared(hash.range(), view.primary(), slots, ownSlot);
       case RepairRequest.Read read -> unlessShared(read.range(), view.primary(), slots, ownSlot);
-      case RepairRequest.RepairNow _ -> unless(isPrivate, "only its own operator may start a repair");
-      case RepairRequest.Store _, RepairRequest.CheckIn _, RepairRequest.Rebuild _ -> Optional.of("only its own nodes may change a database");
+      case RepairRequest.RepairNow _ ->
+          unless(isPrivate, "only its own operator may start a repair");
+      case RepairRequest.Store _, RepairRequest.CheckIn _, RepairRequest.Rebuild _ ->
+          Optional.of("only its own nodes may change a database");
     };
   }
 
-  private static Optional<String> unlessShared(RepairRange range, Keyspace keyspace, List<Integer> callerSlots, int ownSlot) {
-    return unless(keyspace.holdsAll(ownSlot, range.shards()) && callerSlots.stream().anyMatch(slot -> keyspace.holdsAll(slot, range.shards())),
+  private static Optional<String> unlessShared(
+      RepairRange range, Keyspace keyspace, List<Integer> callerSlots, int ownSlot) {
+    return unless(
+        keyspace.holdsAll(ownSlot, range.shards())
+            && callerSlots.stream().anyMatch(slot -> keyspace.holdsAll(slot, range.shards())),
         "the two operators do not share these shards");
   }
 

@@ -1,26 +1,27 @@
 package network.wcn.domain.repair;
 
-import java.util.function.BiPredicate;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.HashMap;
-import network.wcn.domain.keyspace.ShardId;
-import java.util.NavigableSet;
 import java.util.HashSet;
-import java.util.Optional;
-import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.listing.KeyScan;
-import java.util.Set;
-import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.keyspace.KeyPosition;
-import network.wcn.domain.identity.Namespace;
 import java.util.List;
-import network.wcn.domain.replication.reads.RecordHasher;
-import network.wcn.domain.Bytes;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.KeyPosition;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.StoredRecord;
-import java.util.LongSummaryStatistics;
+import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.domain.replication.reads.RecordHasher;
+
 /**
  * Reads a database's records for a {@link RepairSession}, one bounded page at a time.
  *
@@ -56,18 +57,21 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
     Page page = new Page(scale * pageRecords, scale * HASHED_BYTES);
     Map<Integer, Long> sums = new HashMap<>();
     LongSummaryStatistics held = new LongSummaryStatistics();
-    walk(request.range(), (key, record) -> {
-      if (!page.add(key, record)) {
-        return false;
-      }
-      if (RecordRepair.isCompared(key, record, now, request.forgottenBySeconds())) {
-        RecordHasher hash = new RecordHasher();
-        hash.add(key, record.header(), record.isLive(now) ? record.payload() : Bytes.empty(), now);
-        sums.merge(bucketOf(key), hash.value(), Long::sum);
-        held.accept(record.header().isRemembered(now) ? 0 : key.sizeBytes() + OVERHEAD_BYTES);
-      }
-      return true;
-    });
+    walk(
+        request.range(),
+        (key, record) -> {
+          if (!page.add(key, record)) {
+            return false;
+          }
+          if (RecordRepair.isCompared(key, record, now, request.forgottenBySeconds())) {
+            RecordHasher hash = new RecordHasher();
+            hash.add(
+                key, record.header(), record.isLive(now) ? record.payload() : Bytes.empty(), now);
+            sums.merge(bucketOf(key), hash.value(), Long::sum);
+            held.accept(record.header().isRemembered(now) ? 0 : key.sizeBytes() + OVERHEAD_BYTES);
+          }
+          return true;
+        });
     return new RepairReply.Hashes(sums, page.count, held.getSum(), page.cutAt);
   }
 
@@ -76,8 +80,11 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
     Set<Integer> buckets = new HashSet<>(request.buckets());
     Page page = new Page(pageRecords, SENT_BYTES);
     List<RepairReply.Row> rows = new ArrayList<>();
-    walk(request.range(), (key, record) ->
-        !buckets.contains(bucketOf(key)) || (page.add(key, record) && rows.add(new RepairReply.Row(key, record))));
+    walk(
+        request.range(),
+        (key, record) ->
+            !buckets.contains(bucketOf(key))
+                || (page.add(key, record) && rows.add(new RepairReply.Row(key, record))));
     return new RepairReply.Rows(rows, page.cutAt.isPresent());
   }
 
@@ -95,17 +102,24 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
       if (goesOn[0] && run.last().index() >= first && run.first().index() <= last) {
         Optional<RecordKey> after = range.after().filter(_ -> run.first().index() <= first);
         Optional<RecordKey> until = range.until().filter(_ -> run.last().index() >= last);
-        records.walk(run, after, (key, record) -> {
-          boolean isPastEnd = until.isPresent() && RecordOrder.INSTANCE.compare(key, until.get()) > 0;
-          boolean isSkipped = !isReplicated(key) || (after.isPresent() && key.equals(after.get()));
-          goesOn[0] = !isPastEnd && (isSkipped || visitor.test(key, record));
-          return goesOn[0];
-        });
+        records.walk(
+            run,
+            after,
+            (key, record) -> {
+              boolean isPastEnd =
+                  until.isPresent() && RecordOrder.INSTANCE.compare(key, until.get()) > 0;
+              boolean isSkipped =
+                  !isReplicated(key) || (after.isPresent() && key.equals(after.get()));
+              goesOn[0] = !isPastEnd && (isSkipped || visitor.test(key, record));
+              return goesOn[0];
+            });
       }
     }
   }
 
-  /** Each of thousands of runs costs a seek, so a small database finds the empty ones in one scan. */
+  /**
+   * Each of thousands of runs costs a seek, so a small database finds the empty ones in one scan.
+   */
   private List<ShardSet.Range> runsOf(RepairRange range) {
     List<ShardSet.Range> runs = range.shards().ranges();
     if (runs.size() < BUCKETS || range.after().isPresent()) {
@@ -113,12 +127,18 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
     }
     Page page = new Page(pageRecords, HASHED_BYTES);
     NavigableSet<ShardId> occupied = new TreeSet<>();
-    records.walk(ShardSet.ALL.ranges().getFirst(), Optional.empty(), (key, record) -> {
-      occupied.add(ShardId.of(key.key()));
-      return page.add(key, record);
-    });
-    return page.cutAt.isPresent() ? runs
-        : runs.stream().filter(run -> !occupied.subSet(run.first(), true, run.last(), true).isEmpty()).toList();
+    records.walk(
+        ShardSet.ALL.ranges().getFirst(),
+        Optional.empty(),
+        (key, record) -> {
+          occupied.add(ShardId.of(key.key()));
+          return page.add(key, record);
+        });
+    return page.cutAt.isPresent()
+        ? runs
+        : runs.stream()
+            .filter(run -> !occupied.subSet(run.first(), true, run.last(), true).isEmpty())
+            .toList();
   }
 
   /** Counts records until a limit is reached. The first record always fits. */

@@ -1,18 +1,19 @@
 package network.wcn.domain.repair;
 
-import java.util.function.Predicate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Deque;
 import java.util.Optional;
-import network.wcn.domain.record.RecordKey;
-import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.wcn.domain.record.OldValues;
-import java.util.LinkedHashMap;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+
 /**
  * Compares all shards that our database shares with one peer. It fetches what we have missed, and
  * finds out whether the peer has all our records that are old enough for tombstone GC.
@@ -47,7 +48,9 @@ public final class RepairSession {
      * @param isPeerConfirmed whether the peer has all our records that were a day old then
      * @param heldBytes an estimate for all our shards
      */
-    record Finished(long startSeconds, boolean hasFetchedAll, boolean isPeerConfirmed, long heldBytes) implements Step {}
+    record Finished(
+        long startSeconds, boolean hasFetchedAll, boolean isPeerConfirmed, long heldBytes)
+        implements Step {}
 
     record Failed(String reason) implements Step {}
 
@@ -92,7 +95,8 @@ public final class RepairSession {
     if (differing.isPresent()) {
       return fetch(replicas, differing.get(), rule.get());
     }
-    return unhashed.isPresent() ? compare(replicas, unhashed.get(), rule.get())
+    return unhashed.isPresent()
+        ? compare(replicas, unhashed.get(), rule.get())
         : new Step.Finished(rule.get().nowUnixSeconds(), hasFetchedAll, isPeerConfirmed, heldBytes);
   }
 
@@ -109,7 +113,8 @@ public final class RepairSession {
 
   private Step compare(Replicas replicas, RepairRange rest, RecordRepair times) {
     RepairReply reply = replicas.ask(peer, hashRequest(rest, 1, times));
-    if (!(reply instanceof RepairReply.Hashes theirs && theirs.cutAt().stream().allMatch(rest.keys()))) {
+    if (!(reply instanceof RepairReply.Hashes theirs
+        && theirs.cutAt().stream().allMatch(rest.keys()))) {
       return failureOfPeer(reply);
     }
     reply = replicas.ask(neighbours.ownSlot(), hashRequest(rest.cutAt(theirs.cutAt()), 2, times));
@@ -118,9 +123,11 @@ public final class RepairSession {
     }
     // If our page ends earlier, the peer's sums cover more records, and so just differ more often.
     RepairRange page = rest.cutAt(theirs.cutAt()).cutAt(ours.cutAt());
-    List<Integer> buckets = Stream.concat(ours.sums().keySet().stream(), theirs.sums().keySet().stream())
-        .filter(bucket -> !Objects.equals(ours.sums().get(bucket), theirs.sums().get(bucket)))
-        .distinct().toList();
+    List<Integer> buckets =
+        Stream.concat(ours.sums().keySet().stream(), theirs.sums().keySet().stream())
+            .filter(bucket -> !Objects.equals(ours.sums().get(bucket), theirs.sums().get(bucket)))
+            .distinct()
+            .toList();
     differing = Optional.of(new RepairRequest.Read(page, buckets)).filter(_ -> !buckets.isEmpty());
     unhashed = page.until().map(rest::startingAfter);
     heldBytes += ours.heldBytes() * neighbours.shards().count() / rest.shards().count();
@@ -133,7 +140,8 @@ public final class RepairSession {
 
   private Step fetch(Replicas replicas, RepairRequest.Read read, RecordRepair records) {
     RepairReply reply = replicas.ask(peer, read);
-    if (!(reply instanceof RepairReply.Rows theirs && theirs.cutAt().stream().allMatch(read.range().keys()))) {
+    if (!(reply instanceof RepairReply.Rows theirs
+        && theirs.cutAt().stream().allMatch(read.range().keys()))) {
       return failureOfPeer(reply);
     }
     RepairRange sent = read.range().cutAt(theirs.cutAt());
@@ -142,27 +150,40 @@ public final class RepairSession {
       return failure(reply);
     }
     Predicate<RecordKey> isCovered = sent.cutAt(ours.cutAt()).keys();
-    List<RepairReply.Row> missed = reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), records);
+    List<RepairReply.Row> missed =
+        reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), records);
     // The session goes on without them, because a full disk needs the evidence to free space.
-    boolean areStored = missed.isEmpty()
-        || replicas.ask(neighbours.ownSlot(), new RepairRequest.Store(missed)) instanceof RepairReply.Status;
+    boolean areStored =
+        missed.isEmpty()
+            || replicas.ask(neighbours.ownSlot(), new RepairRequest.Store(missed))
+                instanceof RepairReply.Status;
     hasFetchedAll &= areStored;
-    differing = ours.cutAt().or(theirs::cutAt).map(last -> new RepairRequest.Read(read.range().startingAfter(last), read.buckets()));
+    differing =
+        ours.cutAt()
+            .or(theirs::cutAt)
+            .map(last -> new RepairRequest.Read(read.range().startingAfter(last), read.buckets()));
     return new Step.Advanced(new RepairProgress(0, areStored ? missed.size() : 0));
   }
 
-  private static Map<RecordKey, StoredRecord> byKey(RepairReply.Rows reply, Predicate<RecordKey> isCovered) {
+  private static Map<RecordKey, StoredRecord> byKey(
+      RepairReply.Rows reply, Predicate<RecordKey> isCovered) {
     Map<RecordKey, StoredRecord> records = new LinkedHashMap<>();
-    reply.rows().stream().filter(row -> isCovered.test(row.key())).forEach(row -> records.put(row.key(), row.record()));
+    reply.rows().stream()
+        .filter(row -> isCovered.test(row.key()))
+        .forEach(row -> records.put(row.key(), row.record()));
     return records;
   }
 
   /** Returns the records that we have to store, and notes what the peer lacks. */
-  private List<RepairReply.Row> reconcile(Map<RecordKey, StoredRecord> ours, Map<RecordKey, StoredRecord> theirs, RecordRepair records) {
+  private List<RepairReply.Row> reconcile(
+      Map<RecordKey, StoredRecord> ours,
+      Map<RecordKey, StoredRecord> theirs,
+      RecordRepair records) {
     long now = records.nowUnixSeconds();
     List<RepairReply.Row> missed = new ArrayList<>();
     theirs.forEach((key, record) -> {
-      switch (records.needOf(key, Optional.ofNullable(ours.get(key)), record, Math.min(now, ownForgottenBy))) {
+      switch (records.needOf(
+          key, Optional.ofNullable(ours.get(key)), record, Math.min(now, ownForgottenBy))) {
         case NOTHING -> {}
         case MERGE -> missed.add(new RepairReply.Row(key, record));
         case VOTE -> votes.add(key);
@@ -192,6 +213,7 @@ public final class RepairSession {
   }
 
   private static Step failure(RepairReply reply) {
-    return new Step.Failed(reply instanceof RepairReply.Failed(String reason) ? reason : "the reply is invalid");
+    return new Step.Failed(
+        reply instanceof RepairReply.Failed(String reason) ? reason : "the reply is invalid");
   }
 }

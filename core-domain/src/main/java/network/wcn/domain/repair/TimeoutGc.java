@@ -29,7 +29,8 @@ final class TimeoutGc {
    */
   static boolean appliesToPeer(RepairHistory.Peer peer, int unansweredCalls) {
     return peer.isLegacy()
-        || unansweredCalls >= (peer.generation() == 0 ? UNANSWERED_CALLS : UNANSWERED_CALLS_AFTER_A_REPAIR);
+        || unansweredCalls
+            >= (peer.generation() == 0 ? UNANSWERED_CALLS : UNANSWERED_CALLS_AFTER_A_REPAIR);
   }
 
   /**

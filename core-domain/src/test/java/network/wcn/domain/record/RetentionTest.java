@@ -136,8 +136,8 @@ final class RetentionTest {
 
   @Test
   void aVersionOfTheFarFutureConfirmsNoClock() {
-    assertTrue(Retention.confirmsClock(1_000 + 86_400, 1_000));
-    assertFalse(Retention.confirmsClock(1_000 + 86_401, 1_000));
+    assertTrue(Retention.confirmsClock(1_000 + 180, 1_000));
+    assertFalse(Retention.confirmsClock(1_000 + 181, 1_000));
   }
 
   @Test

@@ -1,19 +1,20 @@
 package network.wcn.wire.storage;
 
-import network.wcn.domain.repair.RepairHistory;
-import java.util.Map;
-import java.util.TreeMap;
-import network.wcn.domain.repair.GcState;
-import network.wcn.wire.postcard.PostcardReader;
 import java.util.List;
-import network.wcn.domain.Bytes;
-import java.util.function.Function;
+import java.util.Map;
 import java.util.SortedMap;
-import network.wcn.domain.repair.GcClock;
-import network.wcn.wire.MalformedMessageException;
-import network.wcn.domain.replication.ReplicaMetadata;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.repair.GcClock;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
+
 /**
  * Encodes and decodes a database's file {@code GC}: the format number, the {@link GcState}, and the
  * XXH3-64 of both.
@@ -26,15 +27,16 @@ public final class GcStateCodec {
   private GcStateCodec() {}
 
   public static Bytes encode(GcState state) {
-    Bytes content = PostcardWriter.encode(out -> {
-      out.u8(FORMAT);
-      out.u64(state.clock().unixSeconds());
-      out.u64(state.clock().jumpSeconds());
-      out.u64(state.clock().waitedSeconds());
-      out.u64(state.expiredBySeconds());
-      out.u64(state.forgottenBySeconds());
-      out.option(state.history(), GcStateCodec::writeHistory);
-    });
+    Bytes content =
+        PostcardWriter.encode(out -> {
+          out.u8(FORMAT);
+          out.u64(state.clock().unixSeconds());
+          out.u64(state.clock().jumpSeconds());
+          out.u64(state.clock().waitedSeconds());
+          out.u64(state.expiredBySeconds());
+          out.u64(state.forgottenBySeconds());
+          out.option(state.history(), GcStateCodec::writeHistory);
+        });
     return content.concat(ReplicaMetadata.hash(content));
   }
 
@@ -49,34 +51,50 @@ public final class GcStateCodec {
     if (!file.equals(content.concat(ReplicaMetadata.hash(content))) || in.u8() != FORMAT) {
       throw new MalformedMessageException("its checksum is wrong, or its format is not " + FORMAT);
     }
-    return new GcState(new GcClock(in.u64(), in.u64(), in.u64()), in.u64(), in.u64(), in.option(GcStateCodec::readHistory));
+    return new GcState(
+        new GcClock(in.u64(), in.u64(), in.u64()),
+        in.u64(),
+        in.u64(),
+        in.option(GcStateCodec::readHistory));
   }
 
   static void writeHistory(PostcardWriter out, RepairHistory history) {
     out.u64(history.keyspaceVersion());
     out.bool(history.isMigrating());
-    writeMap(out, history.peers(), (to, peer) -> {
-      to.u64(peer.generation());
-      to.u64(peer.confirmedSeconds());
-      to.u32(peer.missedRounds());
-      to.bool(peer.isLegacy());
-    });
+    writeMap(
+        out,
+        history.peers(),
+        (to, peer) -> {
+          to.u64(peer.generation());
+          to.u64(peer.confirmedSeconds());
+          to.u32(peer.missedRounds());
+          to.bool(peer.isLegacy());
+        });
     out.u64(history.roundSeconds());
     out.u64(history.caughtUpGeneration());
     out.u64(history.heldBytes());
   }
 
   static RepairHistory readHistory(PostcardReader in) {
-    return new RepairHistory(in.u64(), in.bool(),
-        readMap(in, peer -> new RepairHistory.Peer(peer.u64(), peer.u64(), peer.u32(), peer.bool())), in.u64(), in.u64(), in.u64());
+    return new RepairHistory(
+        in.u64(),
+        in.bool(),
+        readMap(
+            in, peer -> new RepairHistory.Peer(peer.u64(), peer.u64(), peer.u32(), peer.bool())),
+        in.u64(),
+        in.u64(),
+        in.u64());
   }
 
   /** Writes a map whose keys have 16 bits. */
-  static <V> void writeMap(PostcardWriter out, Map<Integer, V> map, BiConsumer<PostcardWriter, V> value) {
-    out.list(List.copyOf(map.entrySet()), (to, entry) -> {
-      to.u16(entry.getKey());
-      value.accept(to, entry.getValue());
-    });
+  static <V> void writeMap(
+      PostcardWriter out, Map<Integer, V> map, BiConsumer<PostcardWriter, V> value) {
+    out.list(
+        List.copyOf(map.entrySet()),
+        (to, entry) -> {
+          to.u16(entry.getKey());
+          value.accept(to, entry.getValue());
+        });
   }
 
   static <V> SortedMap<Integer, V> readMap(PostcardReader in, Function<PostcardReader, V> value) {

@@ -1,18 +1,19 @@
 package network.wcn.wire.storage;
 
-import network.wcn.domain.repair.DatabaseGc;
-import network.wcn.domain.repair.RepairRange;
-import network.wcn.domain.repair.RepairProgress;
-import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.identity.Namespace;
-import network.wcn.wire.postcard.PostcardReader;
 import java.util.List;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.repair.RepairReply;
-import network.wcn.wire.MalformedMessageException;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.repair.RepairRange;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
+
 /**
  * Encodes and decodes the messages of {@code repair}. Every decoder throws {@link
  * MalformedMessageException} when the payload is no such message.
@@ -23,13 +24,29 @@ public final class RepairCodec {
   /** Starts every reply, to tell it from the refusal with which a database may answer any call. */
   private static final int REPLY_MARKER = 0xFE;
 
-  private static final List<Class<? extends RepairRequest>> REQUESTS = List.of(
-      RepairRequest.GetStatus.class, RepairRequest.Begin.class, RepairRequest.Hash.class, RepairRequest.Read.class,
-      RepairRequest.Store.class, RepairRequest.CheckIn.class, RepairRequest.RepairNow.class, RepairRequest.Rebuild.class);
-  private static final List<Class<? extends RepairReply>> REPLIES = List.of(
-      RepairReply.Status.class, RepairReply.Hashes.class, RepairReply.Rows.class, RepairReply.Failed.class, RepairReply.Unsupported.class);
-  private static final List<DatabaseGc.Health> HEALTH = List.of(
-      DatabaseGc.Health.OK, DatabaseGc.Health.DISK_FULL, DatabaseGc.Health.FAILING, DatabaseGc.Health.INCOMPLETE);
+  private static final List<Class<? extends RepairRequest>> REQUESTS =
+      List.of(
+          RepairRequest.GetStatus.class,
+          RepairRequest.Begin.class,
+          RepairRequest.Hash.class,
+          RepairRequest.Read.class,
+          RepairRequest.Store.class,
+          RepairRequest.CheckIn.class,
+          RepairRequest.RepairNow.class,
+          RepairRequest.Rebuild.class);
+  private static final List<Class<? extends RepairReply>> REPLIES =
+      List.of(
+          RepairReply.Status.class,
+          RepairReply.Hashes.class,
+          RepairReply.Rows.class,
+          RepairReply.Failed.class,
+          RepairReply.Unsupported.class);
+  private static final List<DatabaseGc.Health> HEALTH =
+      List.of(
+          DatabaseGc.Health.OK,
+          DatabaseGc.Health.DISK_FULL,
+          DatabaseGc.Health.FAILING,
+          DatabaseGc.Health.INCOMPLETE);
 
   private RepairCodec() {}
 
@@ -69,7 +86,13 @@ public final class RepairCodec {
       case 2 -> new RepairRequest.Hash(readRange(in), in.u8(), in.u64(), in.u64());
       case 3 -> new RepairRequest.Read(readRange(in), in.list(1, PostcardReader::u16));
       case 4 -> new RepairRequest.Store(readRows(in));
-      case 5 -> new RepairRequest.CheckIn(in.u64(), in.bool(), in.u64(), in.option(GcStateCodec::readHistory), readProgress(in));
+      case 5 ->
+          new RepairRequest.CheckIn(
+              in.u64(),
+              in.bool(),
+              in.u64(),
+              in.option(GcStateCodec::readHistory),
+              readProgress(in));
       case 6 -> new RepairRequest.RepairNow();
       default -> new RepairRequest.Rebuild();
     };
@@ -110,8 +133,20 @@ public final class RepairCodec {
       return new RepairReply.Failed("its database is not in service");
     }
     return switch (in.variant(REPLIES.size())) {
-      case 0 -> new RepairReply.Status(in.u64(), in.u64(), GcStateCodec.readHistory(in), readProgress(in), HEALTH.get(in.variant(HEALTH.size())), in.bool());
-      case 1 -> new RepairReply.Hashes(GcStateCodec.readMap(in, PostcardReader::u64), in.u64(), in.u64(), in.option(ShardPageCodec::readKey));
+      case 0 ->
+          new RepairReply.Status(
+              in.u64(),
+              in.u64(),
+              GcStateCodec.readHistory(in),
+              readProgress(in),
+              HEALTH.get(in.variant(HEALTH.size())),
+              in.bool());
+      case 1 ->
+          new RepairReply.Hashes(
+              GcStateCodec.readMap(in, PostcardReader::u64),
+              in.u64(),
+              in.u64(),
+              in.option(ShardPageCodec::readKey));
       case 2 -> new RepairReply.Rows(readRows(in), in.bool());
       case 3 -> new RepairReply.Failed(in.string());
       default -> new RepairReply.Unsupported();
@@ -125,7 +160,10 @@ public final class RepairCodec {
   }
 
   private static RepairRange readRange(PostcardReader in) {
-    return new RepairRange(ShardSet.fromBytes(in.fixed(ShardSet.SIZE_BYTES)), in.option(ShardPageCodec::readKey), in.option(ShardPageCodec::readKey));
+    return new RepairRange(
+        ShardSet.fromBytes(in.fixed(ShardSet.SIZE_BYTES)),
+        in.option(ShardPageCodec::readKey),
+        in.option(ShardPageCodec::readKey));
   }
 
   private static void writeRow(PostcardWriter out, RepairReply.Row row) {
@@ -136,7 +174,12 @@ public final class RepairCodec {
 
   private static List<RepairReply.Row> readRows(PostcardReader in) {
     try {
-      return in.list(Namespace.SIZE_BYTES, row -> new RepairReply.Row(ShardPageCodec.readKey(row), new StoredRecord(RecordCodec.readHeader(row), row.bytes())));
+      return in.list(
+          Namespace.SIZE_BYTES,
+          row ->
+              new RepairReply.Row(
+                  ShardPageCodec.readKey(row),
+                  new StoredRecord(RecordCodec.readHeader(row), row.bytes())));
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException("a record is invalid: " + e.getMessage(), e);
     }

@@ -1,12 +1,12 @@
 package network.wcn.adapter.lmdb;
 
-import network.wcn.domain.record.GcCutoff;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;

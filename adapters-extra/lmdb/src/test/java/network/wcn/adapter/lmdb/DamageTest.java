@@ -1,6 +1,5 @@
 package network.wcn.adapter.lmdb;
 
-import network.wcn.domain.record.GcCutoff;
 import static network.wcn.port.storage.StoreException.Kind.CORRUPT;
 import static network.wcn.tck.storage.StoreAssertions.assertDamageIsReported;
 import static network.wcn.tck.storage.StoreAssertions.assertFault;
@@ -20,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;

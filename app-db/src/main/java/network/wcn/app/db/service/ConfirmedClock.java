@@ -29,10 +29,11 @@ public final class ConfirmedClock implements GcTime {
 
   /** Notes a write. A version from the future says nothing about the time, and is not kept. */
   void confirm(RecordVersion version) {
-    long latest = clock.unixSeconds() + Retention.LEEWAY_SECONDS;
+    long now = clock.unixSeconds();
     long seconds = version.unixSeconds();
     long newest = newestWriteSeconds.get();
-    if (seconds <= latest && (seconds > newest || newest > latest)) {
+    if (Retention.confirmsClock(seconds, now)
+        && (seconds > newest || !Retention.confirmsClock(newest, now))) {
       newestWriteSeconds.set(seconds);
     }
   }

@@ -1,9 +1,5 @@
 package network.wcn.app.db.shell;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,19 +16,10 @@ import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.db.backup.DumpException;
 import network.wcn.app.db.settings.DatabaseSettings;
-import network.wcn.app.db.store.GarbageCollection;
-import network.wcn.app.db.store.MissingShardsFile;
-import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.CopyException;
 import network.wcn.domain.ops.DumpProblem;
-import network.wcn.domain.record.Retention;
-import network.wcn.domain.replica.LossRules;
-import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.port.storage.engine.RetentionClock;
-import network.wcn.port.storage.engine.StoreDirectory;
-import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +30,7 @@ import picocli.CommandLine.Mixin;
     description =
         "Maintains a database: backups, import and export, compaction, statistics and health checks.",
     subcommands = {
+      CompactCommand.class,
       BackupCommand.class,
       SwitchCommand.class,
       ImportCommand.class,
@@ -94,45 +82,6 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
       boolean isBusy, String kind, RuntimeException e) {
     int status = isBusy ? ExitStatus.BUSY : ExitStatus.FAILED;
     return Optional.of(new CommandException(status, kind, String.valueOf(e.getMessage()), e));
-  }
-
-  @Command(
-      name = "compact",
-      description = {
-        "Compacts the database, removing expired records and old tombstones.",
-        "Uses the admin port if a server has the database open, and otherwise works"
-            + " directly on the directory.",
-        "A database that was stopped for over a day is rebuilt from other replicas"
-            + " afterwards, because the clock may be wrong."
-      })
-  void compact(@Mixin DatabaseOptions options, @Mixin Output output) {
-    DatabaseAccess database = DatabaseAccess.from(options.variables(), WallClock.system());
-    output.answer(output.during("Compacting", () -> compactByOwnClock(database)));
-  }
-
-  private static JsonNode compactByOwnClock(DatabaseAccess database) {
-    Path directory = database.directory();
-    try {
-      long confirmed = RetentionClock.savedSeconds(directory);
-      JsonNode outcome = database.work("/storage/v1/gc", store -> compact(store, directory));
-      if (RetentionClock.savedSeconds(directory) - confirmed > Retention.TOMBSTONE_TTL_SECONDS) {
-        // If this clock is wrong, a server would remove nothing until the real time gets there.
-        Files.deleteIfExists(directory.resolve(RetentionClock.FILE));
-      }
-      return outcome;
-    } catch (IOException e) {
-      throw StoreDirectory.failed("using the saved time of " + directory, e);
-    }
-  }
-
-  private static JsonNode compact(RestorableStore store, Path directory) {
-    MissingShardsFile missing = store.missing();
-    if (missing.replica().data() != ReplicaPhase.NEW
-        && LossRules.compactionMayLoseWrites(
-            missing.lastUseBeforeOpening(), WallClock.system().unixSeconds())) {
-      missing.markIncomplete();
-    }
-    return new GarbageCollection(store, directory, Ticker.system()).run().orElseThrow().json();
   }
 
   @Command(

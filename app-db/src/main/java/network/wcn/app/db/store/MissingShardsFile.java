@@ -14,7 +14,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.replica.DroppedShards;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
@@ -22,7 +21,6 @@ import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.port.storage.engine.RetentionClock;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
@@ -34,8 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *  MISSING        when the database was last in use (8 bytes, Unix seconds), then its {@link
- *                 MissingShards}; written once a minute, but not during a {@link ForgettingPause},
- *                 which so outlasts a restart. Empty in a restored database
+ *                 MissingShards}; written once a minute. Empty in a restored database
  *  MISSING.state  the name of its {@link ReplicaPhase}; only NEW and RELEASED add to what MISSING says
  *  MISSING.since  shows that one of the two is lost or an older copy, see {@link LatestLoss}
  *  DROPPED        the shards that it has deleted, see {@link DroppedShardsFile}
@@ -63,8 +60,6 @@ public final class MissingShardsFile {
   /** Read without the lock, because its holder may be writing to the disk. */
   private volatile Replica replica;
 
-  private volatile Optional<ForgettingPause> pause = Optional.empty();
-
   /**
    * Reads the files in {@code directory}. That does not count as using the database.
    *
@@ -86,10 +81,6 @@ public final class MissingShardsFile {
       trySave(usedAt);
     }
     lastUseBeforeOpening = readLastUse();
-    long now = clock.unixSeconds();
-    pause =
-        ForgettingPause.atStart(readForgottenBy(), now)
-            .map(begun -> replica.votes() ? begun : begun.afterCopy(now));
     withdrawRelease(directory); // It was meant for an earlier process.
   }
 
@@ -98,38 +89,6 @@ public final class MissingShardsFile {
       return ByteBuffer.wrap(Files.readAllBytes(directory.resolve(SHARDS_FILE))).getLong();
     } catch (IOException | BufferUnderflowException _) {
       return clock.unixSeconds(); // Then it lacks everything, and is refilled from now on.
-    }
-  }
-
-  /** A command that opens the directory may have let the engine forget since its last use. */
-  private long readForgottenBy() {
-    try {
-      return Math.max(lastUseBeforeOpening, RetentionClock.savedSeconds(directory));
-    } catch (IOException _) {
-      return clock.unixSeconds();
-    }
-  }
-
-  /** Returns the pause in which the engine must forget nothing, if there is one. */
-  public Optional<ForgettingPause> pause() {
-    return pause;
-  }
-
-  /** Lets the engine forget again. */
-  synchronized void endPause() {
-    if (pause.isPresent()) {
-      trySave(clock.unixSeconds());
-      pause = Optional.empty(); // Also on a disk that is too full to note that.
-    }
-  }
-
-  /** Notes that records of another operator are about to be stored. */
-  public void noteCopy() {
-    long now = clock.unixSeconds();
-    if (pause
-        .filter(running -> now - running.forgottenByUnixSeconds() >= SAVE_INTERVAL_SECONDS)
-        .isPresent()) {
-      trySave(now);
     }
   }
 
@@ -286,7 +245,6 @@ public final class MissingShardsFile {
 
   /** The database was replaced by a restored one, whatever the file says: nodes may have asked. */
   synchronized void loseAll() {
-    pause = Optional.of(ForgettingPause.afterLoss(clock.unixSeconds()));
     change(replica.on(new ReplicaEvent.Lost(clock.unixMicros())));
   }
 
@@ -360,9 +318,7 @@ public final class MissingShardsFile {
       withdrawRelease(directory);
     }
     long now = clock.unixSeconds();
-    if (pause.filter(running -> running.isOver(now)).isPresent()) {
-      endPause();
-    } else if (pause.isEmpty() && Math.abs(now - savedAtSeconds) >= SAVE_INTERVAL_SECONDS) {
+    if (Math.abs(now - savedAtSeconds) >= SAVE_INTERVAL_SECONDS) {
       trySave(now);
     }
   }
@@ -399,7 +355,6 @@ public final class MissingShardsFile {
   /** The state comes first: without the shards that belong to it, it has no effect. */
   @GuardedBy("this")
   private void save(Replica saved, long usedAtSeconds) throws IOException {
-    pause = pause.map(running -> running.afterCopy(usedAtSeconds));
     if (readState() != saved.data()) {
       FileTree.replace(directory.resolve(STATE_FILE), textOf(saved.data()));
     }

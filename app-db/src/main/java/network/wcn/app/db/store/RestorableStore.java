@@ -323,14 +323,12 @@ public final class RestorableStore implements CopyableStore {
   /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
   @Override
   public void purge() {
-    missing.endPause();
     unlocked(current::purge);
   }
 
   /** {@inheritDoc} Nobody waits for it: whoever closes the store breaks it off. */
   @Override
   public void reclaim() {
-    missing.endPause();
     unlocked(current::reclaim);
   }
 

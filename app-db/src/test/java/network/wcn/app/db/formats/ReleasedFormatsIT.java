@@ -23,6 +23,7 @@ import network.wcn.app.db.backup.DumpManifest;
 import network.wcn.app.db.backup.DumpReader;
 import network.wcn.app.db.backup.DumpSecret;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.Bytes;
@@ -84,14 +85,9 @@ class ReleasedFormatsIT {
 
   /** The first release wrote no file that says what is missing. */
   @ParameterizedTest
-  @CsvSource({
-    "rocksdb-1, 0, 1, false",
-    "lmdb-1, 0, 1, false",
-    "rocksdb-1, 0, 25, true",
-    "rocksdb-1, 100, 1, false"
-  })
-  void aDatabaseOfTheFirstReleaseIsCompleteAndPausesForgettingAfterADowntime(
-      String name, int hoursUntilKilled, int hoursAway, boolean pauses) throws Exception {
+  @CsvSource({"rocksdb-1, 0, 1", "lmdb-1, 0, 1", "rocksdb-1, 0, 25", "rocksdb-1, 100, 1"})
+  void aDatabaseOfTheFirstReleaseIsCompleteAndItsGcClockStartsAtItsLastUse(
+      String name, int hoursUntilKilled, int hoursAway) throws Exception {
     Path database = directory.resolve("database");
     FormatFixtures.unpack(name + ".zip", database);
     Path lastClose = Files.writeString(database.resolve("CLOCK"), TestDatabase.NOON + "\n");
@@ -105,7 +101,9 @@ class ReleasedFormatsIT {
       try (RestorableStore store =
           new RestorableStore(engineOf(name), database, later, StoreListener.NONE)) {
         assertEquals(0, store.missing().count());
-        assertEquals(pauses, store.missing().pause().isPresent());
+        assertEquals(
+            TestDatabase.NOON + hoursUntilKilled * 3_600L,
+            GcFile.read(database, store).clock().unixSeconds());
       }
     }
   }

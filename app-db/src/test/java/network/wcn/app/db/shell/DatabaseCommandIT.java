@@ -152,7 +152,7 @@ class DatabaseCommandIT {
   @Test
   void whatIsLongDeadIsForgotten() throws Exception {
     filled(100, "v", 1);
-    assertEquals(ExitStatus.DONE, run("compact", "--json"), err::toString);
+    assertEquals(ExitStatus.DONE, run("compact", "--trust-clock", "--json"), err::toString);
     assertEquals(100, json().path("removed").asInt());
     run("inspect", "--json");
     assertEquals(0, json().path("namespaces").size());
@@ -267,7 +267,8 @@ class DatabaseCommandIT {
   }
 
   @Test
-  void aDatabaseThatWasCompactedByAClockFarAheadDoesNotVoteAndKeepsNoSuchTime() throws Exception {
+  void aClockFarAheadRemovesNothingUnlessItIsTrustedAndThenTheDatabaseDoesNotVote()
+      throws Exception {
     try (TestDatabase shop = new TestDatabase(directory)) {
       shop.store.missing().release();
       shop.fill(10, "v", 1);
@@ -275,7 +276,12 @@ class DatabaseCommandIT {
 
     assertEquals(ExitStatus.DONE, run("compact"), err::toString);
 
-    assertEquals(0, RetentionClock.savedSeconds(directory.resolve("rocksdb")));
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      assertTrue(shop.store.read(TestDatabase.key(0)).orElseThrow().isLive(TestDatabase.NOON));
+      assertEquals(0, shop.store.missing().count());
+    }
+
+    assertEquals(ExitStatus.DONE, run("compact", "--trust-clock"), err::toString);
 
     try (TestDatabase shop = new TestDatabase(directory)) {
       assertEquals(ShardId.COUNT, shop.store.missing().count());

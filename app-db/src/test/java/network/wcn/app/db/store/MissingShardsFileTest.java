@@ -12,10 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.record.ForgettingPause;
 import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replica.ShardChange;
-import network.wcn.port.storage.engine.RetentionClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,12 +44,8 @@ class MissingShardsFileTest {
     assertEquals(0, open().count());
   }
 
-  private OptionalLong forgottenBy(MissingShardsFile file) {
-    return file.pause().stream().mapToLong(ForgettingPause::forgottenByUnixSeconds).findFirst();
-  }
-
   @Test
-  void aDatabaseThatWasOffForWeeksVotesAndForgetsNothingForHalfADay() {
+  void aDatabaseThatWasOffForWeeksStillVotes() {
     copy(open(), ShardSet.ALL);
     long switchedOff = nowSeconds.getAndAdd(21 * DAY_SECONDS);
 
@@ -59,71 +53,7 @@ class MissingShardsFileTest {
     nowSeconds.addAndGet(DAY_SECONDS / 2);
     file.touch();
     assertEquals(0, file.count());
-    assertEquals(OptionalLong.of(switchedOff), forgottenBy(file));
-
-    nowSeconds.addAndGet(3_600);
-    file.touch();
-    assertEquals(OptionalLong.empty(), forgottenBy(file));
-    assertEquals(OptionalLong.empty(), forgottenBy(open()), "after a restart");
-  }
-
-  @Test
-  void aRestartMakesNoPauseAndEndsNone() {
-    copy(open(), ShardSet.ALL);
-    long switchedOff = nowSeconds.getAndAdd(3_600);
-    assertEquals(OptionalLong.empty(), forgottenBy(open()));
-
-    nowSeconds.addAndGet(DAY_SECONDS);
-    open().touch();
-
-    assertEquals(OptionalLong.of(switchedOff), forgottenBy(open()));
-  }
-
-  @Test
-  void whatACommandHasForgottenMeanwhileCounts() throws IOException {
-    copy(open(), ShardSet.ALL);
-    long compacted = nowSeconds.addAndGet(DAY_SECONDS);
-    RetentionClock.load(directory, () -> compacted * 1_000_000).save();
-
-    nowSeconds.addAndGet(DAY_SECONDS);
-
-    assertEquals(OptionalLong.of(compacted), forgottenBy(open()));
-  }
-
-  @Test
-  void aDatabaseThatCopiesGoesOnPausingButKnowsOnlyWhatItsSourcesRemember() {
-    copy(open(), ShardSet.ALL);
-    long started = nowSeconds.addAndGet(DAY_SECONDS);
-    MissingShardsFile file = open();
-
-    file.noteCopy();
-
-    assertEquals(OptionalLong.of(started), forgottenBy(file));
-    assertEquals(OptionalLong.empty(), forgottenBy(open()), "after a restart");
-  }
-
-  @Test
-  void aRefillCountsAsSuchACopyUntilItsLastShardHasCome() {
-    copy(open(), ShardSet.ALL);
-    MissingShardsFile file = open();
-    file.loseAll();
-
-    long refilled = nowSeconds.addAndGet(7_200);
-    copy(file, ShardSet.ALL);
-
-    assertEquals(OptionalLong.of(refilled), forgottenBy(file));
-  }
-
-  @Test
-  void aPauseEndsIfTheClockIsSetBack() {
-    copy(open(), ShardSet.ALL);
-    nowSeconds.addAndGet(365 * DAY_SECONDS);
-    MissingShardsFile file = open();
-
-    nowSeconds.addAndGet(-365 * DAY_SECONDS);
-    file.touch();
-
-    assertEquals(OptionalLong.empty(), forgottenBy(file));
+    assertEquals(switchedOff, file.lastUseBeforeOpening());
   }
 
   @Test

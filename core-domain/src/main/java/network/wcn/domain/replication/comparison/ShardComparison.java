@@ -67,8 +67,8 @@ public final class ShardComparison {
   private boolean atEnd;
   private int loneRecords;
 
-/** A record that differs, and whether only one replica lists it. */
-private record Difference(RecordKey key, boolean isLone) {}
+  /** A record that differs, and whether only one replica lists it. */
+  private record Difference(RecordKey key, boolean isLone) {}
 
   /**
    * Prepares a comparison.
