@@ -5,6 +5,7 @@ import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
  * Decides what a replica needs, given its own copy of a record and that of one other replica.
@@ -37,6 +38,11 @@ record RecordRepair(long nowUnixSeconds, long forgottenBySeconds) {
    */
   Need needOf(
       RecordKey key, Optional<StoredRecord> own, StoredRecord other, long ownForgottenBySeconds) {
+    // As in read repair, a version that no write could ever exceed is not spread.
+    if (other.header().version().unixSeconds()
+        > nowUnixSeconds + RequestLimits.OF_REPLICATION.maxVersionAheadSeconds()) {
+      return Need.NOTHING;
+    }
     StoredRecord merged = own.map(other::merge).orElse(other);
     boolean isVerified = key.namespace().isVerified();
     boolean hasValue =

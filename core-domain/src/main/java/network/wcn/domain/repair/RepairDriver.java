@@ -66,6 +66,7 @@ public final class RepairDriver {
   /** Returns what to send to our database now. Call this every second. */
   public RepairRequest checkIn(IntPredicate isReachable, boolean isClockWrong) {
     if (!leftBehindBy.isEmpty() && neighbours.outvoteUs(leftBehindBy::contains)) {
+      leftBehindBy.clear();
       return new RepairRequest.Rebuild();
     }
     return new RepairRequest.CheckIn(

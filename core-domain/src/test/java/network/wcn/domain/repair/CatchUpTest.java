@@ -14,6 +14,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.listing.KeyScan;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,19 @@ class CatchUpTest {
 
     assertThat(c.records).containsKey(key(1));
     assertThat(c.gc.status().pendingPeers()).containsExactly(0);
+  }
+
+  @Test
+  void aVersionFromAClockThatWasAheadIsFetchedButNotTheHighestPossibleOne() {
+    a.records.put(
+        key(1),
+        StoredRecord.tombstone(
+            new RecordVersion((network.now + 3_650 * ThreeReplicas.DAY) * 1_000_000)));
+    a.records.put(key(2), StoredRecord.tombstone(new RecordVersion(-1)));
+
+    network.settle();
+
+    assertThat(c.records).containsOnlyKeys(key(1));
   }
 
   @Test

@@ -8,6 +8,8 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.db.store.GcFile;
+import network.wcn.domain.repair.GcState;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.ChildProcess;
@@ -36,6 +38,8 @@ public final class TimeShiftedDatabase {
     ServerProcess.run((lifecycle, readiness) -> {
       DatabaseSettings settings = DatabaseSettings.from(System.getenv());
       PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
+      // Otherwise GC would distrust the jump since the last run.
+      GcFile.save(settings.storage().directory(), GcState.lastUsedAt(clock.unixSeconds()));
       ConfirmedClock retention = new ConfirmedClock(clock);
       new DatabaseServer(
               settings,

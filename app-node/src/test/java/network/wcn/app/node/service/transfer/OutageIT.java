@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import network.wcn.adapter.rocksdb.RocksRecordStore;
+import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
@@ -25,11 +30,18 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.repair.GcClock;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three operators with separate servers are off for two days. Operator 1 was off first, and has
@@ -133,6 +145,40 @@ class OutageIT extends InProcessNetwork {
     awaitReady();
 
     assertNothingIsLostOrBack(0);
+  }
+
+  /** Leaves a stopped database as it would be after it has given up operator 1 and run GC. */
+  private void giveUpTheSecond(int slot) {
+    long now = clock.unixSeconds();
+    RepairHistory.Peer givenUp =
+        new RepairHistory.Peer(1, 0, RepairHistory.MAX_MISSED_ROUNDS + 1, false);
+    RepairHistory history =
+        new RepairHistory(1, false, new TreeMap<>(Map.of(1, givenUp)), now, 1, 0);
+    GcFile.save(directoryOf(slot), new GcState(GcClock.at(now), now, now, Optional.of(history)));
+    try (RecordStore store =
+        RocksRecordStore.open(
+            directoryOf(slot), RocksSettings.of(2, 16 << 20, 1 << 20), clock, Metrics.none())) {
+      store.purge();
+      assertEquals(Optional.empty(), store.read(DELETED));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplicaThatWasGivenUpBringsNothingBack(boolean isAnotherDiskLost) throws Exception {
+    writeAndSwitchOff();
+    giveUpTheSecond(0);
+    giveUpTheSecond(2);
+    if (isAnotherDiskLost) {
+      FileTree.remove(directoryOf(2));
+    }
+
+    start(0, 1);
+    awaitReady();
+    start(2);
+    IntStream.range(0, 3).forEach(slot -> awaitMetric(slot, "wcn_node_caught_up 1"));
+
+    assertNothingIsLostOrBack(1);
   }
 
   @Test
