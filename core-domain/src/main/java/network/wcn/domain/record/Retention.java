@@ -74,8 +74,6 @@ public record Retention(long maxTtlSeconds) {
   /** A special GC time which means that nothing may be removed. */
   public static final long FORGET_NOTHING = -1;
 
-  private static final long MICROS = 1_000_000;
-
   /** What to do with a stored record. */
   public enum Verdict {
     /** Keep the record unchanged. */

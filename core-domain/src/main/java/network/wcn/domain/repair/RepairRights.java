@@ -35,7 +35,7 @@ public final class RepairRights {
       case RepairRequest.GetStatus _ -> Optional.empty();
       // Until our writes reach the caller, it would miss some after its repair has begun.
       case RepairRequest.Begin(long callerSeconds) ->
-          unless(slots.stream().anyMatch(isReachable::test), "it cannot connect to this operator")
+          unless(slots.stream().anyMatch(isReachable::test), "it has not reconnected yet")
               .or(() ->
                   unless(
                       Math.abs(callerSeconds - nowUnixSeconds) <= PeerClocks.TOLERANCE_SECONDS,

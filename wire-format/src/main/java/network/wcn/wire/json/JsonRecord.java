@@ -49,7 +49,7 @@ final class JsonRecord<T> implements JsonType<T> {
     try {
       this.constructor = type.getDeclaredConstructor(types);
     } catch (NoSuchMethodException e) {
-      throw new IllegalStateException("every record has this constructor", e);
+      throw new IllegalStateException("the record has no canonical constructor", e);
     }
   }
 

@@ -17,7 +17,8 @@ record Instructions(NetworkDirectory directory) {
     List<String> lines = new ArrayList<>();
     Machine first = machines.getFirst();
     if (first.isOnLoopback()) {
-      lines.add("Start, each in a terminal of its own:");
+      lines.add(
+          machines.size() == 1 ? "Start the machine:" : "Start each machine in its own terminal:");
       machines.forEach(machine -> lines.add("  wcn server --dir " + directory.folder(machine)));
       return lines;
     }

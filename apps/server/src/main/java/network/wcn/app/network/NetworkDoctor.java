@@ -134,7 +134,9 @@ final class NetworkDoctor {
           path,
           untried.isEmpty(),
           untried.isEmpty() ? list(ports) : "not tried: " + list(untried),
-          "the cluster view of " + report.machine().host() + " does not list these yet");
+          "the cluster view of "
+              + report.machine().host()
+              + " does not list these ports yet; try again in a minute");
     }
   }
 

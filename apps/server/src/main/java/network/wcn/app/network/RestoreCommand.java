@@ -138,7 +138,7 @@ final class RestoreCommand implements Callable<Integer> {
           List.of(
               String.format(
                   Locale.ROOT,
-                  "The directories have the records of %2$s, %1$,d in all. Copy them only to"
+                  "The directories contain %,d records, backed up at %s. Copy them only to"
                       + " machines that are stopped and empty.",
                   records,
                   backup.header().begunAt()),

@@ -49,6 +49,10 @@ public final class ManualRepair {
             link.awaitOpen(connected)
                 ? RepairCalls.ask(link, new RepairRequest.RepairNow(), ticker)
                 : new RepairReply.Failed("it cannot be reached")));
+    replies.forEach((name, reply) ->
+        problem(reply)
+            .filter(_ -> !(reply instanceof RepairReply.Status))
+            .ifPresent(why -> output.note("Skipping " + name + ": " + why)));
     try (ProgressLine.Ticking _ =
         output.progress().ticking(seconds -> seconds + " s: " + describe(total()))) {
       Deadline stalled = Deadline.after(ticker, PATIENCE);
