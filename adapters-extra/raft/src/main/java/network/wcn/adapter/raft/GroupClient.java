@@ -156,7 +156,9 @@ final class GroupClient implements AutoCloseable {
       }
     }
     throw CallNotSentException.before(
-        new ChainException("other processes keep using the nonces of " + signer.account()));
+        new ChainException(
+            "try again later: another process is sending commands with the account "
+                + signer.account()));
   }
 
   /** Reads view and nonce together, so a call is not made if its account has made another since. */
@@ -181,7 +183,9 @@ final class GroupClient implements AutoCloseable {
               ? 0
               : conflicts + 1;
     }
-    throw new ChainException("other processes keep using the nonces of " + signer.account());
+    throw new ChainException(
+        "try again later: another process is sending commands with the account "
+            + signer.account());
   }
 
   static SignedCommand sign(AccountSigner signer, Bytes group, long nonce, Command.Action action) {
