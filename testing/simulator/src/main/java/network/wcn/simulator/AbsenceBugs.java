@@ -8,25 +8,25 @@ final class AbsenceBugs {
       List.of(
           bug(
               "tombstonesArePurgedByTheClock",
-              0,
+              10,
               "RepairHistory",
               "peer.isLegacy ? TimeoutGc.NO_LIMIT : allowed",
               "TimeoutGc.NO_LIMIT"),
           bug(
               "onlyAntiEntropyRepairsMissedWrites",
-              0,
+              2,
               "RepairSession",
               "case MERGE -> missed.add(new RepairReply.Row(key, record));",
               "case MERGE -> {}"),
           bug(
               "nobodyIsEverGivenUp",
-              0,
+              5,
               "RepairHistory",
               "return missedRounds > MAX_MISSED_ROUNDS;",
               "return false;"),
           bug(
               "rebuildsTrustReplicasThatWereGivenUp",
-              0,
+              5,
               "GivenUpReplicas",
               "history.peer(slot).isGivenUp()",
               "false"));

@@ -9,7 +9,7 @@ final class ConditionalBugs {
           bug("aPromiseIsNotKept", 0, "Acceptor", "? promised.isAfter(number)", "? false"),
           bug(
               "oneBallotIsPromisedTwice",
-              2,
+              10,
               "Acceptor",
               "!number.isAfter(promised)",
               "promised.isAfter(number)"),
@@ -28,7 +28,7 @@ final class ConditionalBugs {
               "true"),
           bug(
               "differingRecordsAreNotRead",
-              8,
+              0,
               "ConditionalCoordination",
               ".count() == 1",
               ".count() >= 1"),
@@ -41,13 +41,13 @@ final class ConditionalBugs {
           bug("anOldWriteStaysInTheLog", 6, "ConditionalCoordination", ".withoutOldWrite(now)", ""),
           bug(
               "oneReplicaMakesAKeySure",
-              0,
+              1,
               "ListCoordination",
               "byName.putIfAbsent(key.unsure(), key.unsure());",
               "byName.put(key.unsure(), key);"),
           bug(
               "aListingHearsAMinority",
-              6,
+              17,
               "ListCoordination",
               "keyspace.replicaCount() / 2",
               "keyspace.replicaCount() - 1"));

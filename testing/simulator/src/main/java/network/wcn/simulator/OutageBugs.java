@@ -8,7 +8,7 @@ final class OutageBugs {
       List.of(
           bug(
               "incompleteDatabasesCountAsEmpty",
-              1,
+              3,
               "TransferTask",
               "!sources.apply(slot).isLostAndEmpty()",
               "!sources.apply(slot).hasLostItsData()"),
@@ -44,7 +44,7 @@ final class OutageBugs {
               "offset >= -TOLERANCE_SECONDS"),
           bug(
               "pausedReplicasHideTheirTombstones",
-              13,
+              10,
               "ReplicaState",
               "if (!header.isRemembered(forgottenBy)) {",
               "if (!header.isRemembered(nowUnixSeconds)) {"));

@@ -131,7 +131,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "aDatabaseAnswersBeforeItSyncs",
-                  2,
+                  3,
                   "SimulatedDatabase",
                   "waitingForSync.add(() -> answer.accept(responseTo(request)));",
                   "answer.accept(responseTo(request));")
@@ -139,9 +139,10 @@ public final class SeededBugs {
           bug(
                   "tombstonesAreForgottenAfterAnHour",
                   3,
-                  "Retention",
-                  "return header.isRemembered(nowUnixSeconds)",
-                  "return header.isRemembered(nowUnixSeconds + TOMBSTONE_TTL_SECONDS - 3_600)")
+                  "GcCutoff",
+                  "Retention.Verdict verdict =",
+                  "if (header.kind() != PayloadKind.VALUE && header.version().unixSeconds() + 3_600 < expirySeconds)"
+                      + " return Retention.Verdict.REMOVE; Retention.Verdict verdict =")
               .in(SHORT_RESTS),
           bug(
                   "readersOverlookTombstones",
@@ -159,7 +160,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "oldValuesAreRemovedWhereTwoLackThem",
-                  41,
+                  7,
                   "ReplicaState",
                   "lacking.size() >= majority",
                   "lacking.size() >= majority - 1")
@@ -173,7 +174,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "twoReplicasAreAMajority",
-                  2,
+                  1,
                   "MajorityQuorum",
                   "return size / 2 + 1;",
                   "return size / 2;")
@@ -187,7 +188,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "stragglersAreNotRepaired",
-                  13,
+                  10,
                   "MergedRecordRead",
                   "    if (resolved) {",
                   "    if (resolved && states.isEmpty()) {")
@@ -215,7 +216,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "deletesAreNotRepaired",
-                  3,
+                  0,
                   "PendingCalls",
                   "case TOMBSTONE -> new Operation.Del(key, header.version());",
                   "case TOMBSTONE -> new Operation.SetExp(key, header.expiration(), header.version());")
@@ -329,7 +330,7 @@ public final class SeededBugs {
               "if (merged.isLive(now) && !held.holds(Optional.of(merged), now) &&"),
           bug(
               "fieldsBehindAShorterPageCountAsMissing",
-              1,
+              2,
               "ReplicaPages",
               "bound == null ? fields : fields.headMap(bound, true)",
               "fields"),
@@ -401,7 +402,7 @@ public final class SeededBugs {
               .in(PLACED),
           bug(
                   "joinersWithoutALeaverCopyNothing",
-                  25,
+                  26,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "leavers.size()")
@@ -447,35 +448,35 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  9,
+                  3,
                   "instance/Claim",
                   "network.equals(owner.network()) && ",
                   "")
               .in(MISTAKES),
           bug(
                   "outdatedDirectoriesAreNotRefilled",
-                  1,
+                  4,
                   "DatabaseInstance",
                   "disk.markIncomplete();",
                   "")
               .in(MISTAKES),
           bug(
                   "twinsBothVote",
-                  1,
+                  4,
                   "DatabaseInstance",
                   "compare(heartbeat, nowUnixSeconds, nowMillis)",
                   "{}")
               .in(MISTAKES),
           bug(
                   "otherOperatorsAreNoWitnesses",
-                  3,
+                  4,
                   "HeartbeatWitness",
                   "memory.add(own, List.of(agreed.heartbeat()), agreed.atMillis())",
                   "{}")
               .in(MISTAKES),
           bug(
                   "witnessesForgetInAnOutage",
-                  3,
+                  14,
                   "HeartbeatWitness",
                   "memory.addAll(answer.witnessed(), nowMillis);",
                   "")
@@ -489,7 +490,7 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "nodesMissTheRestartOfTheirDatabase",
-                  4,
+                  3,
                   "Replica",
                   "claimedRun.getAsLong() != run()",
                   "false")
