@@ -1,9 +1,11 @@
 package network.wcn.domain.ops;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.domain.instance.Announcement;
 import network.wcn.domain.instance.DirectoryIdentity;
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.repair.GcState;
 
 /**
  * Decides whether a corrupt database repairs itself: it salvages its readable records, and is then
@@ -36,8 +38,9 @@ public final class RepairPolicy {
    * @param isUsable whether the database is open and accepts writes; waiting gains nothing
    *     otherwise
    */
-  public static Decision decide(DirectoryIdentity identity, boolean isUsable) {
-    if (!hasOtherReplicas(identity)) {
+  public static Decision decide(
+      DirectoryIdentity identity, Optional<GcState> gc, boolean isUsable) {
+    if (!hasOtherReplicas(identity, gc)) {
       return Decision.LEAVE_TO_OPERATOR;
     }
     return !isUsable || others(identity).allMatch(RepairPolicy::isUp)
@@ -46,12 +49,15 @@ public final class RepairPolicy {
   }
 
   /** Returns whether the damaged files that a salvage has set aside may be deleted. */
-  public static boolean mayDeleteDamagedFiles(DirectoryIdentity identity, MissingShards missing) {
-    return hasOtherReplicas(identity) && missing.shards().isEmpty();
+  public static boolean mayDeleteDamagedFiles(
+      DirectoryIdentity identity, Optional<GcState> gc, MissingShards missing) {
+    return hasOtherReplicas(identity, gc) && missing.shards().isEmpty();
   }
 
-  private static boolean hasOtherReplicas(DirectoryIdentity identity) {
-    return others(identity).count() >= MIN_OTHER_OPERATORS;
+  /** Machines that are joining a single one send heartbeats too, but have no copy yet. */
+  private static boolean hasOtherReplicas(DirectoryIdentity identity, Optional<GcState> gc) {
+    return gc.filter(GcState::isOnlyReplica).isEmpty()
+        && others(identity).count() >= MIN_OTHER_OPERATORS;
   }
 
   private static Stream<Announcement> others(DirectoryIdentity identity) {

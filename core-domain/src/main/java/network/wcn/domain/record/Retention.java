@@ -132,7 +132,7 @@ public record Retention(long maxTtlSeconds) {
 
   /**
    * Pauses GC if its time has moved backwards. In that case either the current or the earlier time
-   * is wrong, and valid records could be mistaken for records from the future.
+   * is wrong.
    *
    * @param latestSeconds the latest time that GC has ever used
    * @return {@code nowUnixSeconds}, or {@link #FORGET_NOTHING}

@@ -29,6 +29,7 @@ public final class DatabaseGc {
   private Health health = Health.INCOMPLETE;
   private long tickSeconds;
   private long unattendedSeconds;
+  private boolean hasRepairingNodes;
   private long attendedUntil = Long.MIN_VALUE;
   private long leader;
   private long leadUntil = Long.MIN_VALUE;
@@ -82,16 +83,22 @@ public final class DatabaseGc {
       unattendedSeconds += Math.min(elapsed, LEASE_SECONDS);
     }
     if (TimeoutGc.appliesToOwnNodes(unattendedSeconds)) {
+      hasRepairingNodes = false;
       state = state.withHistory(Optional.empty());
     }
     state = state.withClock(state.clock().advance(elapsed, wallSeconds, trustAfterSeconds()));
-    GcCutoff cutoff = state.cutoffAt(Math.min(state.clock().unixSeconds(), confirmedSeconds));
+    long expirySeconds = Math.min(state.clock().unixSeconds(), confirmedSeconds);
+    // A rebuild brings tombstones that its sources keep for an absent replica.
+    boolean awaitsEvidence =
+        health == Health.INCOMPLETE || (hasRepairingNodes && state.history().isEmpty());
+    GcCutoff cutoff =
+        awaitsEvidence ? new GcCutoff(expirySeconds, 0) : state.cutoffAt(expirySeconds);
     state = state.after(cutoff);
     return cutoff;
   }
 
   private long trustAfterSeconds() {
-    if (state.history().filter(history -> history.peers().isEmpty()).isPresent()) {
+    if (state.isOnlyReplica()) {
       return TRUST_ONLY_CLOCK_AFTER_SECONDS;
     }
     // Writes from other machines still have to confirm the time.
@@ -113,6 +120,7 @@ public final class DatabaseGc {
   /** Renews a node's lease, and stores its results if it holds the lease. */
   public RepairReply.Status checkIn(RepairRequest.CheckIn node, long uptimeSeconds) {
     unattendedSeconds = 0;
+    hasRepairingNodes = true;
     if (uptimeSeconds > attendedUntil) {
       requestRepair();
     }

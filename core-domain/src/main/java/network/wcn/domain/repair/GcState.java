@@ -21,6 +21,11 @@ public record GcState(
     return new GcState(GcClock.at(unixSeconds), unixSeconds, unixSeconds, Optional.empty());
   }
 
+  /** Returns whether the database is known to share no shard with another one. */
+  public boolean isOnlyReplica() {
+    return history.filter(known -> known.peers().isEmpty()).isPresent();
+  }
+
   /** Returns how far GC may go if {@code expirySeconds} is the true time. */
   public GcCutoff cutoffAt(long expirySeconds) {
     return new GcCutoff(

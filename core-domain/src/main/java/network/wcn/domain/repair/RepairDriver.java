@@ -38,6 +38,8 @@ public final class RepairDriver {
   private Optional<RepairReply.Status> lease = Optional.empty();
   private RepairHistory history = RepairHistory.EMPTY;
   private RepairProgress progress = RepairProgress.NONE;
+  private List<Integer> reachable = List.of();
+  private boolean isViewConfirmed;
 
   /** The attempts to repair with one peer, until one succeeds. */
   private static final class Work {
@@ -63,15 +65,28 @@ public final class RepairDriver {
     return neighbours;
   }
 
+  public boolean isViewConfirmed() {
+    return isViewConfirmed;
+  }
+
+  /**
+   * Notes that a current block or a majority has confirmed the view. Until then this node repairs
+   * nothing, because an outdated view may lack a peer that GC has to wait for.
+   */
+  public void onViewConfirmed() {
+    isViewConfirmed = true;
+  }
+
   /** Returns what to send to our database now. Call this every second. */
   public RepairRequest checkIn(IntPredicate isReachable, boolean isClockWrong) {
+    reachable = neighbours.slots().stream().filter(isReachable::test).toList();
     if (!leftBehindBy.isEmpty() && neighbours.outvoteUs(leftBehindBy::contains)) {
       leftBehindBy.clear();
       return new RepairRequest.Rebuild();
     }
     return new RepairRequest.CheckIn(
         id,
-        !isClockWrong && neighbours.haveAnyQuorum(isReachable),
+        isViewConfirmed && !isClockWrong && neighbours.haveAnyQuorum(isReachable),
         generation(),
         lease.map(_ -> history),
         progress);
@@ -102,11 +117,16 @@ public final class RepairDriver {
 
   /**
    * Every acknowledged write is on a majority, which overlaps with the one we have fetched from.
+   * Legacy peers send nothing, so if they are needed for that majority, all others that can be
+   * reached must be done.
    */
   private void noteIfCaughtUp() {
-    if (lease.isPresent()
-        && history.caughtUpGeneration() != generation()
-        && neighbours.haveQuorum(slot -> history.peer(slot).generation() == generation())) {
+    if (lease.isEmpty() || history.caughtUpGeneration() == generation()) {
+      return;
+    }
+    if (neighbours.haveQuorum(slot -> !isUrgent(slot) && !history.peer(slot).isLegacy())
+        || (neighbours.haveQuorum(slot -> !isUrgent(slot))
+            && reachable.stream().noneMatch(this::isUrgent))) {
       history = history.withCaughtUp(generation());
     }
   }

@@ -36,7 +36,8 @@ public sealed interface RepairRequest {
    * Renews a node's lease, and reports its results.
    *
    * @param id chosen at random when the node starts
-   * @param isConnected whether the node reaches a quorum, and has a correct clock
+   * @param isConnected whether the node reaches a quorum, and has a correct clock and a confirmed
+   *     view
    * @param generation the one to which the results belong
    * @param history empty unless the node holds the lease
    */

@@ -91,6 +91,19 @@ class CatchUpTest {
   }
 
   @Test
+  void aPeerOfAnOlderReleaseDoesNotEndTheWaitForAnUpgradedOne() {
+    a.replies = _ -> new RepairReply.Unsupported();
+    b.replies = _ -> new RepairReply.Failed("busy");
+    network.settle();
+    assertThat(c.gc.status().isCaughtUp()).isFalse();
+
+    b.replies = reply -> reply;
+    network.settle();
+
+    assertThat(c.gc.status().isCaughtUp()).isTrue();
+  }
+
+  @Test
   void aFullDiskIsNotCaughtUpUntilItHasRoomAgain() {
     c.health = DatabaseGc.Health.DISK_FULL;
     a.records.put(key(1), network.value());

@@ -123,6 +123,17 @@ class DatabaseGcTest {
   }
 
   @Test
+  void aReplacementPurgesNoTombstoneBeforeItKnowsItsPeers() {
+    health = DatabaseGc.Health.INCOMPLETE;
+    assertThat(run(1).tombstoneSeconds()).isZero();
+    assertThat(checkIn(1).isCallerLeader()).isFalse();
+
+    health = DatabaseGc.Health.OK;
+
+    assertThat(run(1).tombstoneSeconds()).isZero();
+  }
+
+  @Test
   void expiredPayloadsAreFreedWhileAPeerHoldsUpTombstones() {
     startWith(
         new RepairHistory(1, false, new TreeMap<>(Map.of(1, RepairHistory.Peer.UNKNOWN)), 0, 0, 0));

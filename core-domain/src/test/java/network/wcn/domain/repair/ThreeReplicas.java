@@ -103,6 +103,7 @@ final class ThreeReplicas {
 
     Member(int slot) {
       driver = new RepairDriver(1, NEIGHBOURS.get(slot));
+      driver.onViewConfirmed();
     }
 
     void restart() {

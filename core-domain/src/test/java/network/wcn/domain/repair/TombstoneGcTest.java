@@ -197,8 +197,21 @@ class TombstoneGcTest {
   }
 
   @Test
+  void anUnconfirmedViewWithoutPeersDoesNotReleaseGc() {
+    c.isUp = false;
+    delete();
+    a.driver =
+        new RepairDriver(1, Neighbours.of(0, false, ThreeReplicas.KEYSPACE, 0, ShardSet.EMPTY));
+
+    network.passDays(3);
+
+    assertThat(a.records).containsKey(KEY);
+  }
+
+  @Test
   void aMigrationKeepsTombstonesForTheJoiningReplicas() {
     a.driver = new RepairDriver(1, Neighbours.of(2, true, ThreeReplicas.KEYSPACE, 0, ShardSet.ALL));
+    a.driver.onViewConfirmed();
     delete();
 
     network.passDays(3);

@@ -74,7 +74,7 @@ public final class AbsenceSimulation {
     work();
     rest(Math.round(Math.pow(world.settings.maxPauseHours(), random.nextDouble())), staying);
     if (random.nextBoolean()) {
-      int fields = random.nextInt(20) == 0 ? LARGE_MAP_FIELDS : 20;
+      int fields = random.nextInt(100) == 0 ? LARGE_MAP_FIELDS : 20;
       staying.forEach(slot -> writeLargeMap(slot, fields));
       away.forEach(outages::switchOn);
       away.forEach(slot -> awaitCatchUp(slot, fields));

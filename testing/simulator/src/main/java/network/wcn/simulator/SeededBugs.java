@@ -138,7 +138,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "tombstonesAreForgottenAfterAnHour",
-                  3,
+                  0,
                   "GcCutoff",
                   "Retention.Verdict verdict =",
                   "if (header.kind() != PayloadKind.VALUE && header.version().unixSeconds() + 3_600 < expirySeconds)"
@@ -311,7 +311,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  71,
+                  101,
                   "ReplicaState",
                   "return !exact && record.isEmpty();",
                   "return false;")

@@ -72,6 +72,9 @@ final class SimulatedFullRepair implements RepairSession.Replicas {
                   driverNanos, Neighbours.of(node.view(), slot, Workload.scope(world.settings))));
     }
     RepairDriver current = driver.orElseThrow();
+    if (!current.isViewConfirmed() && node.viewEvidence().confirms(node.view().contract(), slot)) {
+      current.onViewConfirmed();
+    }
     RepairRequest request = current.checkIn(this::isReachable, node.isClockWrong());
     if (ask(slot, request) instanceof RepairReply.Status status) {
       current.onStatus(status, node.clock.unixSeconds());

@@ -60,7 +60,7 @@ public record AdminSettings(
         in.optional(
             "ADMIN_PASSWORD",
             TEXT,
-            "password for the admin port; without it, the port keeps servingly health and status");
+            "password for the admin port; without it, the port serves only health and status");
     boolean isWeakAllowed =
         in.optional(
             "ADMIN_PASSWORD_ALLOW_WEAK",

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.settings.StorageSettings;
+import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
@@ -135,7 +136,7 @@ public final class SelfRepair implements AutoCloseable {
       return Optional.of(
           "a switch is under way: to abandon it, stop the server and run wcn db salvage");
     }
-    return switch (RepairPolicy.decide(identity(), isUsable)) {
+    return switch (RepairPolicy.decide(identity(), GcFile.read(settings.directory()), isUsable)) {
       case LEAVE_TO_OPERATOR ->
           Optional.of(
               "no other replicas are known: stop the server and run wcn db salvage --dir "
@@ -210,7 +211,8 @@ public final class SelfRepair implements AutoCloseable {
   private void deleteDamagedFiles(RestorableStore store) throws IOException {
     if (mayHaveDamagedFiles && store.missing().count() == 0) {
       mayHaveDamagedFiles = false;
-      if (RepairPolicy.mayDeleteDamagedFiles(identity(), store.missing().forRead())) {
+      if (RepairPolicy.mayDeleteDamagedFiles(
+          identity(), GcFile.read(settings.directory()), store.missing().forRead())) {
         Replacement.forgetDamaged(settings.directory());
       }
     }

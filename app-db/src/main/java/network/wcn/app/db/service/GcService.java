@@ -32,7 +32,11 @@ final class GcService {
   private static final long SAVE_INTERVAL_SECONDS = 60;
   private static final Set<Unready> FAILURES =
       EnumSet.of(
-          Unready.RESTORING, Unready.DISK_READ_ONLY, Unready.DISK_FAILING, Unready.DISK_STALLED);
+          Unready.RESTORING,
+          Unready.CORRUPT,
+          Unready.DISK_READ_ONLY,
+          Unready.DISK_FAILING,
+          Unready.DISK_STALLED);
 
   private final Path directory;
   private final RestorableStore store;

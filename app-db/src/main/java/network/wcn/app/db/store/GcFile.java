@@ -2,7 +2,9 @@ package network.wcn.app.db.store;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.repair.GcState;
 import network.wcn.port.storage.engine.FileTree;
@@ -15,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps a database's {@link GcState} in the file {@code GC} of its directory. */
 public final class GcFile {
-  static final String NAME = "GC";
+  private static final String NAME = "GC";
 
   private static final Logger log = LoggerFactory.getLogger(GcFile.class);
 
@@ -23,19 +25,33 @@ public final class GcFile {
 
   /** Reads the state of an open database. Without a readable file, it starts from its last use. */
   public static GcState read(Path directory, RestorableStore store) {
+    return read(directory)
+        .orElseGet(() -> GcState.lastUsedAt(store.missing().lastUseBeforeOpening()))
+        .forgettingUpTo(engineSeconds(directory));
+  }
+
+  /** Returns what the file says, if it is there and intact. */
+  public static Optional<GcState> read(Path directory) {
     Path file = directory.resolve(NAME);
-    GcState initial = GcState.lastUsedAt(store.missing().lastUseBeforeOpening());
     try {
-      GcState saved =
-          Files.exists(file) ? GcStateCodec.decode(Bytes.wrap(Files.readAllBytes(file))) : initial;
-      // An older release may have used the directory since the file was written.
-      return saved.forgettingUpTo(RetentionClock.savedSeconds(directory));
+      return Optional.of(GcStateCodec.decode(Bytes.wrap(Files.readAllBytes(file))));
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
     } catch (IOException | MalformedMessageException e) {
       log.atWarn()
           .addKeyValue("file", file)
           .addKeyValue("reason", e.getMessage())
           .log("Could not read the state of tombstone GC; the next repair recreates it");
-      return initial;
+      return Optional.empty();
+    }
+  }
+
+  /** An older release may have run GC in the directory since the file was written. */
+  private static long engineSeconds(Path directory) {
+    try {
+      return RetentionClock.savedSeconds(directory);
+    } catch (IOException e) {
+      throw StoreDirectory.failed("reading the saved time of " + directory, e);
     }
   }
 

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.health.StoreHealth;
+import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.identity.OperatorId;
@@ -24,6 +26,9 @@ import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.instance.Heartbeat;
 import network.wcn.domain.instance.NetworkId;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.repair.GcClock;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.Test;
@@ -115,6 +120,26 @@ class SelfRepairTest {
       }
     }
     assertEquals(database.written, database.stored());
+  }
+
+  @Test
+  void aSingleMachineThatIsGrowingDoesNotSalvageItsOnlyCopy() throws IOException {
+    DamagedDatabase database = new DamagedDatabase(directory, "lmdb");
+    database.write(1);
+    DamagedDatabase.flip(database.files("data.mdb").getLast(), 16, 0);
+    witness(0, 0, 0);
+    GcFile.save(
+        directory,
+        new GcState(
+            GcClock.at(1),
+            1,
+            1,
+            Optional.of(new RepairHistory(1, true, new TreeMap<>(), 0, 0, 0))));
+
+    try (SelfRepair repair = repairOf(database)) {
+      assertThat(assertThrows(StoreException.class, repair::open))
+          .hasMessageContaining("wcn db salvage");
+    }
   }
 
   @Test

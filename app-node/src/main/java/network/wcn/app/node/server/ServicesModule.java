@@ -177,6 +177,7 @@ final class ServicesModule {
   @Provides
   @Singleton
   static RepairService repair(
+      MigrationService migration,
       PrometheusMetrics metrics,
       WallClock clock,
       Ticker ticker,
@@ -193,6 +194,7 @@ final class ServicesModule {
             replicas,
             database.bulk(),
             coordinator::repair,
+            migration::viewEvidence,
             clockCheck,
             clock,
             ticker,

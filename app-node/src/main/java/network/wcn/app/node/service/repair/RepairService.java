@@ -22,6 +22,7 @@ import network.wcn.domain.repair.RepairDriver;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairSession;
+import network.wcn.domain.transfer.ViewEvidence;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Ticker;
@@ -33,13 +34,14 @@ import org.slf4j.LoggerFactory;
 public final class RepairService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RepairService.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration LEGACY_POLL_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(5);
 
   private final long id = new SecureRandom().nextLong();
   private final ViewSource views;
   private final OperatorLinks replicas;
   private final RpcLink database;
   private final Predicate<Operation.Read> quorumRead;
+  private final Supplier<ViewEvidence> viewEvidence;
   private final ClockCheck clockCheck;
   private final WallClock clock;
   private final Ticker ticker;
@@ -61,6 +63,7 @@ public final class RepairService implements AutoCloseable {
       OperatorLinks replicas,
       RpcLink database,
       Predicate<Operation.Read> quorumRead,
+      Supplier<ViewEvidence> viewEvidence,
       ClockCheck clockCheck,
       WallClock clock,
       Ticker ticker,
@@ -69,6 +72,7 @@ public final class RepairService implements AutoCloseable {
     this.replicas = replicas;
     this.database = database;
     this.quorumRead = quorumRead;
+    this.viewEvidence = viewEvidence;
     this.clockCheck = clockCheck;
     this.clock = clock;
     this.ticker = ticker;
@@ -106,8 +110,13 @@ public final class RepairService implements AutoCloseable {
             .orElseGet(
                 () -> new RepairDriver(id, Neighbours.of(view, slot.getAsInt(), ShardSet.ALL)));
     driver = Optional.of(current);
+    boolean isConfirmed =
+        current.isViewConfirmed() || viewEvidence.get().confirms(view.contract(), slot.getAsInt());
     RepairRequest request;
     synchronized (current) {
+      if (isConfirmed) {
+        current.onViewConfirmed();
+      }
       request = current.checkIn(replicas::reaches, clockCheck.isWrong());
     }
     RepairReply reply = RepairCalls.ask(database, request, ticker);
@@ -125,7 +134,9 @@ public final class RepairService implements AutoCloseable {
     }
     latest = reply;
     latestNanos = ticker.nanos();
-    return reply instanceof RepairReply.Unsupported ? LEGACY_POLL_INTERVAL : POLL_INTERVAL;
+    return reply instanceof RepairReply.Unsupported || !isConfirmed
+        ? SLOW_POLL_INTERVAL
+        : POLL_INTERVAL;
   }
 
   private Duration step() {

@@ -425,6 +425,11 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     }
   }
 
+  /** Asks the chain or the other operators for the current view; blocks. */
+  public ViewEvidence viewEvidence() {
+    return viewCheck.gather();
+  }
+
   @Override
   public void close() {
     thread.interrupt();

@@ -19,6 +19,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.TestAdapters;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.repair.RepairCalls;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.keyspace.Labels;
@@ -31,6 +32,8 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
 import network.wcn.port.rpc.RpcLink;
@@ -150,6 +153,7 @@ class RefilledNetworkIT extends InProcessNetwork {
   void aRefillKeepsAnOldValueOfTheMajorityAndRemovesOneWhoseDeletionItMissed()
       throws InterruptedException {
     startNetwork();
+    IntStream.range(0, OPERATORS).forEach(this::awaitFirstRepair);
     stopNode(3);
     RecordKey kept = new RecordKey.Single(NAMESPACE, Bytes.utf8("kept"));
     RecordKey missed = new RecordKey.Single(NAMESPACE, Bytes.utf8("deleted without us"));
@@ -163,6 +167,21 @@ class RefilledNetworkIT extends InProcessNetwork {
     assertTrue(holds(3, kept));
     assertFalse(holds(3, missed));
     assertFalse(holds(3, seen));
+  }
+
+  /** It would remove an old value that the test has only begun to distribute. */
+  private void awaitFirstRepair(int slot) {
+    try (var transport = rpc.transport(key(CLIENT).peerId());
+        RpcLink link =
+            transport.dial(
+                target(databaseKey(slot), databasePort(slot), Api.DATABASE), ClusterLinks.BULK)) {
+      await()
+          .until(() ->
+              RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker)
+                      instanceof RepairReply.Status status
+                  && status.isCaughtUp()
+                  && status.pendingPeers().isEmpty());
+    }
   }
 
   /** Stores a value of two days ago in one database. */
