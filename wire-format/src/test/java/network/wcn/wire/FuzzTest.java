@@ -30,6 +30,7 @@ import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.NetworkSettings;
@@ -39,7 +40,13 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
@@ -62,7 +69,10 @@ import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.ErrorResponses;
 import network.wcn.wire.storage.ForwardRequest;
+import network.wcn.wire.storage.GcStateCodec;
 import network.wcn.wire.storage.InstanceCodec;
+import network.wcn.wire.storage.RepairCodec;
+import network.wcn.wire.storage.ShardChangeCodec;
 import network.wcn.wire.storage.ShardPageCodec;
 import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
@@ -394,9 +404,27 @@ class FuzzTest {
         List.of(
             ShardPageCodec.encodePage(
                 new ShardPage(5, List.of(new ShardPage.Entry(field, 7)), Optional.of(field)))));
+    add(
+        "ShardChangeCodec.decode",
+        ShardChangeCodec::decode,
+        List.of(ShardChangeCodec.encode(new ShardChange(ShardChange.Kind.HELD, ShardSet.ALL))));
+    List<RepairReply.Row> rows =
+        List.of(new RepairReply.Row(field, StoredRecord.tombstone(new RecordVersion(8))));
+    add(
+        "RepairCodec.decodeRequest",
+        RepairCodec::decodeRequest,
+        List.of(RepairCodec.encodeRequest(new RepairRequest.Store(rows))));
+    add(
+        "RepairCodec.decodeReply",
+        RepairCodec::decodeReply,
+        List.of(RepairCodec.encodeReply(new RepairReply.Rows(rows, true))));
   }
 
   private void stored() {
+    add(
+        "GcStateCodec.decode",
+        GcStateCodec::decode,
+        List.of(GcStateCodec.encode(GcState.lastUsedAt(1_800_000_000L))));
     List<Bytes> fields = recorded("stored-form.json", "map_keys", "map_key");
     add(
         "StoredKeyCodec.decodeSingle",

@@ -38,7 +38,12 @@ final class ConditionalBugs {
               "DecisionLog",
               "!expected.isNone() && base.isAfter(expected)",
               "true"),
-          bug("anOldWriteStaysInTheLog", 6, "ConditionalCoordination", ".withoutOldWrite(now)", ""),
+          bug(
+              "anOldWriteStaysInTheLog",
+              38,
+              "ConditionalCoordination",
+              ".withoutOldWrite(now)",
+              ""),
           bug(
               "oneReplicaMakesAKeySure",
               1,

@@ -441,7 +441,7 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directClientsAreSecondsBehind",
-                  62,
+                  174,
                   "NetworkClock",
                   "nowNanos + medianNanos.getAsLong()",
                   "nowNanos + medianNanos.getAsLong() - 4_000_000_000L")

@@ -3,9 +3,9 @@ package network.wcn.wire.storage;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.Checks;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.ShardChange;
+import network.wcn.wire.MalformedMessageException;
 
 /**
  * Encodes the request of {@code forget}: a bitmap of shards, and one byte for the kind of change.
@@ -24,16 +24,19 @@ public final class ShardChangeCodec {
   /**
    * Returns the change; nothing for a plain bitmap, which nodes up to 0.5.0 send.
    *
-   * @throws IllegalArgumentException if {@code form} is neither
+   * @throws MalformedMessageException if {@code form} is neither
    */
   public static Optional<ShardChange> decode(Bytes form) {
     if (form.size() == ShardSet.SIZE_BYTES) {
       return Optional.empty();
     }
-    Checks.size("a change of shards", form, ShardSet.SIZE_BYTES + 1);
+    if (form.size() != ShardSet.SIZE_BYTES + 1) {
+      throw new MalformedMessageException(
+          "a change of shards cannot have " + form.size() + " bytes");
+    }
     int kind = Byte.toUnsignedInt(form.at(ShardSet.SIZE_BYTES));
     if (kind >= KINDS.size()) {
-      throw new IllegalArgumentException("unknown change of shards: " + kind);
+      throw new MalformedMessageException("unknown change of shards: " + kind);
     }
     return Optional.of(
         new ShardChange(KINDS.get(kind), ShardSet.fromBytes(form.slice(0, ShardSet.SIZE_BYTES))));

@@ -158,7 +158,7 @@ final class BulkTransfers {
         drops.note(change.get());
       }
       return Optional.empty();
-    } catch (IllegalArgumentException e) {
+    } catch (MalformedMessageException | IllegalArgumentException e) {
       return Optional.of(Refusal.internal(String.valueOf(e.getMessage())));
     } catch (StoreException fault) {
       log.atError()
