@@ -22,24 +22,26 @@ import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that no client fails and no acknowledged value is lost while servers of a real network are
- * killed and changed. All tests share a network, which takes a while to start, and each leaves all
- * servers running.
+ * killed and changed. All tests share a network, which takes a while to start.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Extended
 class DevnetIT {
   private static final Duration TTL = Duration.ofHours(1);
@@ -51,21 +53,10 @@ class DevnetIT {
   private final Map<String, String> acknowledged = new TreeMap<>();
   private TestDevnet network;
 
-  /** Holds the map and the acknowledged values, and nothing else. */
-  private Namespace checkedNamespace;
-
   @BeforeAll
   void start() {
     System.setProperty(ServerCommand.EVENT_LOOPS_PROPERTY, "2"); // As on operators' machines.
     network = new TestDevnet(directory);
-    checkedNamespace = network.file().clientNamespaces().get(1);
-    try (WcnClient client = network.connect()) {
-      Records records = client.namespace(checkedNamespace);
-      for (int i = 0; i < FIELDS; i++) {
-        records.hset(MAP, Bytes.utf8("field-" + i), Bytes.utf8("v" + i), TTL);
-      }
-      write(records, 60);
-    }
   }
 
   @AfterAll
@@ -103,9 +94,14 @@ class DevnetIT {
   }
 
   @Test
+  @Order(1)
   void aDatabaseThatLostItsDataCopiesItFromTheOthers() throws Exception {
     try (WcnClient client = network.connect()) {
-      Records records = client.namespace(checkedNamespace);
+      Records records = network.records(client);
+      for (int i = 0; i < FIELDS; i++) {
+        records.hset(MAP, Bytes.utf8("field-" + i), Bytes.utf8("v" + i), TTL);
+      }
+      write(records, 60);
       network.devnet("kill", "3/db");
       DevnetFile.Server database = network.file().operators().get(2).database();
       Path data = Path.of(database.dir()).resolve("data");
@@ -118,7 +114,8 @@ class DevnetIT {
           .atMost(Duration.ofMinutes(10))
           .until(() -> !isMissingSomething(database));
 
-      assertEquals(acknowledged.size() + FIELDS, liveRecords(data));
+      int ofTheNodes = 1; // Which one of them refills the database.
+      assertEquals(acknowledged.size() + FIELDS + ofTheNodes, liveRecords(data));
       network.devnet("resync", "--json", "3/db");
     }
   }
@@ -129,17 +126,18 @@ class DevnetIT {
         .isEmpty();
   }
 
-  private int liveRecords(Path data) {
+  private static int liveRecords(Path data) {
     CommandRun inspected =
         CommandRun.of(Main::commandLine, "", "db", "inspect", "--json", "--dir=" + data);
-    return inspected.json().get("namespaces").get(checkedNamespace.toString()).get("live").asInt();
+    return inspected.json().findValues("live").stream().mapToInt(JsonNode::asInt).sum();
   }
 
   @Test
+  @Order(2)
   void acknowledgedValuesSurviveKilledDatabasesAndNodes() {
     try (WcnClient client = network.connect()) {
-      Records records = client.namespace(checkedNamespace);
-      try (ClientLoad load = new ClientLoad(network.records(client))) {
+      Records records = network.records(client);
+      try (ClientLoad load = new ClientLoad(records)) {
         network.devnet("kill", "1/db");
         network.devnet("kill", "2/db");
         assertEverythingIsThere(records, "while two databases are down");
@@ -156,7 +154,7 @@ class DevnetIT {
       start("3/db", "4/db");
 
       String[] nodes = {"4/node-1", "4/node-2", "5/node-1", "5/node-2"};
-      try (ClientLoad load = new ClientLoad(network.records(client))) {
+      try (ClientLoad load = new ClientLoad(records)) {
         for (String node : nodes) {
           network.devnet("kill", node);
         }
@@ -171,6 +169,7 @@ class DevnetIT {
   }
 
   @Test
+  @Order(3)
   void nothingThatOperatorsAndTheOwnerDoFailsAClient() {
     try (WcnClient client = network.connect();
         ClientLoad load = new ClientLoad(network.records(client))) {
@@ -180,6 +179,7 @@ class DevnetIT {
 
   @Tag("stateless-nodes")
   @Test
+  @Order(4)
   void everythingIsThereAfterARestartAndNoSecretIsLogged() throws Exception {
     JsonNode stopped = network.devnet("stop", "--json").json();
     assertEquals(0, stopped.get("forced").asInt(), "processes that had to be forced");
@@ -187,7 +187,7 @@ class DevnetIT {
 
     network.devnet("--detach");
     try (WcnClient client = network.connect()) {
-      Records records = client.namespace(checkedNamespace);
+      Records records = network.records(client);
       assertEverythingIsThere(records, "after a restart of everything");
       assertErrorsTellNoContent(records);
     }
@@ -197,6 +197,7 @@ class DevnetIT {
   }
 
   @Test
+  @Order(5)
   void recordsOfTheShortestLifeAndOfTheLargestSizeBehave() {
     try (WcnClient client = network.connect()) {
       Records records = network.records(client);
@@ -216,6 +217,7 @@ class DevnetIT {
   }
 
   @Test
+  @Order(6)
   void theCommandLineEncryptsAPrivateNamespaceAndStillReadsPlainValues(@TempDir Path keys)
       throws Exception {
     SecretKey key = SecretKey.random();
@@ -257,17 +259,15 @@ class DevnetIT {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE)
   void serversAreSwitchedToTheProgramsOfTheReference(@TempDir Path programs) throws Exception {
     ReferenceStandIns.writeTo(programs);
-    List<String> servers = List.of("4/node-2", "4/db");
-    network.owner("client", "set", "before-switch", "kept");
 
-    for (String server : servers) {
+    for (String server : List.of("4/node-2", "4/db")) {
       network.devnet("switch", server, "--to", "reference", "--reference", programs.toString());
 
       assertEquals(1, Files.readAllLines(directory.resolve(server).resolve("starts")).size());
     }
-    assertEquals("kept\n", network.owner("client", "get", "before-switch").out());
-    servers.forEach(server -> network.devnet("switch", server, "--to", "java"));
+    assertEquals("value-0\n", network.owner("client", "get", "key-0").out());
   }
 }
