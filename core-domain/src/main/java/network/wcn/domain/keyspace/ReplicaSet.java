@@ -12,7 +12,7 @@ import java.util.List;
  * @param size how many operators it has
  */
 public record ReplicaSet(long packed, int size) {
-  /** The fewest that outlast the loss of one. */
+  /** The fewest that survive the loss of one. */
   public static final int MIN_SIZE = 3;
 
   public static final int MAX_SIZE = 5;

@@ -56,7 +56,7 @@ public record Refusal(Code code, Optional<String> message) {
     return network("refilling");
   }
 
-  /** Returns the refusal of a write that could not outlast a machine yet. */
+  /** Returns the refusal of a write that could not survive a machine failure yet. */
   public static Refusal newNetwork() {
     return network("a new network takes writes when all of its databases have found each other");
   }

@@ -9,8 +9,8 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.replica.ReplicaEvent;
 
 /**
- * Finds out when the first writes of a new network can outlast a machine, and reports that to the
- * replica's state machine.
+ * Finds out when the first writes of a new network can survive a machine failure, and reports that
+ * to the replica's state machine.
  *
  * <p>A new database cannot tell that it has lost nothing, and is complete only when it has read all
  * other replicas. If one of them failed before that, a write could not be read until it is back. So

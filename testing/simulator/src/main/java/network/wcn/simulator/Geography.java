@@ -50,7 +50,7 @@ record Geography(List<Labels> labels) {
   }
 
   /**
-   * Returns whether {@code layout} promises to outlast the loss of any region: it is a placement,
+   * Returns whether {@code layout} promises to survive the loss of any region: it is a placement,
    * and its members allow replica sets in which no region has a majority.
    */
   boolean outlastsAnyRegion(Layout layout) {

@@ -16,7 +16,8 @@ import network.wcn.domain.operation.Operation;
  * <p>Beside the promises of a {@link Simulation} it checks these. An acknowledged write that is on
  * a replica's disk is never answered as absent, unless operators have accepted the loss of that
  * disk. A majority with intact disks serves without help. A replica that cannot be refilled names
- * the operators that it waits for. The first write of a new network outlasts any one machine.
+ * the operators that it waits for. The first write of a new network survives any one machine
+ * failure.
  */
 public final class OutageSimulation {
   /** Short times of work, and mostly networks that may have three replicas. */

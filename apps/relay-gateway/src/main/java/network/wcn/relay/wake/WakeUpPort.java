@@ -71,7 +71,7 @@ public final class WakeUpPort implements WakeUpSender {
    * Opens the port, which closes with {@code relayThread}.
    *
    * @param announced where other relays reach it; the port may be 0
-   * @param secret from which the key is derived, so that routes outlast a restart
+   * @param secret from which the key is derived, so that routes survive a restart
    * @throws StartException if the port is taken
    */
   public WakeUpPort(

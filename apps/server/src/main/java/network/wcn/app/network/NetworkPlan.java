@@ -41,7 +41,7 @@ record NetworkPlan(
     List<PeerId> formerVoters,
     List<Service> services) {
   /**
-   * The fewest machines that outlast the loss of one. A network may also begin with a single one.
+   * The fewest machines that survive the loss of one. A network may also begin with a single one.
    */
   static final int MIN_MACHINES = 3;
 
