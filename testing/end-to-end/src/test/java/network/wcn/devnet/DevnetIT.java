@@ -22,26 +22,24 @@ import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that no client fails and no acknowledged value is lost while servers of a real network are
- * killed and changed. All tests share a network, which takes a while to start.
+ * killed and changed. All tests share a network, which takes a while to start, and each leaves all
+ * servers running.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Extended
 class DevnetIT {
   private static final Duration TTL = Duration.ofHours(1);
@@ -53,10 +51,21 @@ class DevnetIT {
   private final Map<String, String> acknowledged = new TreeMap<>();
   private TestDevnet network;
 
+  /** Holds the map and the acknowledged values, and nothing else. */
+  private Namespace checkedNamespace;
+
   @BeforeAll
   void start() {
     System.setProperty(ServerCommand.EVENT_LOOPS_PROPERTY, "2"); // As on operators' machines.
     network = new TestDevnet(directory);
+    checkedNamespace = network.file().clientNamespaces().get(1);
+    try (WcnClient client = network.connect()) {
+      Records records = client.namespace(checkedNamespace);
+      for (int i = 0; i < FIELDS; i++) {
+        records.hset(MAP, Bytes.utf8("field-" + i), Bytes.utf8("v" + i), TTL);
+      }
+      write(records, 60);
+    }
   }
 
   @AfterAll
@@ -94,14 +103,9 @@ class DevnetIT {
   }
 
   @Test
-  @Order(1)
   void aDatabaseThatLostItsDataCopiesItFromTheOthers() throws Exception {
     try (WcnClient client = network.connect()) {
-      Records records = network.records(client);
-      for (int i = 0; i < FIELDS; i++) {
-        records.hset(MAP, Bytes.utf8("field-" + i), Bytes.utf8("v" + i), TTL);
-      }
-      write(records, 60);
+      Records records = client.namespace(checkedNamespace);
       network.devnet("kill", "3/db");
       DevnetFile.Server database = network.file().operators().get(2).database();
       Path data = Path.of(database.dir()).resolve("data");
@@ -114,8 +118,7 @@ class DevnetIT {
           .atMost(Duration.ofMinutes(10))
           .until(() -> !isMissingSomething(database));
 
-      int ofTheNodes = 1; // Which one of them refills the database.
-      assertEquals(acknowledged.size() + FIELDS + ofTheNodes, liveRecords(data));
+      assertEquals(acknowledged.size() + FIELDS, liveRecords(data));
       network.devnet("resync", "--json", "3/db");
     }
   }
@@ -126,18 +129,17 @@ class DevnetIT {
         .isEmpty();
   }
 
-  private static int liveRecords(Path data) {
+  private int liveRecords(Path data) {
     CommandRun inspected =
         CommandRun.of(Main::commandLine, "", "db", "inspect", "--json", "--dir=" + data);
-    return inspected.json().findValues("live").stream().mapToInt(JsonNode::asInt).sum();
+    return inspected.json().get("namespaces").get(checkedNamespace.toString()).get("live").asInt();
   }
 
   @Test
-  @Order(2)
   void acknowledgedValuesSurviveKilledDatabasesAndNodes() {
     try (WcnClient client = network.connect()) {
-      Records records = network.records(client);
-      try (ClientLoad load = new ClientLoad(records)) {
+      Records records = client.namespace(checkedNamespace);
+      try (ClientLoad load = new ClientLoad(network.records(client))) {
         network.devnet("kill", "1/db");
         network.devnet("kill", "2/db");
         assertEverythingIsThere(records, "while two databases are down");
@@ -154,7 +156,7 @@ class DevnetIT {
       start("3/db", "4/db");
 
       String[] nodes = {"4/node-1", "4/node-2", "5/node-1", "5/node-2"};
-      try (ClientLoad load = new ClientLoad(records)) {
+      try (ClientLoad load = new ClientLoad(network.records(client))) {
         for (String node : nodes) {
           network.devnet("kill", node);
         }
@@ -169,7 +171,6 @@ class DevnetIT {
   }
 
   @Test
-  @Order(3)
   void nothingThatOperatorsAndTheOwnerDoFailsAClient() {
     try (WcnClient client = network.connect();
         ClientLoad load = new ClientLoad(network.records(client))) {
@@ -179,7 +180,6 @@ class DevnetIT {
 
   @Tag("stateless-nodes")
   @Test
-  @Order(4)
   void everythingIsThereAfterARestartAndNoSecretIsLogged() throws Exception {
     JsonNode stopped = network.devnet("stop", "--json").json();
     assertEquals(0, stopped.get("forced").asInt(), "processes that had to be forced");
@@ -187,7 +187,7 @@ class DevnetIT {
 
     network.devnet("--detach");
     try (WcnClient client = network.connect()) {
-      Records records = network.records(client);
+      Records records = client.namespace(checkedNamespace);
       assertEverythingIsThere(records, "after a restart of everything");
       assertErrorsTellNoContent(records);
     }
@@ -197,7 +197,6 @@ class DevnetIT {
   }
 
   @Test
-  @Order(5)
   void recordsOfTheShortestLifeAndOfTheLargestSizeBehave() {
     try (WcnClient client = network.connect()) {
       Records records = network.records(client);
@@ -217,7 +216,6 @@ class DevnetIT {
   }
 
   @Test
-  @Order(6)
   void theCommandLineEncryptsAPrivateNamespaceAndStillReadsPlainValues(@TempDir Path keys)
       throws Exception {
     SecretKey key = SecretKey.random();
@@ -259,15 +257,17 @@ class DevnetIT {
   }
 
   @Test
-  @Order(Integer.MAX_VALUE)
   void serversAreSwitchedToTheProgramsOfTheReference(@TempDir Path programs) throws Exception {
     ReferenceStandIns.writeTo(programs);
+    List<String> servers = List.of("4/node-2", "4/db");
+    network.owner("client", "set", "before-switch", "kept");
 
-    for (String server : List.of("4/node-2", "4/db")) {
+    for (String server : servers) {
       network.devnet("switch", server, "--to", "reference", "--reference", programs.toString());
 
       assertEquals(1, Files.readAllLines(directory.resolve(server).resolve("starts")).size());
     }
-    assertEquals("value-0\n", network.owner("client", "get", "key-0").out());
+    assertEquals("kept\n", network.owner("client", "get", "before-switch").out());
+    servers.forEach(server -> network.devnet("switch", server, "--to", "java"));
   }
 }
