@@ -30,7 +30,8 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * example, if four of five replicas are read, a value needs two holders, and is stored when the
  * second one sends it. This loses nothing: at most two replicas missed an acknowledged write, so at
  * least two of the four have it. If only three replicas are read, one holder is enough, because a
- * value is kept when in doubt. A partial copy has a single source, and so stores everything.
+ * value is kept when in doubt. A partial copy has a single source, and so stores everything. A copy
+ * without sources, whose majority is empty, only removes old values.
  *
  * <p>An expired value is always stored. Otherwise the first holder's copy could be skipped, and the
  * second holder may have missed the TTL change that made it expire.
@@ -82,7 +83,8 @@ public final class ShardCopy {
     this.witnesses = attempt.witnesses();
     this.isRebuild = purpose == Purpose.REFILL;
     this.isPartial = attempt.isPartial();
-    this.minHolders = passes.size() - witnesses.size() - attempt.transfer().majority() + 1;
+    this.minHolders =
+        passes.isEmpty() ? 1 : passes.size() - witnesses.size() - attempt.transfer().majority() + 1;
     this.nowUnixSeconds = nowUnixSeconds;
     // A joining replica has already deleted its stale copy of the shards.
     if (purpose != Purpose.JOIN && minHolders > 0) {

@@ -106,7 +106,7 @@ public final class TransferSchedule {
 
   /**
    * A transfer to be copied from the operators of the slots {@code sources}, one after another, as
-   * {@link ShardCopy} says.
+   * {@link ShardCopy} says. There are no sources if a majority is known to be empty.
    *
    * @param isPartial whether its one source sends what it has, even if its database is incomplete
    */
@@ -192,10 +192,15 @@ public final class TransferSchedule {
       }
     }
     List<Attempt> begun = new ArrayList<>();
+    List<TransferTask> toSweep = new ArrayList<>();
     while (inFlight.size() < maxCopies
         && !waiting.isEmpty()
         && shardsInVotes() < MAX_SHARDS_IN_VOTES) {
       TransferTask task = waiting.remove();
+      if (task.needsOnlySweep()) {
+        toSweep.add(task);
+        continue;
+      }
       if (task.needsNoCopy()) {
         complete(task);
         continue;
@@ -208,11 +213,18 @@ public final class TransferSchedule {
         isBlocked = isBlocked || task.isBlocked();
         continue;
       }
-      asked.forEach(slot -> source(slot).beginCopy());
-      inFlight.put(++attempts, new Running(task, asked, isPartial));
-      begun.add(new Attempt(attempts, task.transfer, asked, isPartial));
+      begun.add(begin(task, asked, isPartial));
+    }
+    if (!toSweep.isEmpty()) {
+      begun.add(begin(TransferTask.merged(toSweep), List.of(), false));
     }
     return begun;
+  }
+
+  private Attempt begin(TransferTask task, List<Integer> asked, boolean isPartial) {
+    asked.forEach(slot -> source(slot).beginCopy());
+    inFlight.put(++attempts, new Running(task, asked, isPartial));
+    return new Attempt(attempts, task.transfer, asked, isPartial);
   }
 
   /** Returns how many shards are being copied from more than one operator. */

@@ -5,9 +5,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 
 /** Chooses the sources for one transfer of a {@link TransferSchedule}, until it is complete. */
@@ -24,6 +26,25 @@ final class TransferTask {
   TransferTask(ShardTransfer transfer, IntFunction<TransferSource> sources) {
     this.transfer = transfer;
     this.sources = sources;
+  }
+
+  /** Returns one task for the shards of several that {@linkplain #needsOnlySweep need a sweep}. */
+  static TransferTask merged(List<TransferTask> tasks) {
+    TransferTask first = tasks.getFirst();
+    ShardSet shards =
+        ShardSet.EMPTY.with(
+            tasks.stream().flatMap(task -> task.transfer.ranges().stream()).toList());
+    return new TransferTask(
+        new ShardTransfer(shards.ranges(), OptionalInt.empty(), first.transfer.others()),
+        first.sources);
+  }
+
+  /**
+   * Returns whether a majority of complete replicas has reported that it holds nothing. Any old
+   * value in the local database was then deleted.
+   */
+  boolean needsOnlySweep() {
+    return count(slot -> sources.apply(slot).is(TransferSource.State.EMPTY)) >= transfer.majority();
   }
 
   /** Returns whether a majority holds nothing, or a refill has read all replicas. */

@@ -84,6 +84,7 @@ class ShardCopyTest {
   @CsvSource({
     "REFILL, o---,   -, a refill removes an old value that three others lack",
     "REFILL, oo---,  -, also if a fourth has it",
+    "REFILL, o,      -, and if a majority is empty so that nobody is read",
     "REFILL, -o---,  -, and does not copy it from that one",
     "REFILL, -oo--,  o, two holders and the lost disk may have acknowledged it",
     "REFILL, -o--,   o, so may one holder and an operator that is down",

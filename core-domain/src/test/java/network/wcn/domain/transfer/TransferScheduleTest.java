@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -315,12 +316,23 @@ class TransferScheduleTest {
   }
 
   @Test
-  void nothingIsCopiedFromOperatorsThatAreEmpty() {
+  void nothingIsCopiedFromOperatorsThatAreEmptyButOldValuesAreRemoved() {
     TransferSchedule schedule = TransferSchedule.ofRefill(lost(1_000), 10);
     schedule.nextProbes(now).forEach(probe -> schedule.probed(probe, Finding.EMPTY));
 
-    assertEquals(List.of(), schedule.next(now));
+    schedule.postponed(onlySweep(schedule, now));
+    assertFalse(schedule.isComplete());
+
+    schedule.copied(onlySweep(schedule, now + Duration.ofSeconds(1).toNanos()));
     assertTrue(schedule.isComplete());
+  }
+
+  private static int onlySweep(TransferSchedule schedule, long nowNanos) {
+    List<TransferSchedule.Attempt> attempts = schedule.next(nowNanos);
+    assertEquals(1, attempts.size());
+    assertEquals(
+        List.of(new ShardCopy.Pass.Sweep()), new ShardCopy(attempts.getFirst(), 0).passes());
+    return attempts.getFirst().id();
   }
 
   @Test
@@ -345,7 +357,7 @@ class TransferScheduleTest {
     probes.forEach(probe -> schedule.probed(probe, Finding.EMPTY));
 
     assertEquals(15, probes.size());
-    assertEquals(List.of(), schedule.next(now));
+    schedule.copied(onlySweep(schedule, now));
     assertEquals(held, schedule.takeComplete());
   }
 

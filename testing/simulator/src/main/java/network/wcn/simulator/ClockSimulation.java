@@ -72,7 +72,8 @@ public final class ClockSimulation {
     work();
     repair();
     moveClocks(jumpSeconds);
-    work();
+    // A database that is down during a small jump takes its versions for those of a fast client.
+    work(jumpSeconds > Retention.LEEWAY_SECONDS);
     if (jumpSeconds > REFUSAL_WINDOW_SECONDS) {
       moveClocks(1_000); // Long enough for decision logs to drop their first requests.
       work();
@@ -104,9 +105,13 @@ public final class ClockSimulation {
   }
 
   private void work() {
+    work(true);
+  }
+
+  private void work(boolean mayStayDown) {
     SimulatedDatabase away = world.operator(random.nextInt(world.operators.size())).database;
     away.crash();
-    if (world.operators.size() == 1 || random.nextBoolean()) {
+    if (world.operators.size() == 1 || random.nextBoolean() || !mayStayDown) {
       away.restart();
     }
     world.network.breakAgain(world.settings.lossPercent());

@@ -293,7 +293,7 @@ final class SimulatedMigrations {
             .ifPresent(record -> records.add(new SimulatedDatabase.Copied(copied.key(), record)));
       }
       // What was exported takes a while to arrive; writes go on meanwhile.
-      later(3_000 / attempt.sources().size(), () -> store(records));
+      later(3_000 / Math.max(1, attempt.sources().size()), () -> store(records));
     }
 
     private void store(List<SimulatedDatabase.Copied> records) {
