@@ -35,13 +35,15 @@ final class ConditionalHistory {
     private final Operation.Write write;
     private final Optional<Condition> condition;
     private final Start start;
+    private final long sentSeconds;
     private RecordVersion applied = RecordVersion.NONE;
     private boolean isRefused;
 
-    Request(Operation.Write write, Optional<Condition> condition, Start start) {
+    Request(Operation.Write write, Optional<Condition> condition, Start start, long sentSeconds) {
       this.write = write;
       this.condition = condition;
       this.start = start;
+      this.sentSeconds = sentSeconds;
     }
 
     /**
@@ -52,6 +54,17 @@ final class ConditionalHistory {
       RecordVersion least =
           applied.isNone() ? condition.map(Condition::version).orElse(write.version()) : applied;
       return !isRefused && (least.isNone() || !version.isAfter(least));
+    }
+
+    /**
+     * An unanswered conditional write may have a higher version than a later plain write from a
+     * slow clock.
+     */
+    private boolean mayHide(RecordVersion plainWrite) {
+      return condition.isPresent()
+          && !isRefused
+          && applied.isNone()
+          && plainWrite.unixSeconds() < sentSeconds;
     }
   }
 
@@ -76,7 +89,7 @@ final class ConditionalHistory {
 
   /** Notes a write, and returns the check of its answer. */
   Consumer<Answer> onSent(Operation.Write write, Optional<Condition> condition) {
-    Request request = new Request(write, condition, now);
+    Request request = new Request(write, condition, now, clocks.unixSeconds());
     requests.add(request);
     return answer -> {
       if (!(answer instanceof Answer.Decided(var outcome, RecordVersion version))) {
@@ -188,8 +201,11 @@ final class ConditionalHistory {
   }
 
   private boolean anySince(RecordVersion version, Predicate<Request> such) {
+    boolean isPlain = !chain.containsKey(version);
     return requests.reversed().stream()
-        .anyMatch(request -> request.mayBeAtOrAfter(version) && such.test(request));
+        .anyMatch(request ->
+            (request.mayBeAtOrAfter(version) || (isPlain && request.mayHide(version)))
+                && such.test(request));
   }
 
   private void require(boolean holds, Promise promise, String otherwise) {
