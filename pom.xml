@@ -85,35 +85,35 @@
     <wcn.javadoc.checks>-Xdoclint:all,-missing</wcn.javadoc.checks>
 
     <agent15.version>3.1</agent15.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.0</awaitility.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <dagger.version>2.60.1</dagger.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <dagger.version>2.61</dagger.version>
     <!-- 2.51 and 2.52 need org.safere:safere, which does not resolve here. -->
     <error-prone.version>2.50.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <headlong.version>13.3.1</headlong.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <!-- 0.10.9 needs agent15 3.2, which does not resolve. -->
     <kwik.version>0.10.8</kwik.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
-    <micrometer.version>1.17.3</micrometer.version>
-    <logback.version>1.6.8</logback.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <ratis.version>3.3.0</ratis.version>
     <resilience4j.version>2.4.0</resilience4j.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- The last that uses Jackson 2, as we do; later ones would add Jackson 3 beside it. -->
     <web3j.version>5.0.2</web3j.version>
@@ -303,7 +303,7 @@
       <dependency>
         <groupId>com.github.jnr</groupId>
         <artifactId>jnr-ffi</artifactId>
-        <version>2.2.18</version>
+        <version>2.3.7</version>
       </dependency>
       <dependency>
         <groupId>org.jetbrains.kotlin</groupId>
@@ -758,6 +758,18 @@
           <version>0.8.16</version>
           <configuration>
             <propertyName>wcn.test.agent</propertyName>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <projectType>application</projectType>
+            <outputFormat>json</outputFormat>
+            <includeProvidedScope>false</includeProvidedScope>
+            <skipAttach>true</skipAttach>
+            <skipNotDeployed>false</skipNotDeployed>
           </configuration>
         </plugin>
         <plugin>

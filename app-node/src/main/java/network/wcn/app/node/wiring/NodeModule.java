@@ -14,6 +14,7 @@ import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.adapter.evm.ProxyVariables;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.app.base.environment.SystemTrust;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.metrics.PrometheusMetrics;
@@ -98,6 +99,8 @@ final class NodeModule {
   }
 
   private static EvmSettings evmSettings(NodeSettings settings) {
+    SystemTrust.install();
+
     ChainSettings chain = settings.chain();
     Duration subscribed =
         Collections.max(List.of(chain.pollInterval(), settings.viewPollInterval()));

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.environment.SystemTrust;
 import network.wcn.app.base.input.SecretFiles;
 import network.wcn.domain.identity.AccountKey;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +118,8 @@ final class AccountOptions {
   }
 
   private static ChainSigner remote(ContractSources sources, String service, String name) {
+    SystemTrust.install();
+
     return ChainSigner.remote(sources.read(service, SettingType.SIGNER_URL, name));
   }
 

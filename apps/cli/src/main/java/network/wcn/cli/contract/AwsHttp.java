@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.adapter.evm.ProxyVariables;
+import network.wcn.app.base.environment.SystemTrust;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.http.SdkHttpClient;
@@ -33,6 +34,8 @@ public final class AwsHttp implements SdkHttpService {
 
   /** Makes this the SDK's HTTP client, with the proxies of {@code environment}. */
   public static void install(Function<String, @Nullable String> environment) {
+    SystemTrust.install();
+
     proxies = new ProxyVariables(environment);
     ProxyVariables.allowPasswordsInTunnels();
     System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), AwsHttp.class.getName());

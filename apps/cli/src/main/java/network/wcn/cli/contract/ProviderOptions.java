@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.adapter.evm.ProxyVariables;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.environment.SystemTrust;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -59,6 +60,7 @@ final class ProviderOptions {
             .variables()
             .find(EvmSettings.MAX_GAS_PRICE)
             .map(text -> sources.read(text, SettingType.GAS_PRICE_GWEI, EvmSettings.MAX_GAS_PRICE));
+    SystemTrust.install();
     return sources
         .output()
         .checked(() ->

@@ -86,6 +86,11 @@ public final class SettingsText {
     return rest;
   }
 
+  /** Returns the settings by name, with their secrets. */
+  public Map<String, String> secretValues() {
+    return Map.copyOf(values);
+  }
+
   /** Returns the whole file, with its secrets. */
   public String secretText() {
     return appliedTo("");

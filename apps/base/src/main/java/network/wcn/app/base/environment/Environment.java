@@ -38,11 +38,13 @@ import org.slf4j.LoggerFactory;
 public final class Environment {
   private static final String IN_FILE = "_FILE";
 
-  /** What a file of settings may hold besides: for the start script, and for proxies. */
+  /** What a file of settings may hold besides: for the start script, TLS and proxies. */
   private static final Set<String> READ_ELSEWHERE =
       Set.of(
           "JAVA_OPTS",
           "WCN_CLASS_PATH",
+          SystemTrust.FILE,
+          SystemTrust.DIRECTORIES,
           "HTTPS_PROXY",
           "HTTP_PROXY",
           "NO_PROXY",

@@ -103,6 +103,22 @@ public final class GivenVariables {
     return variables;
   }
 
+  /**
+   * Returns the settings in one file, by their upper-case names.
+   *
+   * @throws InputException if the file cannot be read, or has an invalid line
+   */
+  public static Map<String, String> inFile(Path file) {
+    Map<String, String> settings = new TreeMap<>();
+    SettingsFile.read(
+            file,
+            wrong -> {
+              throw wrong;
+            })
+        .forEach(line -> settings.put(upper(line.name()), line.value()));
+    return settings;
+  }
+
   /** Returns where a path of a file of settings leads. */
   Path inDirectory(Path path) {
     return UserPath.parse(directory).resolve(path);

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import network.wcn.app.base.environment.SystemTrust;
 import network.wcn.domain.Bytes;
 
 /** Reads a server's health, status or metrics by HTTP, for commands that check or show them. */
@@ -55,6 +56,9 @@ public final class HttpPage {
   }
 
   private static HttpReply read(URI page, Duration timeout, int maxBytes) throws IOException {
+    if ("https".equals(page.getScheme())) {
+      SystemTrust.install();
+    }
     if (!(page.toURL().openConnection() instanceof HttpURLConnection connection)) {
       throw new IOException("the URL must begin with http://");
     }

@@ -10,6 +10,7 @@ import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.app.base.environment.SystemTrust;
 import network.wcn.app.oracle.settings.OracleSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.port.cluster.AccountSigner;
@@ -54,6 +55,8 @@ public final class OracleAdapters {
   }
 
   private static EvmSettings chain(OracleSettings settings) {
+    SystemTrust.install();
+
     return EvmSettings.of(settings.providers(), settings.chainId(), settings.maxGasPriceGwei())
         .withProxies(new ProxyVariables(GivenVariables::lookUp));
   }

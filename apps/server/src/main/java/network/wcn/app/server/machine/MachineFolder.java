@@ -3,8 +3,10 @@ package network.wcn.app.server.machine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.GivenVariables;
+import network.wcn.app.base.environment.SystemTrust;
 import network.wcn.app.db.settings.DatabaseSettings;
 
 /**
@@ -42,6 +44,13 @@ public record MachineFolder(Path path, Map<String, String> environment) {
   /** Returns where the servers keep their data, unless their settings name other places. */
   Path data() {
     return path.resolve("data");
+  }
+
+  /** Trusts the certificates that the files of servers with outgoing HTTPS connections name. */
+  void trustCertificates() {
+    Stream.of(NODE, RELAY, BACKUP)
+        .filter(this::has)
+        .forEach(file -> SystemTrust.include(new GivenVariables(variables(file))));
   }
 
   /** Returns the variables with which a server reads one of the files. */

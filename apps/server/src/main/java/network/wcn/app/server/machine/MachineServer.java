@@ -70,6 +70,7 @@ public final class MachineServer {
           "Failed to open the database in " + settings.database().storage().directory(), fault);
     }
     createDataDirectory();
+    settings.folder().trustCertificates();
     Extras extras = new Extras(settings, nodeAdapters);
     new MachinePages(readiness, database, node, () -> voter.map(VoterSupervisor::current), extras)
         .open(

@@ -1,0 +1,225 @@
+package network.wcn.app.base.environment;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.input.TextFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes outgoing HTTPS connections trust the certificate authorities of the machine, those in
+ * {@code SSL_CERT_FILE} and {@code SSL_CERT_DIR}, and those of the JDK. The JDK still checks host
+ * names.
+ *
+ * <p>Certificates are read for the first handshake, and again after each rejection, so adding one
+ * needs no restart.
+ *
+ * @see "docs/reference/settings.md#tls-trust"
+ */
+public final class SystemTrust {
+  static final String FILE = "SSL_CERT_FILE";
+  static final String DIRECTORIES = "SSL_CERT_DIR";
+
+  /** Where Debian, Red Hat, SUSE and other distributions keep their bundle. */
+  private static final List<String> BUNDLES =
+      List.of(
+          "/etc/ssl/certs/ca-certificates.crt",
+          "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+          "/etc/ssl/ca-bundle.pem",
+          "/etc/ssl/cert.pem");
+
+  private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]+)-----END");
+  private static final SystemTrust OF_PROCESS = new SystemTrust();
+
+  @GuardedBy("SystemTrust.class")
+  private static boolean isInstalled;
+
+  private final Set<Path> sources = ConcurrentHashMap.newKeySet();
+  private volatile Optional<X509TrustManager> loaded = Optional.empty();
+
+  SystemTrust() {}
+
+  /**
+   * Makes this the process's default, unless {@code javax.net.ssl.trustStore} is set. Call it
+   * before creating an HTTP client.
+   */
+  public static synchronized void install() {
+    if (isInstalled || System.getProperty("javax.net.ssl.trustStore") != null) {
+      return;
+    }
+    BUNDLES.stream()
+        .map(Path::of)
+        .filter(Files::exists)
+        .findFirst()
+        .ifPresent(OF_PROCESS.sources::add);
+    include(GivenVariables.ofProcess());
+    SSLContext context = OF_PROCESS.context();
+    SSLContext.setDefault(context);
+    HttpsURLConnection.setDefaultSSLSocketFactory(context.getSocketFactory());
+    isInstalled = true;
+  }
+
+  /** Makes the whole process also trust the certificates that these variables name. */
+  public static void include(GivenVariables variables) {
+    OF_PROCESS.add(variables);
+  }
+
+  void add(GivenVariables variables) {
+    Stream.concat(
+            variables.text(FILE).stream(),
+            variables.text(DIRECTORIES).stream().flatMap(list -> Stream.of(list.split(":", -1))))
+        .filter(name -> !name.isEmpty())
+        .forEach(name -> sources.add(variables.inDirectory(Path.of(name))));
+    loaded = Optional.empty();
+  }
+
+  SSLContext context() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(clientKeys(), new TrustManager[] {new Manager()}, null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("TLS cannot be set up: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the client certificate that the JDK's default context would present. */
+  private static KeyManager[] clientKeys() throws GeneralSecurityException, IOException {
+    String file = System.getProperty("javax.net.ssl.keyStore", "");
+    if (file.isEmpty()) {
+      return new KeyManager[0];
+    }
+    char[] password = System.getProperty("javax.net.ssl.keyStorePassword", "").toCharArray();
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(KeyStore.getInstance(Path.of(file).toFile(), password), password);
+    return keys.getKeyManagers();
+  }
+
+  private X509TrustManager load() throws GeneralSecurityException, IOException {
+    Set<Certificate> authorities = new HashSet<>(List.of(managerOf(null).getAcceptedIssuers()));
+    sources.forEach(source -> authorities.addAll(certificatesIn(source)));
+    if (authorities.isEmpty()) {
+      throw new CertificateException("this machine has no CA certificates");
+    }
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    for (Certificate authority : authorities) {
+      store.setCertificateEntry(String.valueOf(store.size()), authority);
+    }
+    return managerOf(store);
+  }
+
+  private static X509TrustManager managerOf(@Nullable KeyStore store)
+      throws GeneralSecurityException {
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+    factory.init(store);
+    return (X509TrustManager) factory.getTrustManagers()[0];
+  }
+
+  /** Skips what is unreadable, so that one bad entry does not disable the others. */
+  private static List<Certificate> certificatesIn(Path source) {
+    try (Stream<Path> files = Files.walk(source, 1, FileVisitOption.FOLLOW_LINKS)) {
+      return files
+          .filter(Files::isRegularFile)
+          .flatMap(file -> PEM.matcher(textOf(file)).results())
+          .flatMap(block -> parse(block.group(1)).stream())
+          .toList();
+    } catch (IOException | UncheckedIOException _) {
+      return List.of();
+    }
+  }
+
+  private static String textOf(Path file) {
+    try {
+      return TextFile.read(file).text();
+    } catch (InputException _) {
+      return "";
+    }
+  }
+
+  private static Optional<Certificate> parse(String base64) {
+    try {
+      return Optional.of(
+          CertificateFactory.getInstance("X.509")
+              .generateCertificate(
+                  new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64))));
+    } catch (CertificateException | IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private String explain(X509Certificate[] chain, Exception failure) {
+    String problem =
+        "the server's certificate, issued by %s, is not trusted (%s)."
+            .formatted(
+                chain[chain.length - 1].getIssuerX500Principal(),
+                String.valueOf(failure.getMessage()).replaceFirst(".*Exception: ", ""));
+    Instant from = chain[0].getNotBefore().toInstant();
+    Instant until = chain[0].getNotAfter().toInstant();
+    if (Instant.now().isBefore(from) || Instant.now().isAfter(until)) {
+      return "%s It is valid only from %s to %s: renew it, or correct this machine's clock"
+          .formatted(problem, from, until);
+    }
+    return problem
+        + " Add its CA to the system's trust store, or set SSL_CERT_FILE to the CA's PEM file"
+        + sources.stream()
+            .filter(source -> certificatesIn(source).isEmpty())
+            .map(source -> ". No PEM certificate could be read from " + source)
+            .collect(Collectors.joining());
+  }
+
+  private final class Manager implements X509TrustManager {
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType)
+        throws CertificateException {
+      try {
+        Optional<X509TrustManager> known = loaded;
+        X509TrustManager manager = known.isPresent() ? known.get() : load();
+        manager.checkServerTrusted(chain, authType);
+        loaded = Optional.of(manager);
+      } catch (GeneralSecurityException | IOException e) {
+        loaded = Optional.empty();
+        throw new CertificateException(explain(chain, e), e);
+      }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType)
+        throws CertificateException {
+      throw new CertificateException("only outgoing connections use the system's trust store");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return loaded.map(X509TrustManager::getAcceptedIssuers).orElse(new X509Certificate[0]);
+    }
+  }
+}
