@@ -2,16 +2,18 @@ package network.wcn.relay.push;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.app.base.environment.SystemTrust;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Sha256;
 import network.wcn.domain.identity.Base58;
@@ -38,23 +40,29 @@ public final class PushServer implements Notifier, AutoCloseable {
 
   private static final int CALL_OVERHEAD_BYTES = 4 << 10;
   private static final Duration MAX_WAIT = Duration.ofSeconds(30);
-  private static final int NOT_FOUND = 404;
+  private static final int MAX_REPLY_BYTES = 64 << 10;
+  private static final long WARNING_INTERVAL_SECONDS = 60;
   private static final int ENCRYPTED_FLAG = 1;
   private static final Bytes ED25519_MULTICODEC = Bytes.fromHex("ed01");
 
   private final PushSettings settings;
   private final WallClock clock;
   private final Metrics metrics;
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
+  private final HttpClient http;
   private final Semaphore turns = new Semaphore(MAX_IN_FLIGHT, /* fair= */ true);
   private final Semaphore roomBytes = new Semaphore(MAX_PENDING_BYTES);
-  private final AtomicBoolean isFailing = new AtomicBoolean();
+  private final AtomicLong lastWarnedInterval = new AtomicLong(-1);
 
   public PushServer(PushSettings settings, WallClock clock, Metrics metrics) {
     this.settings = settings;
     this.clock = clock;
     this.metrics = metrics;
+    SystemTrust.install();
+    this.http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(TIMEOUT)
+            .build();
   }
 
   @Override
@@ -88,23 +96,37 @@ public final class PushServer implements Notifier, AutoCloseable {
 
   private void call(ClientId client, Delivery delivery) throws InterruptedException {
     try {
-      // The timeout ends with the headers, so the body is not awaited.
-      HttpResponse<InputStream> response =
-          http.send(request(client, delivery), HttpResponse.BodyHandlers.ofInputStream());
-      response.body().close();
-      int status = response.statusCode();
-      if (status / 100 != 2 && status != NOT_FOUND) {
-        throw new IOException("it answers with status " + status);
-      }
-      isFailing.set(false);
-      count(status == NOT_FOUND ? "unregistered" : "sent");
-    } catch (IOException e) {
-      count("failed");
-      if (!isFailing.getAndSet(true)) {
-        log.atWarn().addKeyValue("reason", e.toString()).log("The push server fails");
-      }
+      PushOutcome outcome = exchange(request(client, delivery));
+      outcome.problem().ifPresent(this::warn);
+      count(outcome.label());
     } finally {
       turns.release();
+    }
+  }
+
+  private PushOutcome exchange(HttpRequest request) throws InterruptedException {
+    CompletableFuture<HttpResponse<String>> reply =
+        http.sendAsync(
+            request,
+            HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofString(), MAX_REPLY_BYTES));
+    try {
+      // A request's own timeout would not cover the body.
+      HttpResponse<String> response = reply.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      return PushOutcome.of(response.statusCode(), response.body());
+    } catch (ExecutionException e) {
+      return PushOutcome.failed(String.valueOf(e.getCause()));
+    } catch (TimeoutException _) {
+      return PushOutcome.failed("no reply within " + TIMEOUT.toSeconds() + " s");
+    } finally {
+      reply.cancel(true);
+    }
+  }
+
+  private void warn(String problem) {
+    long interval = clock.unixSeconds() / WARNING_INTERVAL_SECONDS;
+    if (lastWarnedInterval.getAndSet(interval) != interval) {
+      log.atWarn().addKeyValue("reason", problem).log("A push notification failed");
     }
   }
 
@@ -114,7 +136,6 @@ public final class PushServer implements Notifier, AutoCloseable {
     String path = "/clients/z" + Base58.encode(ED25519_MULTICODEC.concat(client.publicKey()));
     return HttpRequest.newBuilder(
             URI.create(settings.url().toString().replaceFirst("/$", "") + path))
-        .timeout(TIMEOUT)
         .header("Content-Type", "application/json")
         .header("X-Ed25519-Timestamp", time)
         .header(
