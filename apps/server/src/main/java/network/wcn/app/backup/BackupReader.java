@@ -18,9 +18,9 @@ public final class BackupReader {
   private final Bytes encodedHeader;
   private final BackupHeader header;
 
-  /** Reads the header from {@code in}, which the caller closes. */
-  public BackupReader(InputStream in) throws IOException {
-    this.in = in;
+  /** Reads the header from {@code source}, which the caller closes. */
+  public BackupReader(InputStream source) throws IOException {
+    this.in = UnreadableBackupException.thrownBy(source);
     if (!Bytes.wrap(in.readNBytes(BackupHeader.MAGIC.size())).equals(BackupHeader.MAGIC)) {
       throw new IOException("it was not written by wcn network backup");
     }
@@ -68,6 +68,8 @@ public final class BackupReader {
   }
 
   private static IOException damaged(Exception cause) {
-    return new IOException("it is damaged or truncated", cause);
+    return cause instanceof UnreadableBackupException unreadable
+        ? unreadable
+        : new IOException("it is damaged or truncated", cause);
   }
 }

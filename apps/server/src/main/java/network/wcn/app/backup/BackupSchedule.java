@@ -44,6 +44,9 @@ public final class BackupSchedule {
   private volatile Optional<String> problem = Optional.empty();
   private volatile Optional<Instant> checkingSince = Optional.empty();
 
+  /** The latest backup that could not be read back. It is kept, since it is probably sound. */
+  private Optional<BackupName> unverified = Optional.empty();
+
   /** Writes and verifies one backup. */
   @FunctionalInterface
   public interface Maker {
@@ -143,6 +146,10 @@ public final class BackupSchedule {
     BackupName name = new BackupName(network, clock.instant());
     try {
       maker.make(store, name.file());
+    } catch (UnreadableBackupException e) {
+      unverified.ifPresent(earlier -> discard(store, earlier, e));
+      unverified = Optional.of(name);
+      throw e;
     } catch (IOException e) {
       discard(store, name, e);
       throw e;

@@ -45,8 +45,16 @@ public record NetworkBackup(
     } catch (TransferException | ChainException | LinkException | UncheckedIOException e) {
       throw new IOException(e.getMessage(), e);
     }
-    try (InputStream in = store.read(name)) {
+    try (InputStream in = open(store, name)) {
       return new BackupReader(in).read(cipher, _ -> {});
+    }
+  }
+
+  private static InputStream open(BackupStore store, String name) throws IOException {
+    try {
+      return store.read(name);
+    } catch (IOException e) {
+      throw new UnreadableBackupException(e);
     }
   }
 

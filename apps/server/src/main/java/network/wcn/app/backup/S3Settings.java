@@ -1,7 +1,9 @@
 package network.wcn.app.backup;
 
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
@@ -14,14 +16,18 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
  *
  * @param prefix empty, or with a slash at its end
  * @param credentials if empty, the SDK finds them, for example those of the machine's role
+ * @param objectHeaders what a bucket policy may require of every new object
  */
 public record S3Settings(
     String bucket,
     String prefix,
     String region,
     Optional<URI> endpoint,
-    Optional<AwsCredentials> credentials) {
+    Optional<AwsCredentials> credentials,
+    int partBytes,
+    Map<String, String> objectHeaders) {
   static final String SCHEME = "s3://";
+  private static final String ENCRYPTION = "x-amz-server-side-encryption";
   private static final String ID = "AWS_ACCESS_KEY_ID";
   private static final String KEY = "AWS_SECRET_ACCESS_KEY";
   private static final SettingType<String> SECRET =
@@ -42,7 +48,31 @@ public record S3Settings(
             "AWS_ENDPOINT_URL",
             SettingType.url(List.of("http", "https")),
             "endpoint of an S3-compatible service other than AWS"),
-        credentials(in));
+        credentials(in),
+        in.optional(
+                "S3_PART_SIZE_MB",
+                SettingType.integer(5, 512),
+                "8",
+                "size of an upload's parts in MiB; one part is held in memory")
+            << 20,
+        objectHeaders(in));
+  }
+
+  private static Map<String, String> objectHeaders(Environment in) {
+    Map<String, String> headers = new HashMap<>();
+    in.optional("S3_KMS_KEY_ID", SettingType.TEXT, "KMS key for server-side encryption")
+        .ifPresent(key -> {
+          headers.put(ENCRYPTION, "aws:kms");
+          headers.put(ENCRYPTION + "-aws-kms-key-id", key);
+        });
+    in.optional(
+            "S3_SERVER_SIDE_ENCRYPTION",
+            SettingType.TEXT,
+            "AES256 or aws:kms, if the bucket policy requires it")
+        .ifPresent(kind -> headers.put(ENCRYPTION, kind));
+    in.optional("S3_ACL", SettingType.TEXT, "canned ACL, such as bucket-owner-full-control")
+        .ifPresent(acl -> headers.put("x-amz-acl", acl));
+    return Map.copyOf(headers);
   }
 
   private static Optional<AwsCredentials> credentials(Environment in) {
@@ -64,6 +94,6 @@ public record S3Settings(
   }
 
   public BackupStore open() {
-    return new S3Store(this);
+    return new S3Store(this, new S3Calls(this, S3Calls.TIMEOUT));
   }
 }

@@ -25,6 +25,7 @@ class BackupScheduleTest {
   private Instant now = START;
   private Instant databaseBegunAt = START;
   private boolean isReadable = true;
+  private boolean isStoreFailing;
   private Runnable whileWriting = () -> {};
 
   private BackupSchedule schedule() {
@@ -35,6 +36,9 @@ class BackupScheduleTest {
         (store, name) -> {
           store.write(name, out -> out.write(1));
           whileWriting.run();
+          if (isStoreFailing) {
+            throw new UnreadableBackupException(new IOException("timeout"));
+          }
           if (!isReadable) {
             throw new IOException("it is damaged");
           }
@@ -69,6 +73,16 @@ class BackupScheduleTest {
     assertEquals(List.of(0L), hoursAfterChecksAt(24, 48));
     assertEquals("it is damaged", checkAt(72).status().get("problem").asText());
     assertThat(FileTree.namesIn(folder)).hasSize(2);
+  }
+
+  @Test
+  void ifTheStoreFailsToReturnBackupsTheLatestStaysUnverified() throws IOException {
+    isStoreFailing = true;
+    BackupSchedule schedule = checkAt(0);
+    now = START.plus(Duration.ofHours(1));
+    schedule.check();
+
+    assertEquals(List.of(new BackupName(NETWORK, now).file()), FileTree.namesIn(folder));
   }
 
   @Test
