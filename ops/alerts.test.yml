@@ -370,6 +370,32 @@ tests:
             exp_annotations: {summary: "a found corrupt data and salvaged its database. Check its disk."}
       - {alertname: WcnDataSalvaged, eval_time: 80m}
 
+  - name: the last backup.env disappears
+    interval: 1m
+    input_series:
+      - {series: 'wcn_node_caught_up{job="wcn", server="node"}', values: 1x240}
+      - {series: 'wcn_network_backup_interval_seconds{job="wcn"}', values: 3600x120}
+    alert_rule_test:
+      - {alertname: WcnNetworkBackupNotScheduled, eval_time: 2h}
+      - alertname: WcnNetworkBackupNotScheduled
+        eval_time: 4h
+        exp_alerts:
+          - exp_labels: {job: wcn}
+            exp_annotations: {summary: No machine of wcn makes backups of the network. Add backup.env to two of them.}
+
+  - name: a push server suspends the tenant
+    interval: 1m
+    input_series:
+      - {series: 'wcn_relay_notifications_total{instance="kv1", outcome="sent"}', values: 0+9x60 540x60}
+      - {series: 'wcn_relay_notifications_total{instance="kv1", outcome="failed"}', values: 0+1x60 60+10x60}
+    alert_rule_test:
+      - {alertname: WcnPushNotificationsFail, eval_time: 1h}
+      - alertname: WcnPushNotificationsFail
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: {instance: kv1}
+            exp_annotations: {summary: Most push notifications of kv1 fail. Its log says why.}
+
   - name: a network's backups stop
     interval: 1m
     input_series:

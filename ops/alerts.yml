@@ -80,6 +80,18 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} finds no verified backup of the network from the last two intervals. wcn network status says why."
 
+      - alert: WcnNetworkBackupNotScheduled
+        expr: count by (job) (wcn_node_caught_up{server="node"}) unless count by (job) (wcn_network_backup_interval_seconds)
+        for: 1h
+        annotations:
+          summary: "No machine of {{ $labels.job }} makes backups of the network. Add backup.env to two of them."
+
+      - alert: WcnPushNotificationsFail
+        expr: sum by (instance) (rate(wcn_relay_notifications_total{outcome="failed"}[30m])) > 0.5 * sum by (instance) (rate(wcn_relay_notifications_total{outcome=~"failed|sent"}[30m]))
+        for: 30m
+        annotations:
+          summary: "Most push notifications of {{ $labels.instance }} fail. Its log says why."
+
       - alert: WcnRefillWaits
         expr: wcn_node_refill_awaits == 1
         for: 2m

@@ -37,7 +37,8 @@ record Findings(ContractView view, List<NodeOperator> operators, NetworkPlan pla
         sealed
             .plan
             .withMachines(sealed.machinesWith(local))
-            .withClients(sealed.clientsWith(local)));
+            .withClients(sealed.clientsWith(local))
+            .withSharedNamespace(sealed.plan.sharesNamespace() || local.sharesNamespace()));
   }
 
   private List<Machine> machinesWith(NetworkPlan local) {

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.adapter.raft.ViewBackup;
@@ -90,6 +92,15 @@ record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     if (Files.notExists(path.resolve(RECORDS))) {
       Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
     }
+  }
+
+  CustomFiles customFiles() {
+    Map<String, SettingsText> generated = new HashMap<>(Map.of(DATABASE, database(), NODE, node()));
+    plan.services().forEach(service -> generated.put(service.text() + ".env", settingsOf(service)));
+    if (machine.isVoter()) {
+      generated.put(VOTER, voter());
+    }
+    return new CustomFiles(path, generated);
   }
 
   /** Removes what only the network's first start needs, and returns whether there was any. */

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,9 +68,20 @@ record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
     return "  kubectl apply -f " + directory.path().resolve(NetworkDirectory.KUBERNETES);
   }
 
+  private String namespaceNotice() {
+    return plan.sharesNamespace()
+        ? "If the namespace does not exist yet, run: kubectl create namespace " + namespace()
+        : "The manifest creates the namespace "
+            + namespace()
+            + ", and kubectl delete -f deletes it with everything in it.";
+  }
+
   List<String> start(List<Machine> machines) {
     return Stream.concat(
-            Stream.of("Make the image wcn-server available to the cluster, and run:", apply()),
+            Stream.of(
+                namespaceNotice(),
+                "Make the image wcn-server available to the cluster, and run:",
+                apply()),
             machines.stream()
                 .filter(this::awaitsRecords)
                 .map(machine ->
@@ -90,6 +101,7 @@ record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
 
   String secretText() throws IOException {
     Machine first = plan.machines().getFirst();
+    FolderSecrets folders = folders();
     Map<String, Object> values =
         Map.of(
             "namespace",
@@ -100,10 +112,16 @@ record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
             plan.machines().stream().mapToInt(Kubernetes::number).max().orElseThrow() + 1,
             "http",
             first.nodePorts().metrics(),
+            "declaration",
+            plan.sharesNamespace() ? "" : namespaceObject(),
             "folders",
-            folders(),
+            folders.secretText(namespace()),
+            "volume",
+            folders.volume(),
+            "shared",
+            folders.sharedFiles(),
             "client",
-            base64(
+            FolderSecrets.base64(
                 Bytes.utf8(
                     plan.configOf(NetworkDirectory.FIRST_CLIENT).orElseThrow().secretText())));
     try (InputStream in =
@@ -117,26 +135,32 @@ record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
     }
   }
 
-  private String folders() throws IOException {
-    Map<String, Bytes> files = new TreeMap<>();
+  private String namespaceObject() {
+    return """
+    apiVersion: v1
+    kind: Namespace
+    metadata: {name: "%s"}
+    ---
+    """
+        .formatted(namespace());
+  }
+
+  private FolderSecrets folders() throws IOException {
+    SortedMap<String, Map<String, Bytes>> pods = new TreeMap<>();
     for (Machine machine : plan.machines()) {
-      String prefix = "wcn-" + number(machine) + ".";
+      Map<String, Bytes> files = new TreeMap<>();
+      pods.put("wcn-" + number(machine), files);
       Path folder = directory.folder(machine);
       for (String name : Files.exists(folder) ? FileTree.namesIn(folder) : List.<String>of()) {
         if (name.equals(FolderWriter.RECORDS)) {
-          files.put(prefix + FolderWriter.AWAITS_RECORDS, Bytes.utf8("\n"));
-        } else if (Files.isRegularFile(folder.resolve(name)) && name.matches("\\w[\\w.-]*")) {
-          files.put(prefix + name, Bytes.wrap(Files.readAllBytes(folder.resolve(name))));
+          files.put(FolderWriter.AWAITS_RECORDS, Bytes.utf8("\n"));
+        } else if (Files.isRegularFile(folder.resolve(name))
+            && name.matches(CustomSettings.FILE_NAME)) {
+          files.put(name, Bytes.wrap(Files.readAllBytes(folder.resolve(name))));
         }
       }
     }
-    return files.entrySet().stream()
-        .map(file -> file.getKey() + ": " + base64(file.getValue()))
-        .collect(Collectors.joining("\n  "));
-  }
-
-  private static String base64(Bytes content) {
-    return '"' + Base64.getEncoder().encodeToString(content.unsafeArray()) + '"';
+    return new FolderSecrets(pods);
   }
 
   private String service(Service service, Machine any) {

@@ -208,8 +208,13 @@ record NetworkDirectory(Path path) {
     }
     writeKey(OWNER, plan.owner());
     for (Machine machine : plan.staying()) {
-      new FolderWriter(folder(machine), plan, machine)
-          .write(genesis, before.ofAccount(machine.account().id()));
+      CustomSettings present =
+          FolderWriter.isFolder(folder(machine))
+              ? before.customSettingsOf(machine)
+              : CustomSettings.NONE;
+      FolderWriter writer = new FolderWriter(folder(machine), plan, machine);
+      writer.write(genesis, before.ofAccount(machine.account().id()));
+      writer.customFiles().write(present, plan.customSettingsOf(machine));
     }
     for (String name : plan.namesWithAccess()) {
       writeClient(plan, name);

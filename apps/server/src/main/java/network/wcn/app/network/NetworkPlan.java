@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ import network.wcn.domain.keyspace.Labels;
  *
  * @param clients by the names that the owner gave them
  * @param formerVoters of machines that were replaced, until the group has removed them
+ * @param customSettings by the machines' accounts
+ * @param sharesNamespace whether the Kubernetes manifest leaves the namespace to its owner
  */
 record NetworkPlan(
     OperatorId address,
@@ -39,7 +42,9 @@ record NetworkPlan(
     List<Machine> machines,
     Map<String, Client> clients,
     List<PeerId> formerVoters,
-    List<Service> services) {
+    List<Service> services,
+    Map<OperatorId, CustomSettings> customSettings,
+    boolean sharesNamespace) {
   /**
    * The fewest machines that survive the loss of one. A network may also begin with a single one.
    */
@@ -53,6 +58,11 @@ record NetworkPlan(
     clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
     formerVoters = List.copyOf(formerVoters);
     services = List.copyOf(services);
+    Map<OperatorId, CustomSettings> ofMachines = new HashMap<>(customSettings);
+    ofMachines
+        .keySet()
+        .retainAll(machines.stream().map(machine -> machine.account().id()).toList());
+    customSettings = Map.copyOf(ofMachines);
   }
 
   /** Returns a network with new keys and without machines. */
@@ -64,7 +74,9 @@ record NetworkPlan(
         List.of(),
         Map.of(),
         List.of(),
-        List.of());
+        List.of(),
+        Map.of(),
+        false);
   }
 
   /** Returns a network with new keys, of machines as {@link HostSpec} reads them. */
@@ -276,11 +288,29 @@ record NetworkPlan(
   }
 
   NetworkPlan withFormerVoters(List<PeerId> next) {
-    return new NetworkPlan(address, owner, clusterKey, machines, clients, next, services);
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        next,
+        services,
+        customSettings,
+        sharesNamespace);
   }
 
   NetworkPlan withOwner(Account next) {
-    return new NetworkPlan(address, next, clusterKey, machines, clients, formerVoters, services);
+    return new NetworkPlan(
+        address,
+        next,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        services,
+        customSettings,
+        sharesNamespace);
   }
 
   List<String> namesWithAccess() {
@@ -318,11 +348,59 @@ record NetworkPlan(
   }
 
   NetworkPlan withClients(Map<String, Client> next) {
-    return new NetworkPlan(address, owner, clusterKey, machines, next, formerVoters, services);
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        next,
+        formerVoters,
+        services,
+        customSettings,
+        sharesNamespace);
   }
 
   NetworkPlan withServices(List<Service> next) {
-    return new NetworkPlan(address, owner, clusterKey, machines, clients, formerVoters, next);
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        next,
+        customSettings,
+        sharesNamespace);
+  }
+
+  CustomSettings customSettingsOf(Machine machine) {
+    return customSettings.getOrDefault(machine.account().id(), CustomSettings.NONE);
+  }
+
+  NetworkPlan withCustomSettings(Map<OperatorId, CustomSettings> next) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        services,
+        next,
+        sharesNamespace);
+  }
+
+  NetworkPlan withSharedNamespace(boolean shares) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        services,
+        customSettings,
+        shares);
   }
 
   private NetworkPlan withEach(UnaryOperator<Machine> change) {
@@ -330,6 +408,15 @@ record NetworkPlan(
   }
 
   NetworkPlan withMachines(List<Machine> next) {
-    return new NetworkPlan(address, owner, clusterKey, next, clients, formerVoters, services);
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        next,
+        clients,
+        formerVoters,
+        services,
+        customSettings,
+        sharesNamespace);
   }
 }

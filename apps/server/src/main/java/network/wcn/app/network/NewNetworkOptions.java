@@ -15,6 +15,8 @@ import picocli.CommandLine.Option;
  * The options of {@code init} and {@code restore}, which both write the directory of a new network.
  */
 final class NewNetworkOptions extends Output {
+  private static final String DEFAULT_NAMESPACE = "wcn";
+
   @Option(
       names = "--host",
       split = ",",
@@ -37,6 +39,16 @@ final class NewNetworkOptions extends Output {
       paramLabel = "NAME",
       description = "Kubernetes namespace (default: wcn).")
   private Optional<String> namespace = Optional.empty();
+
+  @Option(
+      names = "--create-namespace",
+      arity = "0..1",
+      fallbackValue = "true",
+      paramLabel = "true|false",
+      description =
+          "Whether the manifest creates the namespace. By default it does if kubectl reports"
+              + " that it is missing. If kubectl cannot tell, it does unless you pass --namespace.")
+  private Optional<Boolean> createsNamespace = Optional.empty();
 
   @Option(names = "--out", required = true, paramLabel = "DIR", description = "Output directory.")
   private Path out = Path.of("");
@@ -74,7 +86,8 @@ final class NewNetworkOptions extends Output {
 
   /** Checks the options, and returns a network with new keys and without clients. */
   NetworkPlan plan() {
-    if (hosts.isEmpty() == pods.isEmpty() || (namespace.isPresent() && pods.isEmpty())) {
+    if (hosts.isEmpty() == pods.isEmpty()
+        || (pods.isEmpty() && (namespace.isPresent() || createsNamespace.isPresent()))) {
       throw wrongUsage("pass either --host, or --kubernetes with an optional --namespace");
     }
     int count = pods.orElse(hosts.size());
@@ -87,10 +100,22 @@ final class NewNetworkOptions extends Output {
     NetworkPlan plan =
         checked(() ->
             NetworkPlan.of(
-                pods.isEmpty() ? hosts : Kubernetes.hosts(namespace.orElse("wcn"), count),
+                pods.isEmpty()
+                    ? hosts
+                    : Kubernetes.hosts(namespace.orElse(DEFAULT_NAMESPACE), count),
                 basePort));
     directory().requireRoomFor(plan);
-    return plan;
+    return plan.withSharedNamespace(pods.isPresent() && sharesNamespace());
+  }
+
+  /**
+   * Declaring an existing namespace would strip its labels, and delete it along with the network.
+   */
+  private boolean sharesNamespace() {
+    return createsNamespace
+        .map(creates -> !creates)
+        .or(() -> new Kubectl("kubectl").hasNamespace(namespace.orElse(DEFAULT_NAMESPACE)))
+        .orElse(namespace.isPresent());
   }
 
   /** Writes the directory, and says what to do with it; last of all these {@code steps}. */

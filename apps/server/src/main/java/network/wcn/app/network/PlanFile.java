@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,7 @@ import network.wcn.app.network.Machine.Account;
 import network.wcn.app.network.Machine.Keys;
 import network.wcn.app.network.Machine.Stage;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.membership.Ipv4Address;
 
@@ -60,6 +62,19 @@ final class PlanFile {
     plan.services().forEach(service -> file.withArrayProperty("services").add(service.text()));
     ArrayNode former = file.putArray("former_voters");
     plan.formerVoters().forEach(peer -> former.add(peer.toString()));
+    for (Machine machine : plan.machines()) {
+      if (plan.customSettings().containsKey(machine.account().id())) {
+        ObjectNode custom = file.withArrayProperty("custom_settings").addObject();
+        ArrayNode entries = custom.put("id", machine.account().id().toString()).putArray("entries");
+        plan.customSettingsOf(machine)
+            .entries()
+            .forEach((name, value) ->
+                entries.addObject().put("name", name).put("hex", "0x" + Bytes.utf8(value).toHex()));
+      }
+    }
+    if (plan.sharesNamespace()) {
+      file.put("shares_namespace", true);
+    }
     return file.toPrettyString() + "\n";
   }
 
@@ -150,11 +165,30 @@ final class PlanFile {
                 .toList(),
             elementsIfAny("/services").stream()
                 .map(at -> value(at, SettingType.oneOf(Service.class)))
-                .toList());
+                .toList(),
+            customSettings(),
+            json.has("/shares_namespace") && value("/shares_namespace", SettingType.FLAG));
     if (plan.voters().isEmpty()) {
       throw json.refusal("/operators", "has no voter");
     }
     return plan;
+  }
+
+  private Map<OperatorId, CustomSettings> customSettings() {
+    Map<OperatorId, CustomSettings> all = new HashMap<>();
+    for (String machine : elementsIfAny("/custom_settings")) {
+      Map<String, String> entries = new HashMap<>();
+      for (String at : json.elements(machine + "/entries")) {
+        entries.put(
+            json.value(at + "/name", "FILE or FILE:SETTING", CustomSettings::entryName),
+            json.secret(
+                at + "/hex",
+                "hex digits",
+                text -> Bytes.fromHex(text.replaceFirst("^0x", "")).toUtf8()));
+      }
+      all.put(value(machine + "/id", SettingType.ADDRESS), new CustomSettings(entries));
+    }
+    return all;
   }
 
   private Machine machine(String at) {

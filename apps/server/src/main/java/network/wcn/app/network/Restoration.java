@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import network.wcn.app.backup.BackupReader;
 import network.wcn.app.backup.BackupWriter;
 import network.wcn.cli.setup.SecretFolder;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.ShardId;
@@ -36,15 +38,18 @@ final class Restoration {
   Restoration(Findings lost, NetworkPlan empty, int replicas, boolean renewsKeys) {
     this.lost = lost;
     NetworkPlan old = lost.plan();
+    List<Machine> machines = renewsKeys ? empty.machines() : heirs(old, empty);
     this.plan =
         new NetworkPlan(
             empty.address(),
             old.owner(),
             old.clusterKey(),
-            renewsKeys ? empty.machines() : heirs(old, empty),
+            machines,
             old.clients(),
             List.of(),
-            old.services());
+            old.services(),
+            inheritedSettings(old, heirs(old, empty), machines),
+            empty.sharesNamespace());
     this.genesis =
         ContractContent.genesis(
             plan,
@@ -70,6 +75,27 @@ final class Restoration {
     return heirs;
   }
 
+  /** If no machine would inherit a backup schedule, the first takes over from one that had it. */
+  private static Map<OperatorId, CustomSettings> inheritedSettings(
+      NetworkPlan old, List<Machine> heirs, List<Machine> machines) {
+    Map<OperatorId, CustomSettings> settings = new HashMap<>();
+    for (int i = 0; i < machines.size(); i++) {
+      settings.put(machines.get(i).account().id(), old.customSettingsOf(heirs.get(i)));
+    }
+    if (settings.values().stream().noneMatch(CustomSettings::schedulesBackups)) {
+      old.machines().stream()
+          .map(old::customSettingsOf)
+          .filter(CustomSettings::schedulesBackups)
+          .findFirst()
+          .ifPresent(other ->
+              settings.merge(
+                  machines.getFirst().account().id(),
+                  other,
+                  (own, _) -> other.withEdits(CustomSettings.NONE, own)));
+    }
+    return settings;
+  }
+
   private NodeOperator operatorOf(Machine machine) {
     NodeOperator operator = ContractContent.operator(plan, machine);
     return lost.operator(machine).map(old -> operator.withClients(old.clients())).orElse(operator);
@@ -87,7 +113,7 @@ final class Restoration {
     return RunningNetwork.layout(genesis.view(), genesis.view().keyspaceInForce());
   }
 
-  /** Returns which of the restored records no client can reach yet. */
+  /** Returns what the owner should know before starting the machines. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     lost.operators().stream()
@@ -102,6 +128,10 @@ final class Restoration {
     if (SettingsCodec.decode(lost.view().settings()).allowsVerifiedNamespaces()
         && layout().replicas() < NetworkPlan.LARGE) {
       warnings.add("verified namespaces cannot be used until there are five replicas");
+    }
+    if (plan.customSettings().values().stream().anyMatch(CustomSettings::schedulesBackups)) {
+      warnings.add(
+          "scheduled backups will continue to the same destination; for a rehearsal, delete backup.env from the new directories");
     }
     return warnings;
   }

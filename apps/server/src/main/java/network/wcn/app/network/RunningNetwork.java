@@ -104,8 +104,9 @@ final class RunningNetwork implements AutoCloseable {
    * change nothing.
    */
   void change(UnaryOperator<NetworkPlan> change) throws IOException {
+    LocalEdits edits = new LocalEdits(directory);
     submitUntilDone(found -> {
-      NetworkPlan next = change.apply(found.plan());
+      NetworkPlan next = edits.appliedTo(change.apply(found.plan()));
       return SealedPlan.open(found.view(), plan.owner()).equals(Optional.of(next))
           ? Optional.empty()
           : Optional.of(

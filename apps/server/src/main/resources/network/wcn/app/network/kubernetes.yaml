@@ -1,13 +1,5 @@
 # wcn network writes this file anew with each change. It has secret keys. Make your own changes with Kustomize.
-apiVersion: v1
-kind: Namespace
-metadata: {name: "@namespace@"}
----
-apiVersion: v1
-kind: Secret
-metadata: {name: wcn-folders, namespace: "@namespace@"}
-data:
-  @folders@
+@declaration@@folders@
 ---
 apiVersion: v1
 kind: Secret
@@ -64,7 +56,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector: {matchLabels: {app.kubernetes.io/name: wcn}}
       volumes:
-        - {name: folders, secret: {secretName: wcn-folders}}
+        - {name: folders, @volume@}
         - {name: tmp, emptyDir: {}}
       initContainers:
         # Only this container sees the keys of the other pods.
@@ -79,7 +71,7 @@ spec:
               umask 077
               busybox rm -f ./*.env genesis awaits-records
               busybox mkdir -p data/backups
-              for file in /folders/"$POD".*; do busybox cat "$file" >"${file#*.}"; done
+              for file in @shared@/folders/"$POD".*; do busybox cat "$file" >"${file#*.}"; done
               while [ -e awaits-records ] && [ ! -e records ] && [ ! -e data/db ]; do busybox sleep 1; done
           volumeMounts:
             - {name: folder, mountPath: /var/lib/wcn-server}

@@ -191,7 +191,11 @@ class InitCommandTest {
 
   @Test
   void podsAreFoundByNamesThatLeadNowhereYet() throws IOException {
-    String _ = wcn("network init --kubernetes --namespace shop --gateway --out %s", out).done();
+    String _ =
+        wcn(
+                "network init --kubernetes --namespace shop --create-namespace=false --gateway --out %s",
+                out)
+            .done();
     byte[] genesis = Files.readAllBytes(out.resolve("wcn-2.wcn.shop.svc/genesis"));
     assertThat(
             PrivateSettings.in(ViewBackup.decode(Bytes.wrap(genesis)).view()).hostNames().values())

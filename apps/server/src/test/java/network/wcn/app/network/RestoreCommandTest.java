@@ -115,7 +115,7 @@ class RestoreCommandTest {
 
   @Test
   void afterTheBootstrapTheOwnersCopiesNeitherBootstrapNorAwaitRecords() throws IOException {
-    NetworkPlan plan = restored("net", "--kubernetes");
+    NetworkPlan plan = restored("net", "--kubernetes --create-namespace");
     NetworkDirectory directory = new NetworkDirectory(root.resolve("net"));
     Path folder = directory.folder(plan.machines().getFirst());
     assertThat(folder.resolve("awaits-records")).exists();

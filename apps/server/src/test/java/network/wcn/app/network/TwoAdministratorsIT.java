@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,9 +50,15 @@ class TwoAdministratorsIT {
       machines.start(1, 2, 3);
       String _ = machines.network("status --wait").done();
       String _ = machines.network("grant shop").done();
+      Files.writeString(first.resolve("127.0.0.3/backup.env"), "NETWORK_BACKUP_TO=data\n");
       String _ = machines.network("grant blog").done();
       String _ = pull().done();
-      for (String file : List.of("clients/shop.json", "127.0.0.2/node.env", "127.0.0.2/db.env")) {
+      for (String file :
+          List.of(
+              "clients/shop.json",
+              "127.0.0.2/node.env",
+              "127.0.0.2/db.env",
+              "127.0.0.3/backup.env")) {
         assertThat(second.resolve(file)).hasSameTextualContentAs(first.resolve(file));
       }
 
