@@ -45,7 +45,7 @@ class KubernetesTest {
 
   @Test
   void everyObjectOfSixtyPodsIsSmallEnoughForKubectlApply() throws IOException {
-    String manifest = manifest("60   --gateway --relay --create-namespace");
+    String manifest = manifest("60 --gateway --relay --create-namespace");
 
     assertThat(Stream.of(manifest.split("\n---\n", -1)).map(String::length))
         .allMatch(size -> size < 250 << 10);
