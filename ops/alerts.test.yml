@@ -352,6 +352,18 @@ tests:
           - exp_annotations:
               summary: 2 of the machines are not ready, so some or all records have no quorum. See wcn network status.
 
+  - name: only lasting memory pressure alerts
+    interval: 1m
+    input_series:
+      - {series: 'wcn_process_memory_rejections{instance="a"}', values: 0+5x20}
+      - {series: 'wcn_process_memory_rejections{instance="burst"}', values: 0x10 50x10}
+    alert_rule_test:
+      - alertname: WcnMemoryLow
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations: {summary: "a is low on memory and rejects large values. See docs/deploy/capacity.md#memory."}
+
   - name: a corrupt database repairs itself
     interval: 1m
     input_series:

@@ -55,6 +55,11 @@ groups:
         for: 1m
         annotations:
           summary: "{{ $labels.instance }} has corrupt data. Its /health/ready says whether it is repairing itself or needs wcn db salvage. See docs/operate/recovery.md#damaged-files."
+      - alert: WcnMemoryLow
+        expr: increase(wcn_process_memory_rejections[5m]) > 0 or wcn_process_anonymous_memory_bytes > 0.85 * wcn_process_memory_budget_bytes
+        for: 10m
+        annotations:
+          summary: "{{ $labels.instance }} is low on memory and rejects large values. See docs/deploy/capacity.md#memory."
       - alert: WcnDataSalvaged
         expr: wcn_db_salvages > 0 unless wcn_db_salvages == wcn_db_salvages offset 1h
         annotations:

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.time.Deadline;
@@ -32,6 +33,10 @@ final class ClientCall extends Deadlines.Entry
   private long startNanos;
   private boolean isInFlight;
   private @Nullable FrameAssembler assembler;
+  private MemoryBreaker breaker = MemoryBreaker.NONE;
+
+  /** The stream of a large request that QUIC has not taken completely. */
+  private @Nullable QuicStream upload;
 
   ClientCall(
       QuicLink link, RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
@@ -62,10 +67,13 @@ final class ClientCall extends Deadlines.Entry
   }
 
   /** Sends the request on a stream of its own. */
-  void sendOn(QuicConnection connection) {
+  void sendOn(QuicConnection connection, MemoryBreaker breaker) {
+    this.breaker = breaker;
     assembler = new FrameAssembler(FrameHeader.MAX_PAYLOAD_BYTES);
     try {
-      connection.openStream(this).write(this);
+      QuicStream stream = connection.openStream(this);
+      upload = request.size() > SharedStreamFormat.WHOLE_BYTES ? stream : null;
+      stream.write(this);
     } catch (LinkException e) {
       failed(e);
     }
@@ -87,8 +95,17 @@ final class ClientCall extends Deadlines.Entry
   }
 
   @Override
+  public void taken(boolean isSuccess) {
+    upload = null;
+  }
+
+  @Override
   public void received(ByteBuffer in) {
     if (!isInFlight || assembler == null) {
+      return;
+    }
+    if (!breaker.admits((long) assembler.bufferedBytes() + in.remaining())) {
+      dropAnswer();
       return;
     }
     try {
@@ -99,6 +116,13 @@ final class ClientCall extends Deadlines.Entry
     } catch (MalformedMessageException e) {
       failed(new LinkException(LinkException.Kind.CODEC, "malformed frame: " + e.getMessage(), e));
     }
+  }
+
+  /** Fails the call because there is no memory for its answer. */
+  void dropAnswer() {
+    failed(
+        new LinkException(
+            LinkException.Kind.TOO_MANY_CALLS, "too many large answers arrive at the same time"));
   }
 
   void answered(Bytes response) {
@@ -172,6 +196,10 @@ final class ClientCall extends Deadlines.Entry
   private void end() {
     isInFlight = false;
     assembler = null;
+    if (upload != null) {
+      // Otherwise every failed attempt would keep a copy of the request while the peer is slow.
+      link.loop.stack().execute(upload::reset);
+    }
     link.deadlines().remove(this);
     link.series(method).finished(link.deadlines().nanos() - startNanos);
     link.callEnded();

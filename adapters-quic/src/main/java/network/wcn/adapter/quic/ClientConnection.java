@@ -185,7 +185,9 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
     link.measured(roundTripNanos());
     loop.deadlines().remove(this);
     if (sharesStreams) {
-      shared = new SharedClientStream(loop, transport.unfinishedAnswers, this, quic);
+      shared =
+          new SharedClientStream(
+              loop, transport.unfinishedAnswers, transport.settings.breaker(), this, quic);
     }
     loop.stack().schedule(this::pingIfSilent, PING_NANOS);
     link.opened(this);
@@ -225,7 +227,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
     if (shared != null && belongsOn(shared, call)) {
       shared.send(call);
     } else if (quic.mayOpenStream()) {
-      call.sendOn(quic);
+      call.sendOn(quic, transport.settings.breaker());
     } else {
       if (waiting.size() >= link.settings.maxConcurrentRpcs()) {
         waiting.removeIf(each -> !each.isInFlight());
@@ -239,7 +241,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
     while (!waiting.isEmpty() && quic.mayOpenStream()) {
       ClientCall call = waiting.remove();
       if (call.isInFlight()) {
-        call.sendOn(quic);
+        call.sendOn(quic, transport.settings.breaker());
       }
     }
   }

@@ -54,6 +54,16 @@ final class FrameAssembler {
     return Bytes.wrap(target);
   }
 
+  /** Returns how much of an unfinished payload has arrived. */
+  int bufferedBytes() {
+    return payloadBytesSeen;
+  }
+
+  /** Frees an unfinished payload; the assembler must not be used afterwards. */
+  void discard() {
+    payload = null;
+  }
+
   /** Returns whether a frame has begun and not ended. */
   boolean isInsideFrame() {
     return headerBytesSeen > 0;

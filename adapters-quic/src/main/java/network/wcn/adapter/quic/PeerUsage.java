@@ -60,8 +60,12 @@ final class PeerUsage extends Deadlines.Entry {
         && openedStreams.take(deadlines.nanos(), budget.openStreams());
   }
 
+  boolean hasRoomForAnswers() {
+    return answerBytes.hasRoom();
+  }
+
   boolean tryBeginCall() {
-    return answerBytes.hasRoom() && calls.tryTake(1);
+    return hasRoomForAnswers() && calls.tryTake(1);
   }
 
   void endCall() {
@@ -88,6 +92,11 @@ final class PeerUsage extends Deadlines.Entry {
       answersDropped.increment();
     }
     return hasRoom;
+  }
+
+  /** Counts a short refusal even without room. No further call begins until there is room again. */
+  void forceAnswer(int bytes) {
+    answerBytes.take(counted(bytes));
   }
 
   /** Notes that QUIC has taken answers of {@code counted} bytes, or never will. */

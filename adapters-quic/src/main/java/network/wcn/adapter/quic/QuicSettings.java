@@ -1,5 +1,6 @@
 package network.wcn.adapter.quic;
 
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.transport.PeerMemory;
 import network.wcn.port.time.Ticker;
@@ -16,6 +17,7 @@ import network.wcn.wire.identity.SecretKey;
  * @param showsPeers whether each peer has its own series in the metrics, or all share one
  * @param metrics where calls and connections are counted
  * @param ticker the clock that deadlines refer to
+ * @param breaker asked while a request or an answer arrives
  */
 public record QuicSettings(
     SecretKey identity,
@@ -23,7 +25,8 @@ public record QuicSettings(
     long waitingBytes,
     boolean showsPeers,
     Metrics metrics,
-    Ticker ticker) {
+    Ticker ticker,
+    MemoryBreaker breaker) {
   private static final int HEAP_SHARE = 3;
 
   /**
@@ -31,6 +34,24 @@ public record QuicSettings(
    * three eighths, and each at most half of that.
    */
   static final long MIN_WAITING_BYTES = 6L * FrameHeader.MAX_PAYLOAD_BYTES;
+
+  /** Makes settings with the breaker of this process. */
+  public QuicSettings(
+      SecretKey identity,
+      boolean sharedStreams,
+      long waitingBytes,
+      boolean showsPeers,
+      Metrics metrics,
+      Ticker ticker) {
+    this(
+        identity,
+        sharedStreams,
+        waitingBytes,
+        showsPeers,
+        metrics,
+        ticker,
+        MemoryBreaker.ofProcess());
+  }
 
   /** Returns the defaults: shared streams, a third of the heap, no metrics. */
   public static QuicSettings of(SecretKey identity) {
@@ -45,11 +66,18 @@ public record QuicSettings(
 
   /** Returns these settings with or without shared streams. */
   public QuicSettings withSharedStreams(boolean shared) {
-    return new QuicSettings(identity, shared, waitingBytes, showsPeers, metrics, ticker);
+    return new QuicSettings(identity, shared, waitingBytes, showsPeers, metrics, ticker, breaker);
   }
 
   /** Returns these settings with the metrics of a process; see {@link #showsPeers}. */
   public QuicSettings withMetrics(Metrics kept, boolean showsPeers) {
-    return new QuicSettings(identity, sharedStreams, waitingBytes, showsPeers, kept, ticker);
+    return new QuicSettings(
+        identity, sharedStreams, waitingBytes, showsPeers, kept, ticker, breaker);
+  }
+
+  /** Returns these settings with other memory limits. */
+  public QuicSettings withMemory(long waitingBytes, MemoryBreaker breaker) {
+    return new QuicSettings(
+        identity, sharedStreams, waitingBytes, showsPeers, metrics, ticker, breaker);
   }
 }

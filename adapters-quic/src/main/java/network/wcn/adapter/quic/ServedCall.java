@@ -2,15 +2,21 @@ package network.wcn.adapter.quic;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.time.Deadline;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.FrameHeader;
+import network.wcn.wire.storage.StorageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +34,13 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
 
   /** Added for a request of many packets: slow start needs so long for the largest one. */
   private static final int UPLOAD_ROUND_TRIPS = 8;
+
+  static final Bytes LOW_MEMORY =
+      StorageCodec.encodeResponse(StorageResponse.of(Refusal.lowMemory()));
+
+  /** A refusal says that nothing has changed, so it may replace only the answers of these. */
+  private static final List<RpcMethod> READS_OF_VALUES =
+      List.of(StorageMethod.GET, StorageMethod.HGET, StorageMethod.HSCAN);
 
   final ServerConnection connection;
   private final AtomicBoolean isEnding = new AtomicBoolean();
@@ -76,14 +89,31 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
 
   /** Counts bytes of the request that have arrived, or ends the call if there is no room. */
   final void receive(int bytes) {
-    if (connection.usage.requestBytes().tryTake(bytes)) {
+    if (connection.breaker().admits((long) receivedBytes + bytes)
+        && connection.usage.requestBytes().tryTake(bytes)) {
       if (receivedBytes > 0 && !isUpload && !isEnding.get()) {
         isUpload = true;
         limitTime(UPLOAD_ROUND_TRIPS * connection.roundTripNanos());
       }
       receivedBytes += bytes;
+    } else if (isEnding.compareAndSet(false, true)) {
+      connection.countError("MemoryLimit", method);
+      end();
+      refuseForMemory(StorageMethod.OPERATIONS, () -> {});
+    }
+  }
+
+  /**
+   * Tells a client why its call has failed, if the method is one of {@code explained}. Other
+   * callers get no answer, on which they try another node of the same operator.
+   */
+  private void refuseForMemory(List<RpcMethod> explained, Runnable then) {
+    if (connection.service.api() == Api.COORDINATOR && explained.contains(method)) {
+      connection.usage.forceAnswer(LOW_MEMORY.size());
+      writeAnswer(LOW_MEMORY, then);
     } else {
-      failWith("MemoryLimit");
+      writeFailure();
+      then.run();
     }
   }
 
@@ -164,9 +194,9 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
       writeAnswer(answer, whenSent);
     } else {
       connection.countError(answer == null ? "Codec" : "UnsentLimit", method);
-      writeFailure();
-      whenSent.run();
+      refuseForMemory(answer == null ? List.of() : READS_OF_VALUES, whenSent);
     }
+    answer = null;
   }
 
   @Override

@@ -12,6 +12,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.CallHandler;
@@ -129,6 +130,10 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
       server.callDropped();
     }
     return hasRoom;
+  }
+
+  MemoryBreaker breaker() {
+    return server.transport.settings.breaker();
   }
 
   /** Notes that a call is over. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import network.wcn.domain.Bytes;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.wire.MalformedMessageException;
@@ -30,10 +31,14 @@ final class SharedClientStream implements QuicStream.Listener, SharedInbox.Sink 
    * @param memory for answers of which only parts have come
    */
   SharedClientStream(
-      EventLoop loop, SharedLimit memory, ClientConnection connection, QuicConnection quic) {
+      EventLoop loop,
+      SharedLimit memory,
+      MemoryBreaker breaker,
+      ClientConnection connection,
+      QuicConnection quic) {
     this.connection = connection;
     this.deadlines = loop.deadlines();
-    this.inbox = new SharedInbox(this, new SharedLimit.Account(memory));
+    this.inbox = new SharedInbox(this, new SharedLimit.Account(memory), breaker);
     QuicStream stream = quic.openStream(this);
     stream.write(BytesPiece.of(SharedStreamFormat.STREAM_ID));
     this.outbox =
@@ -98,9 +103,7 @@ final class SharedClientStream implements QuicStream.Listener, SharedInbox.Sink 
   public void dropped(int number) {
     ClientCall call = calls.remove(number);
     if (call != null) {
-      call.failed(
-          new LinkException(
-              LinkException.Kind.TOO_MANY_CALLS, "too many large answers arrive at the same time"));
+      call.dropAnswer();
     }
   }
 

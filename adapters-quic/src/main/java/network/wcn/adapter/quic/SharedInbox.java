@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.wcn.domain.Bytes;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.FrameHeader;
@@ -42,6 +43,7 @@ final class SharedInbox {
 
   private final Sink sink;
   private final SharedLimit.Account memory;
+  private final MemoryBreaker breaker;
   private final Map<Integer, Parts> parts = new HashMap<>();
 
   /** The beginning of a message, up to the buffer's position. */
@@ -49,7 +51,8 @@ final class SharedInbox {
 
   private boolean isDiscarded;
 
-  SharedInbox(Sink sink, SharedLimit.Account memory) {
+  SharedInbox(Sink sink, SharedLimit.Account memory, MemoryBreaker breaker) {
+    this.breaker = breaker;
     this.memory = memory;
     this.sink = sink;
   }
@@ -146,7 +149,7 @@ final class SharedInbox {
     void add(byte[] part) {
       grow(part.length);
       int counted = PeerUsage.counted(part.length);
-      if (isDropped || isDiscarded || !memory.tryTake(counted)) {
+      if (isDropped || isDiscarded || !breaker.admits(size) || !memory.tryTake(counted)) {
         drop();
       } else {
         countedBytes += counted;

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.wire.MalformedMessageException;
 
 /**
@@ -29,7 +30,7 @@ final class SharedServerStream implements QuicStream.Listener, SharedInbox.Sink 
   SharedServerStream(ServerConnection connection, QuicStream stream) {
     this.connection = connection;
     this.stream = stream;
-    this.inbox = new SharedInbox(this, connection.usage.requestBytes());
+    this.inbox = new SharedInbox(this, connection.usage.requestBytes(), connection.breaker());
     SharedOutbox.LargePayloads order =
         connection.service.api() == Api.COORDINATOR
             ? SharedOutbox.LargePayloads.IN_ORDER
@@ -81,7 +82,7 @@ final class SharedServerStream implements QuicStream.Listener, SharedInbox.Sink 
         || method.get().shape() != RpcMethod.Shape.UNARY
         || running.containsKey(number)
         || !connection.tryBegin(method.get())) {
-      outbox.failure(number);
+      refuse(number, method);
       return;
     }
     long budgetNanos =
@@ -93,6 +94,18 @@ final class SharedServerStream implements QuicStream.Listener, SharedInbox.Sink 
     call.begin(method.get(), budgetNanos);
     call.receive(payload.size());
     call.serve(payload);
+  }
+
+  /** Ends a call that has not begun. A client is told if the reason is memory. */
+  private void refuse(int number, Optional<RpcMethod> method) {
+    if (connection.service.api() == Api.COORDINATOR
+        && method.filter(StorageMethod.OPERATIONS::contains).isPresent()
+        && !connection.usage.hasRoomForAnswers()) {
+      connection.usage.forceAnswer(ServedCall.LOW_MEMORY.size());
+      outbox.response(number, ServedCall.LOW_MEMORY, () -> {});
+    } else {
+      outbox.failure(number);
+    }
   }
 
   @Override

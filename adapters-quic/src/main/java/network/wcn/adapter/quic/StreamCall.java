@@ -150,6 +150,7 @@ final class StreamCall extends ServedCall implements QuicStream.Listener, QuicSt
   @Override
   void writeFailure() {
     state = State.DONE;
+    assembler.discard();
     stream.finish();
     if (!isInputOver) {
       isInputOver = true;
@@ -161,6 +162,7 @@ final class StreamCall extends ServedCall implements QuicStream.Listener, QuicSt
   void writeAnswer(Bytes answer, Runnable whenSent) {
     // Reads and ignores the rest of the request.
     state = State.DONE;
+    assembler.discard();
     response = answer;
     whenTaken = whenSent;
     connection.usage.writeBegins();

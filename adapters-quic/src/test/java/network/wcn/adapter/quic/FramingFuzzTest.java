@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
 import network.wcn.harness.Seeds;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,8 @@ class FramingFuzzTest {
                 read.add(call + " is dropped");
               }
             },
-            new SharedLimit.Account(new SharedLimit(Long.MAX_VALUE, 0)));
+            new SharedLimit.Account(new SharedLimit(Long.MAX_VALUE, 0)),
+            MemoryBreaker.NONE);
     return inbox::read;
   }
 

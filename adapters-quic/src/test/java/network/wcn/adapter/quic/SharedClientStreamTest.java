@@ -9,6 +9,7 @@ import java.time.Duration;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
@@ -43,6 +44,7 @@ class SharedClientStreamTest {
         new SharedClientStream(
             link.loop,
             transport.unfinishedAnswers,
+            transport.settings.breaker(),
             (ClientConnection) stack.connecting().getFirst(),
             new OneStream());
     for (int i = 0; i < 99; i++) {
@@ -55,6 +57,25 @@ class SharedClientStreamTest {
     assertTrue(shared.hasRoomFor(SharedOutbox.MAX_BYTES - (2 << 20)));
 
     assertFalse(Reachability.from(this, shared).contains(last));
+  }
+
+  @Test
+  void aLargeRequestOnItsOwnStreamIsNotSentFurtherOnceItsCallHasEnded() {
+    OneStream connection = new OneStream();
+    ClientCall call =
+        new ClientCall(
+            link,
+            StorageMethod.SET,
+            Bytes.wrap(new byte[1 << 20]),
+            Deadline.after(stack.ticker(), TIMEOUT),
+            new RecordedOutcome());
+    call.begin();
+    call.sendOn(connection, MemoryBreaker.NONE);
+    assertFalse(connection.stream.isReset);
+
+    stack.advance(TIMEOUT.multipliedBy(2));
+
+    assertTrue(connection.stream.isReset);
   }
 
   private ClientCall send(SharedClientStream shared) {
@@ -70,6 +91,8 @@ class SharedClientStreamTest {
 
   /** A connection whose stream takes nothing. */
   private static final class OneStream implements QuicConnection {
+    final SlowStream stream = new SlowStream();
+
     @Override
     public boolean mayOpenStream() {
       return true;
@@ -77,7 +100,7 @@ class SharedClientStreamTest {
 
     @Override
     public QuicStream openStream(QuicStream.Listener listener) {
-      return new SlowStream();
+      return stream;
     }
 
     @Override

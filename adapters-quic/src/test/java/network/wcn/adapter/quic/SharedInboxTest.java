@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import network.wcn.domain.Bytes;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.rpc.transport.SharedLimit;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,8 @@ class SharedInboxTest implements SharedInbox.Sink {
   private static final int PART_BYTES = SharedStreamFormat.PART_BYTES;
 
   private final SharedLimit memory = new SharedLimit(10L * PART_BYTES, 0);
-  private final SharedInbox inbox = new SharedInbox(this, new SharedLimit.Account(memory));
+  private final SharedInbox inbox =
+      new SharedInbox(this, new SharedLimit.Account(memory), MemoryBreaker.NONE);
   private final List<String> heard = new ArrayList<>();
 
   @Override

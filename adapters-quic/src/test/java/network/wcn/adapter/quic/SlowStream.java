@@ -7,6 +7,7 @@ import java.util.List;
 final class SlowStream implements QuicStream {
   final List<Piece> written = new ArrayList<>();
   boolean isWritable;
+  boolean isReset;
   boolean isReading = true;
 
   @Override
@@ -39,7 +40,9 @@ final class SlowStream implements QuicStream {
   public void stopReading() {}
 
   @Override
-  public void reset() {}
+  public void reset() {
+    isReset = true;
+  }
 
   @Override
   public boolean isConnected() {

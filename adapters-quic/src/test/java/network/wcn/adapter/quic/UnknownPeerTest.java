@@ -20,6 +20,7 @@ import network.wcn.adapter.quic.netty.RawConnection.RawStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.LinkException;
@@ -116,7 +117,10 @@ class UnknownPeerTest extends RpcFixture {
   void unfinishedMessagesOfASharedStreamCostWhatHasArrivedOfThem() {
     int messages = 1_500;
     SharedInbox inbox =
-        new SharedInbox(_ -> {}, new SharedLimit.Account(new SharedLimit(Long.MAX_VALUE, 0)));
+        new SharedInbox(
+            _ -> {},
+            new SharedLimit.Account(new SharedLimit(Long.MAX_VALUE, 0)),
+            MemoryBreaker.NONE);
 
     long allocated =
         allocatedBy(() -> {

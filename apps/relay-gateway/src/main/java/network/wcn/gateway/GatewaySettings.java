@@ -10,6 +10,7 @@ import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.InputException;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.clientapp.ClientAppSettings;
 import network.wcn.clientapp.ListenerSettings;
 import network.wcn.domain.record.TimeToLive;
@@ -72,14 +73,14 @@ public record GatewaySettings(
             SettingType.integer(1, 1024),
             "128",
             "maximum concurrent commands per connection; 1 preserves the order across keys");
-    long maxBufferBytes =
+    ConnectionLimits limits =
         in.optional(
-            "GATEWAY_MAX_BUFFER_BYTES",
-            SettingType.bytes(1 << 20),
-            String.valueOf(128 << 20),
-            "memory for buffering all requests and replies; a single one may use a quarter of it");
-    return new GatewaySettings(
-        app, users, store, new ConnectionLimits(maxParallel, maxBufferBytes));
+                "GATEWAY_MAX_BUFFER_BYTES",
+                SettingType.bytes(1 << 20),
+                "memory for buffering all requests and replies; a single one may use a quarter of it; by default 128 MiB, or less if the heap is small")
+            .map(bytes -> new ConnectionLimits(maxParallel, bytes))
+            .orElseGet(() -> ConnectionLimits.within(MemoryBudget.ofProcess(), maxParallel));
+    return new GatewaySettings(app, users, store, limits);
   }
 
   private static List<User> users(Environment in, ClientAppSettings app) {

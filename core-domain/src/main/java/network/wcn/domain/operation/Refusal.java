@@ -56,6 +56,11 @@ public record Refusal(Code code, Optional<String> message) {
     return network("refilling");
   }
 
+  /** Returns the refusal of a request or response for which a server has no memory right now. */
+  public static Refusal lowMemory() {
+    return network("low on memory: too many large values are in flight; try again later");
+  }
+
   /** Returns the refusal of a write that could not survive a machine failure yet. */
   public static Refusal newNetwork() {
     return network("a new network takes writes when all of its databases have found each other");

@@ -61,6 +61,17 @@ final class RelayPeer implements WebSocket.Listener, AutoCloseable {
     return completedFuture(true);
   }
 
+  @Override
+  public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+    frames.add("{\"closed\":" + status + "}");
+    return completedFuture(true);
+  }
+
+  @Override
+  public void onError(WebSocket from, Throwable error) {
+    frames.add("{\"closed\":true}");
+  }
+
   private void call(String method, String topic, String moreParams) {
     send(
         "{\"id\":1,\"jsonrpc\":\"2.0\",\"method\":\"%s\",\"params\":{\"topic\":\"%s\"%s}}"

@@ -9,6 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import network.wcn.app.base.memory.LargeTransfers;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
@@ -47,6 +49,8 @@ final class BulkTransfers {
   private static final int MAX_CONCURRENT = 16;
 
   private final RecordStore store;
+  private final LargeTransfers large =
+      new LargeTransfers(MemoryBudget.ofProcess().largeTransfers());
   private final DataExport exports;
   private final DataImport imports;
   private final ShardDrops drops;
@@ -74,7 +78,7 @@ final class BulkTransfers {
     this.store = store;
     this.missing = missing;
     this.merge = merge;
-    this.exports = new DataExport(store, missing, drops);
+    this.exports = new DataExport(store, missing, drops, large);
     this.imports = new DataImport(committer, signatures, listener);
   }
 
@@ -111,7 +115,11 @@ final class BulkTransfers {
       } else if (method.equals(StorageMethod.FORGET)) {
         answer(frames, form -> DataTransferCodec.encodeOutcome(forget(form)));
       } else if (method.equals(StorageMethod.COMPARE)) {
-        answer(frames, form -> ShardPageCodec.encodePage(page(ShardPageCodec.decodeRequest(form))));
+        answer(
+            frames,
+            form ->
+                ShardPageCodec.encodePage(
+                    large.read(() -> page(ShardPageCodec.decodeRequest(form)))));
       } else if (method.equals(StorageMethod.MISSING_SHARDS)) {
         answer(frames, form -> merge.apply(MissingShards.fromBytes(form)).toBytes());
       }

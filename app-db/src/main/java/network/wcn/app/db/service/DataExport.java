@@ -3,16 +3,17 @@ package network.wcn.app.db.service;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import network.wcn.app.base.memory.LargeTransfers;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.storage.ExportCursor;
+import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
@@ -44,8 +45,14 @@ final class DataExport {
   private final RecordStore store;
   private final Supplier<MissingShards> missing;
   private final ShardDrops drops;
+  private final LargeTransfers largeExports;
 
-  DataExport(RecordStore store, Supplier<MissingShards> missing, ShardDrops drops) {
+  DataExport(
+      RecordStore store,
+      Supplier<MissingShards> missing,
+      ShardDrops drops,
+      LargeTransfers largeExports) {
+    this.largeExports = largeExports;
     this.drops = drops;
     this.store = store;
     this.missing = missing;
@@ -69,9 +76,16 @@ final class DataExport {
       return;
     }
     send(frames, new ReadDataMessage.Accepted(request.among().isPresent()));
-    try {
-      long count = request.isEmpty() ? 0 : sendRecords(frames, request);
-      send(frames, new ReadDataMessage.Item(new DataItem.Done(count)));
+    try (Sender sender = new Sender(frames)) {
+      if (!request.isEmpty()) {
+        sendRecords(sender, request);
+      }
+      // Shards may have been dropped between two cursors.
+      send(
+          frames,
+          !request.allowsIncomplete() && lacksAnyOf(request)
+              ? new ReadDataMessage.Failed(Refusal.refilling())
+              : new ReadDataMessage.Item(new DataItem.Done(sender.sentCount)));
     } catch (StoreException fault) {
       log.atError().addKeyValue("kind", fault.kind()).setCause(fault).log("An export failed");
       send(frames, new ReadDataMessage.Failed(StoreRefusals.of(fault)));
@@ -89,24 +103,24 @@ final class DataExport {
         || (isFromNode && !drops.givenUp().and(shards).isEmpty());
   }
 
-  private long sendRecords(FrameStream frames, ReadDataRequest request) {
+  private void sendRecords(Sender sender, ReadDataRequest request) {
     PositionRange all = new PositionRange(request.first(), request.last());
     if (request.among().isEmpty()) {
-      return sendRecords(frames, all, false);
+      sender.sendRange(all, false);
+      return;
     }
-    long count = 0;
     Map<Integer, Boolean> isBlockEmpty = new HashMap<>();
     for (ShardSet.Range shards : request.among().get().ranges()) {
       PositionRange some = PositionRange.of(shards);
       int block = shards.first().index() / BLOCK_SHARDS;
       boolean isSkipped =
           block == shards.last().index() / BLOCK_SHARDS
-              && isBlockEmpty.computeIfAbsent(block, this::isEmpty);
+              && isBlockEmpty.computeIfAbsent(
+                  block, index -> largeExports.read(() -> isEmpty(index)));
       if (!isSkipped && all.contains(some.first()) && all.contains(some.last())) {
-        count += sendRecords(frames, some, request.isVerifiedOnly());
+        sender.sendRange(some, request.isVerifiedOnly());
       }
     }
-    return count;
   }
 
   private boolean isEmpty(int block) {
@@ -118,19 +132,51 @@ final class DataExport {
     }
   }
 
-  private long sendRecords(FrameStream frames, PositionRange range, boolean isVerifiedOnly) {
-    LongAdder count = new LongAdder();
-    AtomicLong unwanted = new AtomicLong();
-    store
-        .export(range)
-        .forEach(row -> {
-          boolean isWanted = !isVerifiedOnly || row.key().namespace().isVerified();
-          if (isWanted || unwanted.incrementAndGet() % KEEP_ALIVE_RECORDS == 0) {
-            send(frames, new ReadDataMessage.Item(DataItem.Frame.of(row.key(), row.record())));
-            count.increment();
+  /** Sends the records of one request. */
+  private final class Sender implements AutoCloseable {
+    private final FrameStream frames;
+    private final LargeTransfers.Permit permit = largeExports.newPermit();
+    private long sentCount;
+    private long unwantedCount;
+
+    Sender(FrameStream frames) {
+      this.frames = frames;
+    }
+
+    void sendRange(PositionRange range, boolean isVerifiedOnly) {
+      Optional<RecordKey> rest = sendFrom(Optional.empty(), range, isVerifiedOnly);
+      if (rest.isPresent()) {
+        // The cursor is closed meanwhile, because it holds large records, too.
+        permit.acquire();
+        var _ = sendFrom(rest, range, isVerifiedOnly);
+      }
+    }
+
+    /** Returns the key at which it has stopped to wait for the permit, if it has. */
+    private Optional<RecordKey> sendFrom(
+        Optional<RecordKey> from, PositionRange range, boolean isVerifiedOnly) {
+      try (ExportCursor cursor = largeExports.read(() -> store.export(range, from))) {
+        for (var next = largeExports.read(cursor::next);
+            next.isPresent();
+            next = largeExports.read(cursor::next)) {
+          ExportedRecord row = next.get();
+          if (!permit.tryAcquireFor((long) row.key().sizeBytes() + row.record().payload().size())) {
+            return Optional.of(row.key());
           }
-        });
-    return count.sum();
+          boolean isWanted = !isVerifiedOnly || row.key().namespace().isVerified();
+          if (isWanted || ++unwantedCount % KEEP_ALIVE_RECORDS == 0) {
+            send(frames, new ReadDataMessage.Item(DataItem.Frame.of(row.key(), row.record())));
+            sentCount++;
+          }
+        }
+        return Optional.empty();
+      }
+    }
+
+    @Override
+    public void close() {
+      permit.close();
+    }
   }
 
   private static void send(FrameStream frames, ReadDataMessage message) {

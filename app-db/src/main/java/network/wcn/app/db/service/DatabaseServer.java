@@ -20,6 +20,7 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.SystemGauges;
 import network.wcn.app.db.admin.Administration;
@@ -54,7 +55,6 @@ public final class DatabaseServer {
 
   private static final int MAX_QUEUED_READS = 8192;
   private static final int MAX_QUEUED_MERGES = 8192;
-  private static final int HEAP_SHARE_OF_QUEUED_MERGES = 8;
 
   private final DatabaseSettings settings;
   private final StoreEngine engine;
@@ -262,7 +262,7 @@ public final class DatabaseServer {
 
   private static GroupCommitter.Bounds bounds() {
     return new GroupCommitter.Bounds(
-        MAX_QUEUED_MERGES, Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_QUEUED_MERGES);
+        MAX_QUEUED_MERGES, MemoryBudget.ofProcess().commitQueueBytes());
   }
 
   private void exportGauges(RestorableStore store) {

@@ -3,6 +3,7 @@ package network.wcn.app.db.service;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.time.Deadline;
@@ -35,6 +36,9 @@ final class StorageCall {
 
   void answer(StorageResponse response) {
     Bytes bytes = StorageCodec.encodeResponse(response);
+    if (!MemoryBreaker.ofProcess().admits(bytes.size())) {
+      bytes = StorageCodec.encodeResponse(StorageResponse.of(Refusal.lowMemory()));
+    }
     metrics.finished(ticker.nanos() - begunNanos);
     call.answer(bytes);
   }

@@ -6,6 +6,7 @@ import java.util.Map;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.lifecycle.CommonSettings;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.db.admin.OperationSettings;
 import network.wcn.domain.identity.PeerId;
 
@@ -91,8 +92,8 @@ public record DatabaseSettings(
         in.optional(
                 "ROCKSDB_NUM_CALLBACK_THREADS",
                 THREADS,
-                "number of reader threads, for any storage engine; by default 4 per core")
-            .orElse(4 * CORES),
+                "number of reader threads, for any storage engine; by default 4 per core, or fewer if the heap is small")
+            .orElse(Math.min(4 * CORES, MemoryBudget.ofProcess().maxReaderThreads())),
         StorageSettings.from(in),
         in.optional(
                 "ALLOWED_PEER_IDS",

@@ -1,5 +1,6 @@
 package network.wcn.app.db.service;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,7 +11,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import network.wcn.app.base.memory.LargeTransfers;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
@@ -97,6 +100,40 @@ class BulkTransfersTest extends TransferFixture {
       assertEquals(source.read(key), target.read(key));
     }
     assertEquals(source.read(FIELD), target.read(FIELD));
+  }
+
+  @Test
+  void anExportThatWaitsAtALargeRecordContinuesThere() throws InterruptedException {
+    fillSource(50);
+    source.apply(List.of(Samples.write("large", "v".repeat(1 << 20))));
+
+    assertEquals(export(EVERYTHING), exportAfterWaiting(MissingShards.NONE));
+  }
+
+  @Test
+  void anExportFailsIfItsShardsWereLostWhileItWaited() throws InterruptedException {
+    source.apply(List.of(Samples.write("large", "v".repeat(1 << 20))));
+
+    assertEquals(
+        new ReadDataMessage.Failed(Refusal.refilling()),
+        exportAfterWaiting(new MissingShards(1, ShardSet.ALL)).getLast());
+  }
+
+  private List<ReadDataMessage> exportAfterWaiting(MissingShards lostMeanwhile)
+      throws InterruptedException {
+    AtomicReference<MissingShards> missing = new AtomicReference<>(MissingShards.NONE);
+    LargeTransfers large = new LargeTransfers(1);
+    DataExport export = new DataExport(source, missing::get, ShardDrops.NONE, large);
+    QueuedFrames stream = new QueuedFrames(List.of(DataTransferCodec.encodeRequest(EVERYTHING)));
+    Thread thread = new Thread(() -> export.serve(stream));
+    try (LargeTransfers.Permit other = large.newPermit()) {
+      other.acquire();
+      thread.start();
+      await().until(() -> thread.getState() == Thread.State.WAITING);
+      missing.set(lostMeanwhile);
+    }
+    thread.join();
+    return stream.sent().stream().map(DataTransferCodec::decodeMessage).toList();
   }
 
   @Test

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +47,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
   private final Session session;
   private final BufferBudget.Share memory;
   private final ConnectionLimits limits;
-  private final Executor workers;
+  private final CommandRunner workers;
   private final CommandMetrics metrics;
   private final Outflow outflow;
   private final Deque<Request> waiting = new ArrayDeque<>();
@@ -66,7 +65,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       Session session,
       BufferBudget.Share memory,
       ConnectionLimits limits,
-      Executor workers,
+      CommandRunner workers,
       CommandMetrics metrics,
       Runnable evict) {
     this.channel = channel;
@@ -247,7 +246,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       if ((isEnding && hasMetOutage) || (turn != null && turn.followsUnanswered())) {
         channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
       } else {
-        workers.execute(() -> run(work, /* hasTurn= */ false));
+        workers.execute(work.keys(), requestBytes, () -> run(work, /* hasTurn= */ false));
       }
     }
 
@@ -257,7 +256,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
         deferred = null;
         deferredCount--;
 
-        workers.execute(() -> run(work, /* hasTurn= */ true));
+        workers.execute(work.keys(), requestBytes, () -> run(work, /* hasTurn= */ true));
       }
     }
 
@@ -267,6 +266,9 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
           new MeteredRun(work, memory, limits.maxMessageBytes(), hasTurn).reply();
       boolean isUnanswered = result.filter(Action.Work::isUnanswered).isPresent();
       Optional<byte[]> encoded = result.map(this::encode);
+      if (encoded.isPresent() && !isUnanswered) {
+        workers.finished(work.keys(), requestBytes + encoded.get().length);
+      }
       try {
         channel
             .eventLoop()

@@ -1,16 +1,28 @@
 package network.wcn.gateway.connection;
 
+import network.wcn.app.base.memory.MemoryBudget;
+
 /**
  * How much the clients of a gateway may ask at once.
  *
  * @param maxParallel commands of one connection that are under way; 1 runs them one after another
  * @param maxBufferBytes memory of the requests and replies of all connections
+ * @param maxMessageBytes the largest request or reply
  */
-public record ConnectionLimits(int maxParallel, long maxBufferBytes) {
+public record ConnectionLimits(int maxParallel, long maxBufferBytes, long maxMessageBytes) {
   private static final long MAX_MESSAGE_BYTES = 512 << 20;
 
-  /** Returns the most that one request or one reply may have. */
-  long maxMessageBytes() {
-    return Math.min(maxBufferBytes / 4, MAX_MESSAGE_BYTES);
+  /** Holds the largest record, or the largest page of a hash. */
+  private static final long MIN_DEFAULT_MESSAGE_BYTES = 9 << 20;
+
+  /** Lets one message use a quarter of the buffer. */
+  public ConnectionLimits(int maxParallel, long maxBufferBytes) {
+    this(maxParallel, maxBufferBytes, Math.min(maxBufferBytes / 4, MAX_MESSAGE_BYTES));
+  }
+
+  /** Returns the defaults, which allow the largest record however small the budget is. */
+  public static ConnectionLimits within(MemoryBudget budget, int maxParallel) {
+    long bytes = budget.gatewayBufferBytes();
+    return new ConnectionLimits(maxParallel, bytes, Math.max(bytes / 4, MIN_DEFAULT_MESSAGE_BYTES));
   }
 }

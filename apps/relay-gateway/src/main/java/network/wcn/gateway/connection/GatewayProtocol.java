@@ -7,6 +7,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Session;
@@ -24,7 +25,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
 
   private final Accounts accounts;
   private final ConnectionLimits limits;
-  private final Executor workers;
+  private final CommandRunner workers;
   private final BufferBudget budget;
   private final CommandMetrics commandMetrics;
   private final Metrics.Counter evictions;
@@ -36,7 +37,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
       Accounts accounts, ConnectionLimits limits, Executor workers, Metrics metrics) {
     this.accounts = accounts;
     this.limits = limits;
-    this.workers = workers;
+    this.workers = new CommandRunner(workers, MemoryBudget.ofProcess().runningRequestBytes());
     this.budget = new BufferBudget(limits.maxBufferBytes());
     this.commandMetrics = new CommandMetrics(metrics);
     this.evictions = metrics.counter("wcn_gateway_evicted_connections_total");

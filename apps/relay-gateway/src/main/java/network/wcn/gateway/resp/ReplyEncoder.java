@@ -2,15 +2,19 @@ package network.wcn.gateway.resp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Writes replies. Netty's encoder has none of the types of RESP3. */
 public final class ReplyEncoder {
   private static final byte[] LINE_END = {'\r', '\n'};
 
-  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  /** Joined at the end, so that a large value is copied only once. */
+  private final List<byte[]> parts = new ArrayList<>();
+
   private final boolean isResp3;
+  private int sizeBytes;
 
   private ReplyEncoder(Version version) {
     this.isResp3 = version == Version.RESP3;
@@ -19,7 +23,9 @@ public final class ReplyEncoder {
   public static byte[] encode(Reply reply, Version version) {
     ReplyEncoder encoder = new ReplyEncoder(version);
     encoder.write(reply);
-    return encoder.out.toByteArray();
+    ByteBuffer whole = ByteBuffer.allocate(encoder.sizeBytes);
+    encoder.parts.forEach(whole::put);
+    return whole.array();
   }
 
   private void write(Reply reply) {
@@ -40,15 +46,18 @@ public final class ReplyEncoder {
   }
 
   private void line(char type, String text) {
-    out.write(type);
-    out.writeBytes(text.getBytes(UTF_8));
-    out.writeBytes(LINE_END);
+    add((type + text + "\r\n").getBytes(UTF_8));
+  }
+
+  private void add(byte[] part) {
+    parts.add(part);
+    sizeBytes += part.length;
   }
 
   private void sized(char type, byte[] content) {
     line(type, Integer.toString(content.length));
-    out.writeBytes(content);
-    out.writeBytes(LINE_END);
+    add(content);
+    add(LINE_END);
   }
 
   private void aggregate(char type, int count, List<Reply> elements) {

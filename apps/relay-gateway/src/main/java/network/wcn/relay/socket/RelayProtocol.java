@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.clientapp.ConnectionCounts;
 import network.wcn.clientapp.Subnet;
 import network.wcn.clientapp.TcpListener;
@@ -47,13 +48,10 @@ public final class RelayProtocol implements TcpListener.Protocol {
   final Ticker ticker;
   final RelayMetrics metrics;
 
-  /**
-   * The size of all requests that wait or run. Beyond an eighth of the heap, large ones are
-   * refused.
-   */
+  /** The size of all requests that wait or run. Beyond the limit, large ones are refused. */
   final AtomicLong requestBytes = new AtomicLong();
 
-  final long maxRequestBytes = Runtime.getRuntime().maxMemory() / 8;
+  final long maxRequestBytes = MemoryBudget.ofProcess().runningRequestBytes();
 
   /** Frames lie outside the heap, where Java by default allows as much as in it. */
   private final Buffers buffers;
@@ -76,7 +74,7 @@ public final class RelayProtocol implements TcpListener.Protocol {
     this.proxies = entrance.proxies();
     this.proxied = new ConnectionCounts(Integer.MAX_VALUE, entrance.maxPerAddress());
     this.refusals = new RefusalLog(ticker);
-    this.buffers = new Buffers(maxRequestBytes, ticker);
+    this.buffers = new Buffers(MemoryBudget.ofProcess().relayFrameBytes(), ticker);
     this.limits = limits;
     this.clock = clock;
     this.ticker = ticker;

@@ -84,6 +84,12 @@ public final class SharedLimit {
       return true;
     }
 
+    /** Counts {@code amount}, even if that exceeds the limit. */
+    public void take(long amount) {
+      held += amount;
+      shared.take(amount);
+    }
+
     public void release(long amount) {
       held -= amount;
       shared.release(amount);

@@ -16,6 +16,7 @@ import network.wcn.bench.load.ResourceUse;
 import network.wcn.cli.Main;
 import network.wcn.devnet.Devnet;
 import network.wcn.devnet.DevnetFile;
+import network.wcn.devnet.ServerMemory;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;

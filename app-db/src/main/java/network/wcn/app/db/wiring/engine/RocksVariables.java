@@ -1,18 +1,13 @@
 package network.wcn.app.db.wiring.engine;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.memory.MemoryBudget;
 
 /** Reads the settings of RocksDB: variables that begin with {@code ROCKSDB_}. */
 final class RocksVariables {
   private static final int CORES = Runtime.getRuntime().availableProcessors();
-
-  /** Of the container, where there is one. */
-  private static final long MEMORY =
-      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
 
   private RocksVariables() {}
 
@@ -21,15 +16,14 @@ final class RocksVariables {
     // Accepted but not used: a cache of rows, which the reference has, made no call faster here.
     in.optional(
         "ROCKSDB_ROW_CACHE_SIZE", SettingType.bytes(0), "ignored; accepted for compatibility");
-    // Two memtables must fit into the half of the block cache that is theirs.
-    long writeBuffer = Math.clamp(MEMORY / 32, 1L << 20, 128L << 20);
+    MemoryBudget memory = MemoryBudget.ofProcess();
     return new RocksSettings(
         in.optional(
                 "ROCKSDB_BLOCK_CACHE_SIZE",
                 SettingType.bytes(1),
                 "size of the block cache, which also holds indexes and memtables; by default 4"
                     + " GiB, or a quarter of the memory if that is less")
-            .orElse(Math.min(4L << 30, MEMORY / 4)),
+            .orElse(memory.blockCacheBytes()),
         in.optional(
             "ROCKSDB_BLOCK_SIZE",
             SettingType.integer(512, 64 << 20),
@@ -39,7 +33,7 @@ final class RocksVariables {
                 "ROCKSDB_WRITE_BUFFER_SIZE",
                 SettingType.bytes(1 << 16),
                 "size of a memtable; by default 128 MiB, or 1/32 of the memory if that is less")
-            .orElse(writeBuffer),
+            .orElse(memory.writeBufferBytes()),
         in.optional(
             "ROCKSDB_MAX_WRITE_BUFFER_NUMBER",
             SettingType.integer(2, 1024),

@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import network.wcn.app.base.limit.TransferPace;
+import network.wcn.app.base.memory.LargeTransfers;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.transfer.ShardReader.Miss;
@@ -48,6 +50,8 @@ final class ShardCopier implements AutoCloseable {
   private final RpcLink database;
   private final TransferPace pace;
   private final TransferTimeouts watch;
+  private final LargeTransfers largeCopies =
+      new LargeTransfers(MemoryBudget.ofProcess().largeTransfers());
   private final LongAdder records = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final Ticker ticker;
@@ -146,10 +150,14 @@ final class ShardCopier implements AutoCloseable {
     ShardReader reader = new ShardReader(link, keyspaceVersion, scopeOf(copy, pass), watch, ticker);
     BiPredicate<RecordKey, StoredRecord> isIgnored = ignoredIn(copy, pass);
     // Most shards of a small network are empty, and need no call to our database.
-    try (DatabaseWriter writer = new DatabaseWriter(database, watch, ticker)) {
+    try (LargeTransfers.Permit permit = largeCopies.newPermit();
+        DatabaseWriter writer = new DatabaseWriter(database, watch, ticker)) {
       reader.read(
           shards,
           (frame, key, record) -> {
+            if (!permit.tryAcquireFor(ShardReader.sizeOf(frame))) {
+              permit.acquire();
+            }
             if (pass instanceof Pass.Copy) {
               received(ShardReader.sizeOf(frame));
             }

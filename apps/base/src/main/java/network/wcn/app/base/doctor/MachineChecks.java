@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.memory.MemoryBudget;
 
 /**
  * Checks what a node and a database both need: machine, settings, files with secrets, ports.
@@ -52,11 +53,11 @@ public final class MachineChecks {
     checkup.recommend(
         "cores", present >= cores, Integer.toString(present), cores + " are recommended");
     OperatingSystemMXBean bean = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    double memory = bean.getTotalMemorySize() / GIGABYTE;
+    double memory = MemoryBudget.ofProcess().totalBytes() / GIGABYTE;
     checkup.recommend(
         "memory",
         memory >= VISIBLE_MEMORY * memoryGigabytes,
-        String.format(Locale.ROOT, "%.0f GB", memory),
+        String.format(Locale.ROOT, "%.1f GB", memory),
         memoryGigabytes + " GB are recommended");
     if (bean instanceof UnixOperatingSystemMXBean unix) {
       long files = unix.getMaxFileDescriptorCount();

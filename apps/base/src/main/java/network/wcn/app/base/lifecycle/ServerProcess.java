@@ -6,6 +6,7 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.log.StandardError;
+import network.wcn.app.base.memory.RealMemoryBreaker;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class ServerProcess {
 
   private static void serve(Map<String, String> variables, Starter starter) {
     StandardError.queue();
+    RealMemoryBreaker.ofProcess().install();
     Thread.setDefaultUncaughtExceptionHandler(ServerProcess::threadEnded);
     Readiness readiness = new Readiness();
     Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());

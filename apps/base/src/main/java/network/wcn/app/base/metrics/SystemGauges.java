@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
+import network.wcn.app.base.memory.RealMemoryBreaker;
 import network.wcn.port.metrics.Metrics;
 
 /**
@@ -32,6 +33,7 @@ public final class SystemGauges {
     network(metrics);
     CoreUsage.register(metrics);
     process(metrics);
+    RealMemoryBreaker.ofProcess().register(metrics);
   }
 
   public static void registerDisk(Metrics metrics, Path directory) {

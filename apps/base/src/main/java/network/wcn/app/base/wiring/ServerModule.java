@@ -7,9 +7,11 @@ import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.input.Host;
 import network.wcn.app.base.lifecycle.CommonSettings;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.base.metrics.PeerLabels;
 import network.wcn.app.base.metrics.PrivateMetrics;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.transport.ResolvingTransport;
 import network.wcn.port.time.Ticker;
@@ -57,6 +59,8 @@ public final class ServerModule {
         new ResolvingTransport(
             library.open(
                 QuicSettings.of(settings.secretKey())
+                    .withMemory(
+                        MemoryBudget.ofProcess().transportBytes(), MemoryBreaker.ofProcess())
                     .withMetrics(new PrivateMetrics(metrics, shown), shown != PeerLabels.NONE),
                 loops),
             Host.rememberingResolver(),

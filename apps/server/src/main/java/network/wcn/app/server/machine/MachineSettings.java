@@ -1,7 +1,5 @@
 package network.wcn.app.server.machine;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,6 +17,7 @@ import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.node.settings.NodeSettings;
@@ -42,7 +41,6 @@ public record MachineSettings(
     Optional<GatewaySettings> gateway,
     Optional<ScheduleSettings> backup,
     Map<String, Environment> files) {
-  private static final long MEBIBYTE = 1 << 20;
 
   /** Each server needs a value of its own, so one for the whole process is a mistake. */
   private static final List<String> OF_ONE_SERVER =
@@ -191,12 +189,21 @@ public record MachineSettings(
    * own loop serves only commands.
    */
   private static Map<String, String> databaseDefaults() {
-    long memory =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    long cacheBytes = Math.clamp(memory / 16, 64 * MEBIBYTE, 4096 * MEBIBYTE);
+    MemoryBudget memory = MemoryBudget.ofProcess();
+    int cores = Runtime.getRuntime().availableProcessors();
+    int threads = memory.maxCompactionThreads();
     return Map.of(
-        "EVENT_LOOPS", "1",
-        "ROCKSDB_BLOCK_CACHE_SIZE", Long.toString(cacheBytes),
-        "ROCKSDB_WRITE_BUFFER_SIZE", Long.toString(16 * MEBIBYTE));
+        "EVENT_LOOPS",
+        "1",
+        "ROCKSDB_BLOCK_CACHE_SIZE",
+        Long.toString(memory.sharedBlockCacheBytes()),
+        "ROCKSDB_WRITE_BUFFER_SIZE",
+        Long.toString(memory.sharedWriteBufferBytes()),
+        "ROCKSDB_MAX_WRITE_BUFFER_NUMBER",
+        "4",
+        "ROCKSDB_MAX_BACKGROUND_JOBS",
+        Integer.toString(Math.min(4 * cores, 2 * threads)),
+        "ROCKSDB_MAX_SUBCOMPACTIONS",
+        Integer.toString(Math.min(cores, threads)));
   }
 }

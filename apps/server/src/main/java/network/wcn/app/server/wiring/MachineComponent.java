@@ -3,6 +3,7 @@ package network.wcn.app.server.wiring;
 import network.wcn.adapter.memory.MemoryNetwork;
 import network.wcn.adapter.memory.MemorySettings;
 import network.wcn.adapter.memory.MemoryTransport;
+import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.db.wiring.DatabaseComponent;
 import network.wcn.app.node.wiring.NodeComponent;
 import network.wcn.app.server.machine.MachineServer;
@@ -14,8 +15,6 @@ import network.wcn.port.time.Ticker;
 
 /** Makes a machine from the components of its database and node, which it connects in memory. */
 public record MachineComponent(MachineServer machine) {
-  /** Memory for requests at the database, as a part of the heap. The node holds the same bytes. */
-  private static final int HEAP_SHARE_OF_REQUESTS = 3;
 
   public static MachineComponent of(MachineSettings settings) {
     MemoryNetwork network = new MemoryNetwork();
@@ -37,7 +36,8 @@ public record MachineComponent(MachineServer machine) {
   }
 
   private static RpcTransport inMemory(MemoryNetwork network, PeerId identity, Metrics metrics) {
-    long waitingBytes = Runtime.getRuntime().maxMemory() / HEAP_SHARE_OF_REQUESTS;
+    // The node holds the same bytes, and all of its peers share this one connection.
+    long waitingBytes = 2 * MemoryBudget.ofProcess().transportBytes();
     return new MemoryTransport(
         network, new MemorySettings(identity, waitingBytes, metrics, Ticker.system()));
   }

@@ -1,4 +1,4 @@
-package network.wcn.bench.attack;
+package network.wcn.devnet;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +15,13 @@ import java.util.stream.Stream;
  * @param residentMib all memory of the processes, with buffers and native libraries
  * @param openFiles with sockets
  */
-record ServerMemory(long heapMib, long residentMib, long openFiles) {
+public record ServerMemory(long heapMib, long residentMib, long openFiles) {
   private static final Pattern HEAP = Pattern.compile("\nTotal +\\d+ +(\\d+)");
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
 
   /** Collects the garbage of processes, and measures them then. */
-  static ServerMemory of(List<ProcessHandle> servers) throws IOException, InterruptedException {
+  public static ServerMemory of(List<ProcessHandle> servers)
+      throws IOException, InterruptedException {
     long heapBytes = 0;
     long residentKib = 0;
     long files = 0;
@@ -55,7 +56,7 @@ record ServerMemory(long heapMib, long residentMib, long openFiles) {
    * Returns whether this is at most a tenth more than {@code before}; a fifth for all memory, since
    * Java keeps what its heap once took.
    */
-  boolean isLike(ServerMemory before) {
+  public boolean isLike(ServerMemory before) {
     return heapMib <= 1.1 * before.heapMib
         && residentMib <= 1.2 * before.residentMib
         && openFiles <= 1.1 * before.openFiles;
