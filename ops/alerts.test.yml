@@ -408,6 +408,25 @@ tests:
           - exp_labels: {instance: kv1}
             exp_annotations: {summary: Most push notifications of kv1 fail. Its log says why.}
 
+  - name: a disk fills up
+    interval: 1m
+    input_series:
+      - {series: 'wcn_db_disk_full_in_seconds{instance="a"}', values: 86400x90}
+      - {series: 'wcn_db_backup_deleted_early_total{instance="a"}', values: 0x40 1x50}
+    alert_rule_test:
+      - {alertname: WcnDiskFillingUp, eval_time: 30m}
+      - {alertname: WcnBackupsLackSpace, eval_time: 30m}
+      - alertname: WcnDiskFillingUp
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations: {summary: "At this rate, the disk of a is full within two days. See docs/operate/disk.md."}
+      - alertname: WcnBackupsLackSpace
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {instance: a}
+            exp_annotations: {summary: "a skips backups or deletes them early to leave room for writes. See docs/operate/disk.md."}
+
   - name: a network's backups stop
     interval: 1m
     input_series:

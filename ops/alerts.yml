@@ -73,6 +73,15 @@ groups:
         for: 10m
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left."
+      - alert: WcnDiskFillingUp
+        expr: wcn_db_disk_full_in_seconds < 2 * 86400
+        for: 1h
+        annotations:
+          summary: "At this rate, the disk of {{ $labels.instance }} is full within two days. See docs/operate/disk.md."
+      - alert: WcnBackupsLackSpace
+        expr: increase(wcn_db_backup_skipped_total[1d]) > 0 or increase(wcn_db_backup_deleted_early_total[1d]) > 0 or increase(wcn_network_backup_deleted_early_total[1d]) > 0
+        annotations:
+          summary: "{{ $labels.instance }} skips backups or deletes them early to leave room for writes. See docs/operate/disk.md."
       - alert: WcnBackupMissing
         expr: abs(time() - wcn_db_backup_last_success_timestamp_seconds) > 2 * 86400
         for: 1h

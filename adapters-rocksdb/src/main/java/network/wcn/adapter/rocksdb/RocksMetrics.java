@@ -54,6 +54,11 @@ final class RocksMetrics {
     return open.rocks().getLongProperty("rocksdb.background-errors");
   }
 
+  /** Returns a number that grows whenever the set of live files changes. */
+  long filesVersion() throws RocksDBException {
+    return sum("rocksdb.current-super-version-number");
+  }
+
   long memtableBytes() throws RocksDBException {
     return sum("rocksdb.cur-size-all-mem-tables");
   }

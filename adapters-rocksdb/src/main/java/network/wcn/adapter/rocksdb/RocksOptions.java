@@ -141,7 +141,7 @@ final class RocksOptions implements AutoCloseable {
             .setAllowFAllocate(false)
             .setBytesPerSync(1 << 20)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setMaxLogFileSize(16 << 20)
+            .setMaxLogFileSize(1 << 20)
             .setKeepLogFileNum(4);
     if (settings.backgroundBytesPerSecond() > 0) {
       options.setRateLimiter(owned(new RateLimiter(settings.backgroundBytesPerSecond())));
@@ -180,6 +180,7 @@ final class RocksOptions implements AutoCloseable {
             .setCompressionPerLevel(
                 List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
             .setLevelCompactionDynamicLevelBytes(true)
+            .setMaxCompactionBytes(CompactionSpace.MAX_STEP_BYTES)
             .setPeriodicCompactionSeconds(settings.keepHistory() ? 0 : SECONDS_PER_DAY)
             .setCompactionFilterFactory(filter);
     return switch (table) {

@@ -62,6 +62,7 @@ public final class RocksRecordStore implements CopyableStore {
   private final Optional<RecordReader> cached = Optional.of(new CachedRecords());
   private final RocksMetrics metrics;
   private final TableFiles files;
+  private final CompactionSpace space;
   private final LogEnd logEnd;
   private final OpenGate gate = new OpenGate();
   private final ReentrantLock writing = new ReentrantLock();
@@ -79,6 +80,7 @@ public final class RocksRecordStore implements CopyableStore {
     lookups = new ParallelLookups(rows, cachedRows::needsDisk);
     metrics = new RocksMetrics(open, rows);
     files = new TableFiles(database, rows);
+    space = new CompactionSpace(open, metrics);
   }
 
   /**
@@ -288,7 +290,11 @@ public final class RocksRecordStore implements CopyableStore {
     if (options.keepsHistory()) {
       return;
     }
+    // Rewriting single files frees only expired records, but that may make room for the rest.
     for (LiveFileMetaData file : all) {
+      if (inside("measuring files", space::isAvailable)) {
+        break;
+      }
       compacting(
           "rewriting a file",
           () -> {
@@ -296,6 +302,7 @@ public final class RocksRecordStore implements CopyableStore {
             return file;
           });
     }
+    purge();
   }
 
   private <T> T compacting(String doing, Inside<T> work) {
@@ -319,6 +326,11 @@ public final class RocksRecordStore implements CopyableStore {
   @Override
   public SpaceUse spaceUse() {
     return new SpaceUse(0, inside("measuring memtables", metrics::memtableBytes));
+  }
+
+  @Override
+  public long compactionBytes() {
+    return inside("measuring files", space::neededBytes);
   }
 
   /**
@@ -348,6 +360,14 @@ public final class RocksRecordStore implements CopyableStore {
     long errors = inside("checking background compactions", metrics::backgroundErrors);
     if (backgroundErrors.getAndSet(errors) != errors) {
       probe();
+    }
+    if (open.whyReadOnly().isEmpty()) {
+      inside(
+          "limiting compactions",
+          () -> {
+            space.limitConcurrency();
+            return space;
+          });
     }
   }
 

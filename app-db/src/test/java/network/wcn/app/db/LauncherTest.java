@@ -19,6 +19,8 @@ import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the start script of the packages with a file of settings from Windows, and no locale. */
 class LauncherTest {
@@ -114,5 +116,24 @@ class LauncherTest {
     assertEquals(ExitStatus.WRONG_SETTINGS, server.status(), server.printed());
     assertTrue(server.printed().contains("db.env, line 8: is neither"), server.printed());
     assertTrue(server.printed().contains("seen = yes"), server.printed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"backup, 4", "restore, 4", "status, 1"})
+  void onlyCommandsThatMoveBulkDataGetTheOptimizingCompiler(String command, int level)
+      throws Exception {
+    Path script = home.resolve("bin/wcn");
+    Files.writeString(
+        script,
+        Files.readString(Path.of("../packaging/launcher"))
+            .replace("@program@", "wcn")
+            .replace("@main@", "Unused"));
+    ProcessBuilder builder = new ProcessBuilder("sh", script.toString(), "network", command);
+    builder.environment().put("JAVA_OPTS", "-XX:+PrintCommandLineFlags -version");
+    Process java = builder.redirectErrorStream(true).start();
+
+    String flags = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertTrue(flags.contains("-XX:TieredStopAtLevel=" + level), flags);
   }
 }

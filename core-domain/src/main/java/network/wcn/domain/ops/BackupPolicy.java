@@ -118,16 +118,22 @@ public record BackupPolicy(Duration interval, int retentionDays) {
    * further from {@code now} than the retention. The last complete one is never among them.
    */
   public List<DumpRow> expendable(List<DumpRow> catalogue, Instant now) {
-    if (retentionDays <= 0) {
-      return List.of();
-    }
     Duration retention = Duration.ofDays(retentionDays);
-    List<DumpRow> complete =
-        catalogue.stream().filter(row -> row.status() == DumpStatus.COMPLETED).toList();
-    return complete.stream()
-        .limit(Math.max(0, complete.size() - 1))
+    return yieldingToData(catalogue).stream()
         .filter(row -> Duration.between(row.createdAt(), now).abs().compareTo(retention) > 0)
         .toList();
+  }
+
+  /**
+   * Returns the dumps that may be deleted early if they are on the database's disk, the oldest
+   * first: all but the last complete one, unless they are to be kept for ever.
+   */
+  public List<DumpRow> yieldingToData(List<DumpRow> catalogue) {
+    List<DumpRow> complete =
+        catalogue.stream().filter(row -> row.status() == DumpStatus.COMPLETED).toList();
+    return retentionDays <= 0 || complete.isEmpty()
+        ? List.of()
+        : complete.subList(0, complete.size() - 1);
   }
 
   /**

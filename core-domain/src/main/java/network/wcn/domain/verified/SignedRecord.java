@@ -130,6 +130,13 @@ public final class SignedRecord {
                 .isPresent());
   }
 
+  /** Returns whether an envelope claims to be a deletion. Nothing is verified. */
+  public static boolean isDeletion(Bytes envelope) {
+    return envelope.size() >= OVERHEAD_BYTES
+        && envelope.at(KIND_OFFSET) == DELETION
+        && bodyOf(envelope).filter(body -> body.size() == bodySize(0)).isPresent();
+  }
+
   private static int bodySize(int valueSizeBytes) {
     return OVERHEAD_BYTES - SIGNATURE_SIZE_BYTES + valueSizeBytes;
   }

@@ -44,9 +44,17 @@ public interface CopyableStore extends RecordStore {
   }
 
   /**
-   * Frees the space of expired records on a disk that is nearly full. This may take hours, and
-   * closing the store stops it. An engine that soon frees such space anyway does nothing, which is
-   * the default.
+   * Returns the temporary space that the engine needs in order to free any, less what such work is
+   * using now. Writes leave this much free. Called often, so it must be fast. The default is 0.
+   */
+  default long compactionBytes() {
+    return 0;
+  }
+
+  /**
+   * Frees the space of deleted and expired records on a disk that is nearly full. This may take
+   * hours, and closing the store stops it. An engine that soon frees such space anyway does
+   * nothing, which is the default.
    */
   default void reclaim() {}
 

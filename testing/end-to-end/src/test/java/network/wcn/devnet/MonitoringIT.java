@@ -74,6 +74,7 @@ class MonitoringIT {
             page)) {
       assertEquals(0, browser.awaitExit());
       String shown = String.join("\n", browser.lines());
+      assertTrue(shown.contains(">Disk<"), shown);
       int servers = file.servers().size();
       assertTrue(shown.contains("%d of %d servers ready".formatted(servers, servers)), shown);
       file.operators()

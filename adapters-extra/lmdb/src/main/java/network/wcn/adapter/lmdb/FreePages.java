@@ -37,11 +37,15 @@ final class FreePages {
     if (longReads.values().stream().anyMatch(before -> before < fileBytes)) {
       return 0;
     }
+    return Math.max(0, fileBytes - usedBytes(transaction));
+  }
+
+  long usedBytes(Txn<ByteBuffer> transaction) {
     long usedBytes = 0;
     for (LmdbTable table : tables.inOrder()) {
       Stat pages = table.rows().stat(transaction);
       usedBytes += (pages.branchPages + pages.leafPages + pages.overflowPages) * pages.pageSize;
     }
-    return Math.max(0, fileBytes - usedBytes);
+    return usedBytes;
   }
 }

@@ -305,10 +305,9 @@ public final class LmdbRecordStore implements CopyableStore {
     return new SpaceUse(reading("counting free pages", tables.freePages()::reusableBytes), 0);
   }
 
-  /** {@inheritDoc} Unused pages are counted, though they are not copied. */
   @Override
   public long copyBytes() {
-    return inside("measuring the file", tables::fileBytes);
+    return reading("counting used pages", tables.freePages()::usedBytes);
   }
 
   /** {@inheritDoc} Once the memory map was full this fails: opening again makes a larger one. */

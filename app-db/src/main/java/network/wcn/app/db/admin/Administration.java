@@ -19,6 +19,7 @@ import network.wcn.app.db.backup.DumpDirectory;
 import network.wcn.app.db.backup.DumpException;
 import network.wcn.app.db.backup.Housekeeping;
 import network.wcn.app.db.backup.SelfTest;
+import network.wcn.app.db.backup.SpaceWatch;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.identity.PeerId;
@@ -74,6 +75,9 @@ public final class Administration {
     lifecycle.onClose("housekeeping", housekeeping);
     lifecycle.onClose("admin", listen(health, backups, garbage));
     housekeeping.start();
+    SpaceWatch space = new SpaceWatch(store.space(), backups, metrics, ticker);
+    lifecycle.onClose("space watch", space);
+    space.start();
   }
 
   /** Opens the admin port, as soon as that is possible. */
@@ -155,6 +159,7 @@ public final class Administration {
             .map(DumpRow::createdAt)
             .map(Instant::toString)
             .orElse(null));
+    backups.flatMap(Backups::progress).ifPresent(text -> status.put("progress", text));
     status.put("peer_id", peer.toString());
     status.put("launch_time", launched.toString());
     status.putNull("git_hash");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import network.wcn.domain.ops.BackupPolicy;
 import network.wcn.domain.ops.DumpRow;
+import network.wcn.domain.ops.DumpStatus;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.WallClock;
 
@@ -15,6 +16,8 @@ final class BackupMetrics {
   private final WallClock clock;
   private final Metrics.Counter failures;
   private final Metrics.Counter deleted;
+  private final Metrics.Counter deletedEarly;
+  private final Metrics.Counter skipped;
   private final Metrics.Counter notDeleted;
 
   /** Kept in memory, because the disk may hang. Which row counts depends on the clock. */
@@ -25,6 +28,9 @@ final class BackupMetrics {
     this.catalogue = catalogue;
     failures = metrics.counter("wcn_db_backup_failures_total");
     deleted = metrics.counter("wcn_db_backup_deleted_total");
+    deletedEarly = metrics.counter("wcn_db_backup_deleted_early_total");
+    skipped = metrics.counter("wcn_db_backup_skipped_total");
+    metrics.gauge("wcn_db_backup_failing", () -> hasLastFailed() ? 1 : 0);
     notDeleted = metrics.counter("wcn_db_backup_delete_failures_total");
     metrics.gauge("wcn_db_backup_last_success_timestamp_seconds", () -> ofLast(this::endSeconds));
     metrics.gauge(
@@ -41,6 +47,19 @@ final class BackupMetrics {
   private double endSeconds(DumpRow row) {
     Instant end = row.createdAt().plusMillis(row.meta().durationMillis());
     return (double) Math.min(end.getEpochSecond(), clock.unixSeconds());
+  }
+
+  private boolean hasLastFailed() {
+    List<DumpRow> rows = catalogue;
+    return !rows.isEmpty() && rows.getLast().status() == DumpStatus.FAILED;
+  }
+
+  void deletedEarly() {
+    deletedEarly.increment();
+  }
+
+  void skipped() {
+    skipped.increment();
   }
 
   void show(List<DumpRow> rows) {

@@ -9,15 +9,19 @@ import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.limit.TransferPace;
+import network.wcn.app.db.store.DiskSpace;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.ops.BackupPolicy;
 import network.wcn.domain.ops.DumpMeta;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
 import network.wcn.domain.ops.DumpStatus;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
@@ -38,6 +42,8 @@ final class BackupRun {
   /** Room for the catalogue, which is written before the dump. */
   private static final long CATALOGUE_BYTES = 8 << 20;
 
+  private static final long SPACE_CHECK_INTERVAL_BYTES = 4 << 20;
+
   private final StoreEngine engine;
   private final RestorableStore store;
   private final Path database;
@@ -46,6 +52,9 @@ final class BackupRun {
   private final BackupSettings settings;
   private final Ticker ticker;
   private final Supplier<Instant> now;
+  private final WorkProgress progress;
+  private long uncheckedBytes;
+  private boolean isCheckingFields;
 
   BackupRun(
       StoreEngine engine,
@@ -55,7 +64,8 @@ final class BackupRun {
       DumpPruning pruning,
       BackupSettings settings,
       Ticker ticker,
-      Supplier<Instant> now) {
+      Supplier<Instant> now,
+      WorkProgress progress) {
     this.engine = engine;
     this.store = store;
     this.database = database;
@@ -64,6 +74,7 @@ final class BackupRun {
     this.settings = settings;
     this.ticker = ticker;
     this.now = now;
+    this.progress = progress;
   }
 
   DumpRow run() {
@@ -123,6 +134,9 @@ final class BackupRun {
     if (disk.equals(dumps.fileStore())) {
       pruning.makeRoom(neededBytes);
     }
+    if (neededBytes > 0 && store.space().holds(place)) {
+      pruning.requireSpare(store.space(), neededBytes);
+    }
     long free = disk.getUsableSpace();
     if (free < neededBytes) {
       throw new DumpException(
@@ -138,11 +152,14 @@ final class BackupRun {
     TransferPace pace = TransferPace.of(settings.bytesPerSecond());
     try {
       requireRoom(database, store.copyBytes(), "the temporary copy for a backup");
+      progress.begin("Taking a snapshot", 0);
       store.copyTo(copy);
-      RecordCounts counts = RecordCounts.of(engine.examine(copy), pace);
+      progress.begin("Checking the records", ShardId.COUNT);
+      RecordCounts counts = RecordCounts.of(engine.examine(copy), pace, this::checked);
       // Only now: a damaged database must not cost a good dump.
       requireRoom(dumps.path(), BackupPolicy.neededSpaceBytes(FileTree.sizeBytes(copy)), "a dump");
-      new DumpWriter(settings.secret(), pace)
+      progress.begin("Writing the backup", FileTree.sizeBytes(copy));
+      new DumpWriter(settings.secret(), bytes -> beforeWriting(bytes, pace))
           .write(
               copy,
               DumpManifest.of(engine, row.createdAt(), counts)
@@ -155,6 +172,29 @@ final class BackupRun {
     } finally {
       FileTree.remove(copy);
       Files.deleteIfExists(partial);
+    }
+  }
+
+  /** Single records come first and then fields, each in the order of their shards. */
+  private void checked(RecordKey key) {
+    if (key instanceof RecordKey.Field && !isCheckingFields) {
+      isCheckingFields = true;
+      progress.begin("Checking the maps", ShardId.COUNT);
+    }
+    progress.reach(ShardId.of(key.key()).index());
+  }
+
+  /** Clients keep writing meanwhile, so the space is checked again and again. */
+  private void beforeWriting(int bytes, TransferPace pace) {
+    boolean _ = pace.await(bytes, () -> true);
+    progress.advance(bytes);
+    uncheckedBytes += bytes;
+    if (uncheckedBytes >= SPACE_CHECK_INTERVAL_BYTES) {
+      uncheckedBytes = 0;
+      DiskSpace space = store.space();
+      if (space.holds(dumps.path()) && space.spareBytes() < SPACE_CHECK_INTERVAL_BYTES) {
+        pruning.requireSpare(space, SPACE_CHECK_INTERVAL_BYTES);
+      }
     }
   }
 

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import network.wcn.app.base.command.WorkProgress;
+import network.wcn.app.db.store.DiskSpace;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.ops.BackupPolicy;
 import network.wcn.domain.ops.DumpProblem;
@@ -35,6 +37,8 @@ public final class Backups {
   private final WallClock clock;
   private final Ticker ticker;
   private final Restoration restoration;
+  private final DumpPruning pruning;
+  private final WorkProgress progress = new WorkProgress();
 
   /** Also tidies up what an earlier process left half done. */
   public Backups(
@@ -51,9 +55,10 @@ public final class Backups {
     this.settings = settings;
     this.clock = clock;
     this.ticker = ticker;
-    this.restoration = new Restoration(engine, database, settings, clock);
+    this.restoration = new Restoration(engine, database, settings, clock, progress);
     settle();
     this.metrics = new BackupMetrics(metrics, dumps.catalog().rows(), clock);
+    this.pruning = new DumpPruning(dumps, settings.policy(), this.metrics, clock);
   }
 
   /**
@@ -103,21 +108,49 @@ public final class Backups {
 
   /** Makes a dump and deletes outdated ones; refused while another backup or restore runs. */
   public DumpRow backUp(RestorableStore store) {
+    return backUp(store, progress);
+  }
+
+  /** Does the same, and reports its progress to {@code shown}. */
+  public DumpRow backUp(RestorableStore store, WorkProgress shown) {
     try (ProcessLock _ = dumps.take()) {
       settleLocked();
       warnOfWrongClock();
-      DumpPruning pruning = new DumpPruning(dumps, settings.policy(), metrics, clock);
-      DumpRow row =
-          new BackupRun(engine, store, database, dumps, pruning, settings, ticker, clock::now)
-              .run();
-      metrics.show(dumps.catalog().rows());
-      pruning.removeOutdated();
-      return row;
+      try {
+        DumpRow row =
+            new BackupRun(
+                    engine, store, database, dumps, pruning, settings, ticker, clock::now, shown)
+                .run();
+        pruning.removeOutdated();
+        return row;
+      } finally {
+        shown.end();
+        metrics.show(dumps.catalog().rows());
+      }
     } catch (DumpException fault) {
       if (fault.problem() != DumpProblem.BACKUP_IN_PROGRESS) {
         metrics.failed();
       }
       throw fault;
+    }
+  }
+
+  /** Returns how far the running backup or restore is. */
+  public Optional<String> progress() {
+    return progress.text();
+  }
+
+  /** Returns the size of the dumps that would be deleted before writes are refused. */
+  long yieldingBytes(DiskSpace space) {
+    return pruning.yieldingBytes(space);
+  }
+
+  /** Deletes older dumps if the database needs their space. */
+  void yieldToData(DiskSpace space) {
+    if (space.spareBytes() < 0 && yieldingBytes(space) > 0) {
+      try (ProcessLock _ = dumps.take()) {
+        pruning.yieldToData(space, 0);
+      }
     }
   }
 
@@ -149,7 +182,11 @@ public final class Backups {
     Path dump = dumps.resolve(path);
     // Under the lock: another process would delete the scratch directory.
     try (ProcessLock _ = dumps.take()) {
-      return restoration.verify(dump, dumps.path());
+      try {
+        return restoration.verify(dump, dumps.path(), 0);
+      } finally {
+        progress.end();
+      }
     }
   }
 
@@ -168,10 +205,14 @@ public final class Backups {
   public Path restore(Optional<RestorableStore> store, Optional<String> path) {
     Path dump = dumps.resolve(path);
     try (ProcessLock _ = dumps.take()) {
-      store.ifPresentOrElse(
-          open -> restoration.replace(open, dump),
-          () -> restoration.replaceClosed(dump, Set.of(Restoration.Consent.ACCEPT_OLD)));
-      return dump;
+      try {
+        store.ifPresentOrElse(
+            open -> restoration.replace(open, dump),
+            () -> restoration.replaceClosed(dump, Set.of(Restoration.Consent.ACCEPT_OLD)));
+        return dump;
+      } finally {
+        progress.end();
+      }
     }
   }
 }

@@ -97,17 +97,14 @@ public final class DumpDirectory {
 
   /** Returns a new, empty directory. The caller removes it, or else the next start does. */
   Path scratch() throws IOException {
-    return scratchIn(directory);
+    return Files.createTempDirectory(directory, SCRATCH_PREFIX);
   }
 
-  static Path scratchIn(Path parent) throws IOException {
-    return Files.createTempDirectory(parent, SCRATCH_PREFIX);
-  }
-
-  /** Returns whether this process can unpack {@code dump} here. */
-  public boolean hasRoomFor(Path dump) {
+  /** Returns whether this process can unpack {@code dump} here and leave that much free. */
+  public boolean hasRoomFor(Path dump, long keptFreeBytes) {
     try {
-      return Files.isWritable(directory) && fileStore().getUsableSpace() >= Files.size(dump);
+      return Files.isWritable(directory)
+          && fileStore().getUsableSpace() >= Files.size(dump) + keptFreeBytes;
     } catch (IOException _) {
       return false;
     }

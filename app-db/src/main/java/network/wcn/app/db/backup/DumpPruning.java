@@ -1,11 +1,14 @@
 package network.wcn.app.db.backup;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.wcn.app.db.store.DiskSpace;
 import network.wcn.domain.ops.BackupPolicy;
+import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
 import network.wcn.domain.ops.DumpStatus;
 import network.wcn.port.time.WallClock;
@@ -53,13 +56,72 @@ final class DumpPruning {
     expendable().stream().findFirst().flatMap(this::delete).ifPresent(dumps.catalog()::put);
   }
 
-  /** Leaves out the last dump that is on the disk: somebody may have deleted later ones by hand. */
+  /**
+   * Makes sure that a backup can write {@code bytes} to the database's disk.
+   *
+   * @throws DumpException if deleting older dumps would not be enough; then they stay
+   */
+  void requireSpare(DiskSpace space, long bytes) {
+    long availableBytes = space.spareBytes() + yieldingBytes(space);
+    if (availableBytes < bytes || !yieldToData(space, bytes)) {
+      metrics.skipped();
+      throw new DumpException(
+          DumpProblem.DUMP_FAILED,
+          ("the backup was skipped to leave room for writes: it needs %d more bytes on the database's disk, which can"
+                  + " spare %d. Add disk space, or set DUMP_DIR to another disk")
+              .formatted(bytes, Math.max(0, availableBytes)));
+    }
+  }
+
+  /**
+   * Deletes dumps early until the database's disk can spare {@code bytes}; returns whether it can.
+   */
+  @CanIgnoreReturnValue
+  boolean yieldToData(DiskSpace space, long bytes) {
+    // Some file systems show freed space late, so it is counted instead of measured.
+    long spareBytes = space.spareBytes();
+    List<DumpRow> deleted = new ArrayList<>();
+    for (DumpRow row : yielding(space)) {
+      long sizeBytes = sizeBytes(row);
+      Optional<DumpRow> gone = spareBytes < bytes ? delete(row) : Optional.empty();
+      if (gone.isPresent()) {
+        deleted.add(gone.get());
+        spareBytes += sizeBytes;
+        metrics.deletedEarly();
+        log.atWarn()
+            .addKeyValue("dump", row.fileName())
+            .log(
+                "Removed a backup early to leave room for writes. Add disk space, or set DUMP_DIR to another disk");
+      }
+    }
+    dumps.catalog().putAll(deleted);
+    return spareBytes >= bytes;
+  }
+
+  /** Returns how much {@link #yieldToData} can free. This needs no lock. */
+  long yieldingBytes(DiskSpace space) {
+    return yielding(space).stream().mapToLong(this::sizeBytes).sum();
+  }
+
+  private long sizeBytes(DumpRow row) {
+    return dumps.pathOf(row).toFile().length();
+  }
+
+  private List<DumpRow> yielding(DiskSpace space) {
+    return space.holds(dumps.path()) ? policy.yieldingToData(upToLastOnDisk()) : List.of();
+  }
+
   private List<DumpRow> expendable() {
+    return policy.expendable(upToLastOnDisk(), clock.now());
+  }
+
+  /** Ends with the last dump that is on the disk: somebody may have deleted later ones by hand. */
+  private List<DumpRow> upToLastOnDisk() {
     List<DumpRow> rows = new ArrayList<>(dumps.catalog().rows());
     while (!rows.isEmpty() && !Files.exists(dumps.pathOf(rows.getLast()))) {
       rows.removeLast();
     }
-    return policy.expendable(rows, clock.now());
+    return rows;
   }
 
   /** Deletes a dump's file and returns its new row, or nothing if the file stays. */

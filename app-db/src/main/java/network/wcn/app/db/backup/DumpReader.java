@@ -17,10 +17,10 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.port.time.Ticker;
 
 /** Unpacks a backup (dump) and checks that every file is as it was when the backup was made. */
 public final class DumpReader {
@@ -31,9 +31,15 @@ public final class DumpReader {
 
   private final List<DumpSecret> secrets;
 
+  private final WorkProgress progress;
+
   public DumpReader(List<DumpSecret> secrets) {
-    secrets = List.copyOf(secrets);
-    this.secrets = secrets;
+    this(secrets, new WorkProgress());
+  }
+
+  DumpReader(List<DumpSecret> secrets, WorkProgress progress) {
+    this.secrets = List.copyOf(secrets);
+    this.progress = progress;
   }
 
   /**
@@ -50,6 +56,8 @@ public final class DumpReader {
 
   private DumpManifest read(Path dump, Optional<Path> directory) {
     try (InputStream file = new BufferedInputStream(Files.newInputStream(dump), BUFFER_BYTES)) {
+      progress.begin(
+          directory.isPresent() ? "Unpacking the backup" : "Checking the backup", Files.size(dump));
       Extraction extraction = new Extraction(Files.size(dump), directory);
       Optional<DumpCipher> cipher = Optional.empty();
       if (beginsWith(file, ChunkedDump.MAGIC)) {
@@ -84,14 +92,13 @@ public final class DumpReader {
     return isSame;
   }
 
-  private static final class Extraction {
+  private final class Extraction {
     private final long dumpBytes;
     private final Optional<Path> directory;
     private final List<DumpManifest.Entry> files = new ArrayList<>();
     private Bytes manifest = Bytes.empty();
     private Bytes mac = Bytes.empty();
     private long unpackedBytes;
-    private final Progress progress = new Progress("Unpacking a backup", Ticker.system());
 
     Extraction(long dumpBytes, Optional<Path> directory) {
       this.dumpBytes = dumpBytes;
@@ -137,7 +144,7 @@ public final class DumpReader {
       if (unpackedBytes > dumpBytes) {
         throw DumpException.invalid("the backup's files are larger than the backup");
       }
-      progress.moved(bytes, dumpBytes);
+      progress.advance(bytes);
     }
 
     /**

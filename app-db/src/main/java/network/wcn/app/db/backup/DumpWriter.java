@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -16,7 +17,6 @@ import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.port.time.Ticker;
 
 /** Writes a copied database into one file, the dump. See the package for the format. */
 public final class DumpWriter {
@@ -25,11 +25,20 @@ public final class DumpWriter {
   private static final int BUFFER_BYTES = 256 << 10;
 
   private final Optional<DumpSecret> secret;
-  private final TransferPace pace;
+  private final IntConsumer beforeWriting;
 
   public DumpWriter(Optional<DumpSecret> secret, TransferPace pace) {
+    this(
+        secret,
+        bytes -> {
+          boolean _ = pace.await(bytes, () -> true);
+        });
+  }
+
+  /** {@code beforeWriting} gets the size of each piece. It may wait, or throw to stop the dump. */
+  DumpWriter(Optional<DumpSecret> secret, IntConsumer beforeWriting) {
     this.secret = secret;
-    this.pace = pace;
+    this.beforeWriting = beforeWriting;
   }
 
   /** Writes all files below {@code directory} to the new file {@code target}, on stable storage. */
@@ -57,22 +66,13 @@ public final class DumpWriter {
 
   private List<DumpManifest.Entry> writeFiles(Path directory, ZipOutputStream zip)
       throws IOException {
-    long total = FileTree.sizeBytes(directory);
-    Progress progress = new Progress("Writing a backup", Ticker.system());
+
     List<DumpManifest.Entry> entries = new ArrayList<>();
     for (Path file : FileTree.filesOf(directory)) {
       String path = directory.relativize(file).toString();
       zip.putNextEntry(new ZipEntry(path));
       try (InputStream in = Files.newInputStream(file)) {
-        entries.add(
-            DumpManifest.Entry.copy(
-                path,
-                in,
-                zip,
-                read -> {
-                  boolean _ = pace.await(read, () -> true);
-                  progress.moved(read, total);
-                }));
+        entries.add(DumpManifest.Entry.copy(path, in, zip, beforeWriting));
       }
       zip.closeEntry();
     }

@@ -1,6 +1,7 @@
 package network.wcn.app.db.backup;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.port.storage.ExportCursor;
@@ -18,11 +19,17 @@ public record RecordCounts(long singles, long fields) {
 
   /** Counts likewise, not faster than {@code pace} says: others use the same disk. */
   public static RecordCounts of(ExportCursor cursor, TransferPace pace) {
+    return of(cursor, pace, _ -> {});
+  }
+
+  /** Also shows the key of each record to {@code visitor}. */
+  static RecordCounts of(ExportCursor cursor, TransferPace pace, Consumer<RecordKey> visitor) {
     long singles = 0;
     long fields = 0;
     try (cursor) {
       for (Optional<ExportedRecord> next = cursor.next(); next.isPresent(); next = cursor.next()) {
         ExportedRecord found = next.get();
+        visitor.accept(found.key());
         switch (found.key()) {
           case RecordKey.Single _ -> singles++;
           case RecordKey.Field _ -> fields++;

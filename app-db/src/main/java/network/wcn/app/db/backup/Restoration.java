@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import network.wcn.app.base.command.WorkProgress;
+import network.wcn.app.base.disk.ScratchDirectory;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.MissingShardsFile;
@@ -22,7 +24,6 @@ import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.record.Retention;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
-import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.WallClock;
@@ -58,22 +59,29 @@ public final class Restoration {
     void run() throws IOException;
   }
 
-  public Restoration(StoreEngine engine, Path database, BackupSettings settings, WallClock clock) {
-    this.unpacking = new Unpacking(engine, settings.secrets());
+  public Restoration(
+      StoreEngine engine,
+      Path database,
+      BackupSettings settings,
+      WallClock clock,
+      WorkProgress progress) {
+    this.unpacking = new Unpacking(engine, settings.secrets(), progress);
     this.database = database;
     this.clock = clock;
   }
 
-  /** Unpacks a dump below {@code scratchParent}, checks every byte and reads every record. */
-  public DumpManifest verify(Path dump, Path scratchParent) {
-    try {
-      requireSpace(dump, scratchParent, 0, "choose a directory with more space with --scratch-dir");
-      Path scratch = DumpDirectory.scratchIn(scratchParent);
-      try {
-        return unpacking.unpack(dump, scratch.resolve("database"));
-      } finally {
-        FileTree.remove(scratch);
-      }
+  /**
+   * Unpacks a dump below {@code scratchParent}, checks every byte and reads every record. Refuses
+   * to begin unless {@code keptFreeBytes} stay free.
+   */
+  public DumpManifest verify(Path dump, Path scratchParent, long keptFreeBytes) {
+    try (ScratchDirectory scratch = ScratchDirectory.in(scratchParent)) {
+      requireSpace(
+          dump,
+          scratchParent,
+          -keptFreeBytes,
+          "choose a directory with more space with --scratch-dir");
+      return unpacking.unpack(dump, scratch.path().resolve("database"));
     } catch (IOException e) {
       throw new DumpException(
           DumpProblem.RESTORE_FAILED,
@@ -182,7 +190,7 @@ public final class Restoration {
       throw new DumpException(
           DumpProblem.RESTORE_FAILED,
           "unpacking needs %d free bytes in %s, but only %d are available; %s"
-              .formatted(Files.size(dump), place, free, advice));
+              .formatted(Files.size(dump), place, Math.max(0, free), advice));
     }
   }
 

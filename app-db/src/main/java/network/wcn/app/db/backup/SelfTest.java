@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -55,7 +56,8 @@ public final class SelfTest {
     RecordCounts counts = RecordCounts.of(engine.examine(copy));
     new DumpWriter(settings.secret(), TransferPace.of(0))
         .write(copy, DumpManifest.of(engine, now, counts), dump);
-    new Unpacking(engine, settings.secrets()).unpack(dump, scratch.resolve("restored"));
+    new Unpacking(engine, settings.secrets(), new WorkProgress())
+        .unpack(dump, scratch.resolve("restored"));
   }
 
   private static List<Merge> records(long now) {

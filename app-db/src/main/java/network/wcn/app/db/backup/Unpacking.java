@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import network.wcn.app.base.command.WorkProgress;
+import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
@@ -13,10 +15,12 @@ final class Unpacking {
 
   private final StoreEngine engine;
   private final List<DumpSecret> secrets;
+  private final WorkProgress progress;
 
-  Unpacking(StoreEngine engine, List<DumpSecret> secrets) {
+  Unpacking(StoreEngine engine, List<DumpSecret> secrets, WorkProgress progress) {
     this.engine = engine;
     this.secrets = secrets;
+    this.progress = progress;
   }
 
   /** Unpacks {@code dump} to {@code directory}, which is made, and reads every record there. */
@@ -25,11 +29,12 @@ final class Unpacking {
     try {
 
       Files.createDirectory(directory);
-      manifest = new DumpReader(secrets).extract(dump, directory);
+      manifest = new DumpReader(secrets, progress).extract(dump, directory);
     } catch (IOException e) {
       throw new DumpException(DumpProblem.RESTORE_FAILED, "the backup cannot be unpacked: " + e, e);
     }
     requireEngine(manifest);
+    progress.begin("Checking the records", manifest.counts().all());
     RecordCounts found = count(directory);
     if (!found.equals(manifest.counts())) {
       throw new DumpException(
@@ -41,7 +46,7 @@ final class Unpacking {
 
   /** Checks all that can be checked of {@code dump} without unpacking it. */
   DumpManifest check(Path dump) {
-    DumpManifest manifest = new DumpReader(secrets).check(dump);
+    DumpManifest manifest = new DumpReader(secrets, progress).check(dump);
     requireEngine(manifest);
     return manifest;
   }
@@ -61,7 +66,8 @@ final class Unpacking {
 
   private RecordCounts count(Path directory) {
     try {
-      return RecordCounts.of(engine.examine(directory));
+      return RecordCounts.of(
+          engine.examine(directory), TransferPace.of(0), _ -> progress.advance(1));
     } catch (StoreException fault) {
       throw new DumpException(
           DumpProblem.INVALID_DUMP_FILE,

@@ -1,6 +1,7 @@
 package network.wcn.app.db.health;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.port.storage.SpaceUse;
@@ -11,6 +12,7 @@ record CheckedStore(
     Runnable probe,
     Runnable reopen,
     Supplier<SpaceUse> spaceUse,
+    LongSupplier compactionBytes,
     Runnable reclaim) {
   /** How long opening again waits for running calls. */
   private static final Duration DRAIN = Duration.ofSeconds(10);
@@ -21,6 +23,7 @@ record CheckedStore(
         store::probe,
         () -> store.reopen(DRAIN),
         store::spaceUse,
+        store::compactionBytes,
         store::reclaim);
   }
 }

@@ -11,15 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the engine free the space of expired records while the disk is full: at once, and then again
- * and again, because more records expire. Safe for use by several threads.
+ * Lets the engine free the space of deleted and expired records while the disk is full: at once,
+ * and then again and again, because more records expire. Safe for use by several threads.
  *
  * <p>A run may rewrite all data and free nothing. So the pause after it is four times as long as
- * the run, and at least a minute.
+ * the run, and at least a minute, unless records have been deleted.
  */
 final class Reclaimer {
   private static final Logger log = LoggerFactory.getLogger(Reclaimer.class);
   private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
+  private static final Duration SHORT_PAUSE = Duration.ofSeconds(5);
   private static final int PAUSE_FACTOR = 4;
 
   private final Executor executor;
@@ -50,6 +51,13 @@ final class Reclaimer {
     }
   }
 
+  /** Lets the next run begin within five seconds, because there is something to free. */
+  synchronized void shortenPause() {
+    if (next.remainingNanos(ticker) > SHORT_PAUSE.toNanos()) {
+      next = Deadline.after(ticker, SHORT_PAUSE);
+    }
+  }
+
   /** Returns whether a run has failed since the last call. */
   synchronized boolean takeFailure() {
     boolean failed = hasFailed;
@@ -66,7 +74,7 @@ final class Reclaimer {
       failed = fault.kind() != StoreException.Kind.CLOSED;
       log.atWarn()
           .addKeyValue("reason", fault.getMessage())
-          .log("Could not reclaim the space of expired records; will retry");
+          .log("Could not reclaim disk space; will retry");
     } finally {
       ended(Duration.ofNanos(ticker.nanos() - begunNanos), failed);
     }

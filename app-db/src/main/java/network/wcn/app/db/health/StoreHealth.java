@@ -3,7 +3,7 @@ package network.wcn.app.db.health;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.OptionalLong;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -15,8 +15,10 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
+import network.wcn.domain.ops.DiskBudget;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.port.metrics.Metrics;
-import network.wcn.port.storage.SpaceUse;
+import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
@@ -27,14 +29,14 @@ import org.slf4j.LoggerFactory;
  * Watches a database's disk, and refuses writes while it is full or failing. Meanwhile the server
  * is not ready and says why, but still answers reads if it can.
  *
- * <p>Writes are refused before the disk is full, because engines need some space to clean up and to
- * open. A thread checks the free space once a second, with the engine's {@link SpaceUse}. While the
- * disk is full, the {@link Reclaimer} frees what has expired. While there is a problem, it tests
- * every five seconds whether it is gone: it writes a file, then a {@linkplain CheckedStore#probe
- * probe} through the engine. If only the engine fails, it is opened again. The thread also asks the
- * engine for errors of its background work, so that damage is reported before a client reads it.
- * Damage lasts until the store is replaced, because no test can show that it is gone. Calls that do
- * not return are reported by a {@link DiskWatchdog}.
+ * <p>The {@link Reserve} refuses values before the disk is full, so that deletes and compactions
+ * still have room. A thread checks the free space once a second. While the disk is full or nearly
+ * so, the {@link Reclaimer} frees what was deleted or has expired. While there is a problem, it
+ * tests every five seconds whether it is gone: it writes a file, then a {@linkplain
+ * CheckedStore#probe probe} through the engine. If only the engine fails, it is opened again. The
+ * thread also asks the engine for errors of its background work, so that damage is reported before
+ * a client reads it. Damage lasts until the store is replaced, because no test can show that it is
+ * gone. Calls that do not return are reported by a {@link DiskWatchdog}.
  */
 public final class StoreHealth implements StoreListener, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
@@ -43,19 +45,17 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   /** With less free space the disk would be full again at once. */
   private static final long MIN_FREE_BYTES_TO_RESUME = 8L << 20;
 
-  private static final long UNKNOWN_FREE_BYTES = Long.MAX_VALUE / 2;
-
   private final Disk disk;
   private final long reserveBytes;
   private final Readiness readiness;
   private final DiskWatchdog watchdog;
+  private final Reserve reserve;
   private final Reclaimer reclaimer;
   private final Troubles troubles;
   private final Metrics.Counter reopenings;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("store-watch").daemon().factory());
-  private volatile boolean isReserveTouched;
 
   /** Makes a watch; writes leave {@code reserveBytes} of the disk alone. */
   public StoreHealth(
@@ -77,6 +77,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
       Ticker ticker,
       Executor reclaiming) {
     this.disk = disk;
+    this.reserve = new Reserve(disk, reserveBytes);
     this.reclaimer = new Reclaimer(reclaiming, ticker, metrics);
     this.reserveBytes = reserveBytes;
     this.readiness = readiness;
@@ -123,16 +124,17 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   /** Checks the disk and the store once, and runs a test if one is due. */
   void look(CheckedStore store) {
     checkBackground(store);
-    long usable = usableBytes().orElse(UNKNOWN_FREE_BYTES);
-    SpaceUse use = spaceUse(store);
-    long room = use.roomBytes(usable);
-    isReserveTouched = room < reserveBytes;
-    if (isReserveTouched) {
-      troubles.met(Unready.DISK_FULL, reserveTouched());
+    Reserve.Measurement now = reserve.measure(store);
+    DiskBudget budget = now.budget();
+    long usable = now.usableBytes();
+    if (budget.writableBytes() < 0) {
+      troubles.met(Unready.DISK_FULL, reserve.refusal());
     }
-    boolean isFull = room < Math.max(reserveBytes, MIN_FREE_BYTES_TO_RESUME);
-    if (isFull && troubles.stands(Unready.DISK_FULL) && usable > use.unflushedBytes()) {
+    boolean isFull = budget.writableBytes() < 0 || budget.roomBytes() < MIN_FREE_BYTES_TO_RESUME;
+    if (isFull && troubles.stands(Unready.DISK_FULL) && usable > now.use().unflushedBytes()) {
       reclaim(store);
+    } else if (!isFull && budget.spareBytes() < 0 && reserve.hasNewDeletes()) {
+      reclaimer.startIfDue(() -> reserve.reclaim(store));
     }
     if (troubles.beginTest(isFull)) {
       // With all its room inside its own files, the engine can write although a test file cannot.
@@ -142,20 +144,15 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     }
   }
 
-  private static SpaceUse spaceUse(CheckedStore store) {
-    try {
-      return store.spaceUse().get();
-    } catch (StoreException _) {
-      return SpaceUse.NONE; // The store is closed, or has reported the fault.
-    }
-  }
-
   /** An engine that ran out of space may refuse all further work until it is opened again. */
   private void reclaim(CheckedStore store) {
     if (reclaimer.takeFailure() && diskWrites() && !works(store)) {
       boolean _ = worksOnceReopened(store);
     }
-    reclaimer.startIfDue(store.reclaim());
+    if (reserve.hasNewDeletes()) {
+      reclaimer.shortenPause();
+    }
+    reclaimer.startIfDue(() -> reserve.reclaim(store));
   }
 
   private static void checkBackground(CheckedStore store) {
@@ -166,22 +163,6 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
           .setCause(fault)
           .log("A background task of the storage engine failed"); // reported already
     }
-  }
-
-  private OptionalLong usableBytes() {
-    try {
-      return OptionalLong.of(disk.usableBytes());
-    } catch (IOException e) {
-      log.atDebug().setCause(e).log("The free space is unknown");
-      return OptionalLong.empty();
-    }
-  }
-
-  private StoreException reserveTouched() {
-    return new StoreException(
-        StoreException.Kind.DISK_FULL,
-        "free disk space is below the reserve of %,d MiB (STORAGE_FREE_RESERVE_BYTES)"
-            .formatted(reserveBytes >> 20));
   }
 
   private boolean diskWrites() {
@@ -219,10 +200,17 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   }
 
   @Override
-  public void writing() {
-    if (isReserveTouched) {
-      throw reserveTouched();
-    }
+  public long reserveBytes() {
+    return reserveBytes;
+  }
+
+  @Override
+  public void writing(List<Merge> merges, RestorableStore store) {
+    admit(merges, CheckedStore.of(store), store);
+  }
+
+  void admit(List<Merge> merges, CheckedStore store, RecordReader stored) {
+    reserve.admit(merges, store, stored);
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -29,6 +30,7 @@ import network.wcn.app.db.damage.Scrubber;
 import network.wcn.app.db.damage.SelfRepair;
 import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.db.store.DiskSpace;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.switching.CopyException;
@@ -63,6 +65,7 @@ public final class DatabaseServer {
   private final WallClock clock;
   private final ConfirmedClock retention;
   private final Ticker ticker;
+  private volatile Optional<DiskSpace> space = Optional.empty();
 
   @Inject
   public DatabaseServer(
@@ -119,6 +122,7 @@ public final class DatabaseServer {
         new SelfRepair(engine, settings.storage(), watch, readiness, metrics, clock, ticker);
     RestorableStore store = openStore(repair::open);
     lifecycle.onClose("store", store);
+    space = Optional.of(store.space());
     GcService gc =
         new GcService(settings.storage().directory(), store, retention, readiness, clock, ticker);
     gc.tick();
@@ -197,6 +201,14 @@ public final class DatabaseServer {
         transport,
         server("secondary", settings.common().secondaryPort(), Priority.LOW),
         List.of(guarded, metricsService));
+  }
+
+  /** Returns how much a backup may write to {@code place}; unlimited on another disk. */
+  public long spareBytesAt(Path place) {
+    return space
+        .filter(disk -> disk.holds(place))
+        .map(DiskSpace::spareBytes)
+        .orElse(Long.MAX_VALUE);
   }
 
   private void watchForDamage(RestorableStore store, SelfRepair repair, Lifecycle lifecycle) {

@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
@@ -77,6 +78,13 @@ final class GroupCommitter implements AutoCloseable {
       boolean isBulk,
       Deadline deadline,
       Consumer<Optional<Refusal>> outcome) {
+
+    /** A guarded write without merges may depend on one that is refused, so it does not count. */
+    boolean mayUseReserve() {
+      return !merges.isEmpty()
+          && merges.stream()
+              .allMatch(merge -> DiskBudget.mayUseReserve(merge.key(), merge.incoming()));
+    }
 
     void refuse(Refusal why) {
       answer(Optional.of(why));
@@ -315,15 +323,7 @@ final class GroupCommitter implements AutoCloseable {
     try {
       results = store.apply(merges);
     } catch (RuntimeException failure) {
-      if (callers.size() > 1
-          && failure instanceof StoreException fault
-          && fault.kind() == StoreException.Kind.CORRUPT) {
-        // Only who writes to the damaged record is refused.
-        callers.forEach(caller -> apply(caller.merges, List.of(caller)));
-        return;
-      }
-      Refusal why = StoreRefusals.log("A batch", failure);
-      callers.forEach(caller -> caller.refuse(why));
+      retryOrRefuse(callers, failure);
       return;
     }
     int first = 0;
@@ -331,6 +331,33 @@ final class GroupCommitter implements AutoCloseable {
       int end = first + caller.merges.size();
       caller.answer(refusalIn(results.subList(first, end)));
       first = end;
+    }
+  }
+
+  private void retryOrRefuse(List<Pending> callers, RuntimeException failure) {
+    if (callers.size() > 1
+        && failure instanceof StoreException fault
+        && fault.kind() == StoreException.Kind.CORRUPT) {
+      // Only who writes to the damaged record is refused.
+      callers.forEach(caller -> apply(caller.merges, List.of(caller)));
+      return;
+    }
+    Refusal why = StoreRefusals.log("A batch", failure);
+    // A value that does not fit must not make the deletes in its batch fail.
+    boolean retriesDeletes =
+        failure instanceof StoreException fault
+            && fault.kind() == StoreException.Kind.DISK_FULL
+            && !callers.stream().allMatch(Pending::mayUseReserve);
+    List<Pending> retried = new ArrayList<>();
+    for (Pending caller : callers) {
+      if (retriesDeletes && caller.mayUseReserve()) {
+        retried.add(caller);
+      } else {
+        caller.refuse(why);
+      }
+    }
+    if (!retried.isEmpty()) {
+      apply(retried.stream().flatMap(caller -> caller.merges.stream()).toList(), retried);
     }
   }
 

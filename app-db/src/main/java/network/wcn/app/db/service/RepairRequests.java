@@ -15,6 +15,7 @@ import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
@@ -160,6 +161,16 @@ final class RepairRequests implements RpcService, AutoCloseable {
             .toList();
     boolean isRefused =
         committer.submitAll(merges).join().filter(why -> !why.isInvalid()).isPresent();
+    if (isRefused && gc.health() == DatabaseGc.Health.DISK_FULL) {
+      // Without the deletes that it has missed, this replica would stay full.
+      var _ =
+          committer
+              .submitAll(
+                  merges.stream()
+                      .filter(merge -> DiskBudget.isDelete(merge.key(), merge.incoming()))
+                      .toList())
+              .join();
+    }
     return isRefused ? new RepairReply.Failed("the database refuses writes") : gc.status();
   }
 

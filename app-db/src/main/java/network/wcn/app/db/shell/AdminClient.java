@@ -32,6 +32,7 @@ final class AdminClient {
 
   private final AdminSettings admin;
   private final Optional<PeerId> peer;
+  private volatile boolean isPosting;
 
   /**
    * Connects it to its parts.
@@ -62,7 +63,25 @@ final class AdminClient {
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
             .build();
-    return exchange(request).path("data");
+    isPosting = true;
+    try {
+      return exchange(request).path("data");
+    } finally {
+      isPosting = false;
+    }
+  }
+
+  /** Returns how far the server is with the running {@link #post}, if it tells. */
+  Optional<String> progress() {
+    if (!isPosting) {
+      return Optional.empty();
+    }
+    try {
+      HttpRequest request = HttpRequest.newBuilder(uri("/status")).timeout(CONNECT).build();
+      return Optional.ofNullable(exchange(request).path("progress").textValue());
+    } catch (CommandException _) {
+      return Optional.empty(); // The post itself reports a server that has failed.
+    }
   }
 
   private URI uri(String path) {

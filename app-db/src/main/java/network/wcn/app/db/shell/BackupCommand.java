@@ -21,6 +21,7 @@ import network.wcn.app.db.backup.DumpRowJson;
 import network.wcn.app.db.backup.Restoration;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.RestoreTarget;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.ops.DumpProblem;
 import network.wcn.domain.ops.DumpRow;
 import network.wcn.port.storage.engine.ProcessLock;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
 /** {@code wcn db backup}: creates, lists, verifies and restores dumps. */
 @Command(name = "backup", description = "Creates, lists, verifies and restores backups.")
 final class BackupCommand extends CommandGroup {
+  private static final long MAX_COMPACTION_BYTES = 2L << 30;
   private static final String PATH = "dump_path";
   private static final String DUMP = "The name of a file in the backup directory, or any path.";
 
@@ -52,13 +54,15 @@ final class BackupCommand extends CommandGroup {
     DatabaseAccess database = options.access();
     output.answer(
         output.during(
-            "Backing up", () -> database.work("/db_dump/v1", store -> backUp(database, store))));
+            "Backing up",
+            database::progressText,
+            () -> database.work("/db_dump/v1", store -> backUp(database, store))));
   }
 
   private static JsonNode backUp(DatabaseAccess database, RestorableStore store) {
     try (Ownership _ = new Ownership(database.dumpDirectory())) {
       Backups backups = database.backups();
-      DumpRow row = backups.backUp(store);
+      DumpRow row = backups.backUp(store, database.progress());
       return DumpRowJson.created(row, backups.pathOf(row).toString());
     }
   }
@@ -115,10 +119,11 @@ final class BackupCommand extends CommandGroup {
     DumpManifest found =
         output.during(
             "Verifying",
+            database::progressText,
             () ->
                 scratch == null
                     ? verify(database, file)
-                    : database.restoration().verify(file, scratch));
+                    : database.restoration().verify(file, scratch, 0));
     output.printText("The backup is valid.");
     output.answer(
         new JsonObject()
@@ -133,19 +138,26 @@ final class BackupCommand extends CommandGroup {
   }
 
   private static DumpManifest verify(DatabaseAccess database, Path dump) {
+    // A database may be running on either disk. Its compactions are no larger than its backup.
+    long keptFreeBytes =
+        new DiskBudget(
+                0, Math.min(dump.toFile().length(), MAX_COMPACTION_BYTES), database.reserveBytes())
+            .keptFreeBytes();
     Optional<DumpDirectory> dumps =
         database
             .dumpSettings()
             .directory()
             .map(DumpDirectory::at)
-            .filter(directory -> directory.hasRoomFor(dump));
+            .filter(directory -> directory.hasRoomFor(dump, keptFreeBytes));
     if (dumps.isEmpty()) {
-      return database.restoration().verify(dump, Path.of(System.getProperty("java.io.tmpdir")));
+      return database
+          .restoration()
+          .verify(dump, Path.of(System.getProperty("java.io.tmpdir")), keptFreeBytes);
     }
     // Under the lock: another process would delete the scratch directory.
     try (Ownership _ = new Ownership(dumps.get().path());
         ProcessLock _ = dumps.get().take()) {
-      return database.restoration().verify(dump, dumps.get().path());
+      return database.restoration().verify(dump, dumps.get().path(), keptFreeBytes);
     }
   }
 
@@ -196,7 +208,8 @@ final class BackupCommand extends CommandGroup {
         "Warning: restored values older than 23 hours are removed if a majority of"
             + " intact replicas lacks them. Without such a majority, the whole backup is kept,"
             + " and deleted records may come back");
-    String restored = output.during("Restoring", () -> restore(database, dump, consent));
+    String restored =
+        output.during("Restoring", database::progressText, () -> restore(database, dump, consent));
     output.answer("Restored " + restored, new JsonObject().put(PATH, restored));
   }
 

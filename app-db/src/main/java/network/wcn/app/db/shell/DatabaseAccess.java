@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.UserPath;
@@ -36,7 +37,12 @@ import network.wcn.wire.identity.SecretKey;
  * that has it open.
  */
 record DatabaseAccess(
-    Path directory, StoreEngine engine, BackupSettings dumpSettings, AdminClient server) {
+    Path directory,
+    StoreEngine engine,
+    BackupSettings dumpSettings,
+    AdminClient server,
+    long reserveBytes,
+    WorkProgress progress) {
   /**
    * No write confirms the machine's clock here. An engine would save a wrong one, and then remove
    * nothing until the real time gets there.
@@ -59,7 +65,13 @@ record DatabaseAccess(
             .map(SecretKey::peerId);
     AdminClient server = new AdminClient(in.finish(operations.admin()), peer);
     StoreEngine engine = storage.engine().engine(true, clock, Metrics.none());
-    return new DatabaseAccess(storage.directory(), engine, operations.backup(), server);
+    return new DatabaseAccess(
+        storage.directory(),
+        engine,
+        operations.backup(),
+        server,
+        storage.freeReserve(),
+        new WorkProgress());
   }
 
   Path dumpDirectory() {
@@ -86,7 +98,12 @@ record DatabaseAccess(
   }
 
   Restoration restoration() {
-    return new Restoration(engine, directory, dumpSettings, WallClock.system());
+    return new Restoration(engine, directory, dumpSettings, WallClock.system(), progress);
+  }
+
+  /** Returns how far a backup or restore is, in this process or in the server. */
+  Optional<String> progressText() {
+    return progress.text().or(server::progress);
   }
 
   /** Returns the failure of a command whose options or variables do not suffice. */
@@ -135,9 +152,15 @@ record DatabaseAccess(
 
   /** Opens or creates the database, or returns nothing if another process has it open. */
   Optional<RestorableStore> open() {
+    StoreListener reserving =
+        new StoreListener() {
+          @Override
+          public long reserveBytes() {
+            return reserveBytes;
+          }
+        };
     try {
-      return Optional.of(
-          new RestorableStore(engine, directory, WallClock.system(), StoreListener.NONE));
+      return Optional.of(new RestorableStore(engine, directory, WallClock.system(), reserving));
     } catch (StoreException fault) {
       if (fault.kind() == StoreException.Kind.LOCKED) {
         return Optional.empty();

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import network.wcn.app.base.doctor.Checkup;
@@ -54,7 +55,7 @@ public final class Doctor {
           shared.ports(server.metricsPort(), server.primaryPort(), server.secondaryPort());
       doctor.storage(settings);
       if (isRunning) {
-        examineCorruption(doctor.checkup, server.metricsPort());
+        examineServer(doctor.checkup, server.metricsPort());
       }
     }
     return doctor.checkup;
@@ -67,17 +68,20 @@ public final class Doctor {
     return doctor.checkup;
   }
 
-  /** Adds whether the server on this port has found corruption, if it is running. */
-  public static void examineCorruption(Checkup checkup, int metricsPort) {
+  /** Adds whether the server on this port has found corruption or a full disk, if it is running. */
+  public static void examineServer(Checkup checkup, int metricsPort) {
     HttpPage.ofLocalPort(metricsPort, "/health/ready", HttpPage.TIMEOUT)
         .flatMap(Doctor::json)
         .filter(page -> page.has("reasons"))
         .ifPresent(page -> {
-          boolean isCorrupt =
-              page.get("reasons")
-                  .valueStream()
-                  .map(JsonNode::asText)
-                  .anyMatch(Unready.CORRUPT.text()::equals);
+          List<String> reasons = page.get("reasons").valueStream().map(JsonNode::asText).toList();
+          boolean isFull = reasons.contains(Unready.DISK_FULL.text());
+          checkup.require(
+              "room for writes",
+              !isFull,
+              isFull ? "the disk is full" : "available",
+              Unready.DISK_FULL.advice());
+          boolean isCorrupt = reasons.contains(Unready.CORRUPT.text());
           checkup.require(
               "stored data",
               !isCorrupt,

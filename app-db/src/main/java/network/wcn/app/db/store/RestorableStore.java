@@ -275,7 +275,7 @@ public final class RestorableStore implements CopyableStore {
     return timed(
         "a write",
         () -> {
-          listener.writing();
+          listener.writing(merges, this);
           List<MergeResult> results = current.apply(merges);
           commits.note(current.commitPosition());
           return results;
@@ -347,6 +347,16 @@ public final class RestorableStore implements CopyableStore {
   @Override
   public SpaceUse spaceUse() {
     return using(() -> current.spaceUse());
+  }
+
+  @Override
+  public long compactionBytes() {
+    return using(() -> current.compactionBytes());
+  }
+
+  /** Returns the space on this store's disk. */
+  public DiskSpace space() {
+    return new DiskSpace(this, directory, listener.reserveBytes());
   }
 
   @Override

@@ -1,7 +1,9 @@
 package network.wcn.app.db.store;
 
+import java.util.List;
 import java.util.function.Supplier;
 import network.wcn.app.base.disk.DiskCalls;
+import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
 
 /**
@@ -15,8 +17,13 @@ public interface StoreListener extends DiskCalls {
 
   default void replaced() {}
 
-  /** A batch is about to be written; a {@link StoreException} refuses it. */
-  default void writing() {}
+  /** Returns STORAGE_FREE_RESERVE_BYTES. */
+  default long reserveBytes() {
+    return 0;
+  }
+
+  /** A batch is about to be written to {@code store}; a {@link StoreException} refuses it. */
+  default void writing(List<Merge> merges, RestorableStore store) {}
 
   @Override
   default <T> T timed(String what, Supplier<T> call) {

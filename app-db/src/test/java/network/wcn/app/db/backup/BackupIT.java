@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.adapter.lmdb.LmdbSettings;
 import network.wcn.adapter.lmdb.LmdbStoreEngine;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.domain.ops.DumpProblem;
@@ -244,13 +245,14 @@ class BackupIT extends BackupFixture {
   @Test
   void longWorkThatNobodyWatchesIsToldInTheLogEveryTenSeconds() {
     AtomicLong seconds = new AtomicLong();
-    Progress progress = new Progress("Working", () -> seconds.get() * 1_000_000_000);
+    WorkProgress progress = new WorkProgress(() -> seconds.get() * 1_000_000_000);
+    progress.begin("Working", 40_000);
     for (int second = 0; second < 35; second++) {
       seconds.set(second);
-      progress.moved(1_000, 40_000);
-      progress.moved(1_000, 40_000);
+      progress.advance(1_000);
+      progress.advance(1_000);
     }
-    assertEquals(3, progress.moved(0, 40_000));
+    assertEquals(3, progress.loggedLines());
   }
 
   @Test

@@ -32,6 +32,7 @@ import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.ExportedRecord;
+import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.StoreMetric;
@@ -65,7 +66,7 @@ class ReopeningIT {
     }
 
     @Override
-    public void writing() {
+    public void writing(List<Merge> merges, RestorableStore store) {
       if (refuses) {
         throw new StoreException(StoreException.Kind.DISK_FULL, "as it was told to");
       }

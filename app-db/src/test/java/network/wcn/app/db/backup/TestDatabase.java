@@ -65,7 +65,17 @@ public final class TestDatabase implements AutoCloseable {
     for (int i = 0; i < pairs.length; i += 2) {
       variables.put(pairs[i], pairs[i + 1]);
     }
-    store = new RestorableStore(engine, database, this::micros, StoreListener.NONE);
+    store =
+        new RestorableStore(
+            engine,
+            database,
+            this::micros,
+            new StoreListener() {
+              @Override
+              public long reserveBytes() {
+                return Long.parseLong(variables.getOrDefault("STORAGE_FREE_RESERVE_BYTES", "0"));
+              }
+            });
   }
 
   /**

@@ -3,6 +3,8 @@ package network.wcn.app.db.health;
 import static network.wcn.app.db.backup.TestDatabase.NOON;
 import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -28,6 +30,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.Test;
@@ -36,7 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that a database whose disk is full of expired records takes writes again by itself. */
+/**
+ * Checks that a database whose disk is full of expired or deleted records takes writes again by
+ * itself.
+ */
 @Timeout(120)
 class ExpiredDataTest {
   private static final long DISK_BYTES = 20 << 20;
@@ -126,6 +132,24 @@ class ExpiredDataTest {
       assertEquals(Optional.of(lasting.incoming()), store.read(lasting.key()));
       store.reopen(Duration.ofSeconds(10));
       assertEquals(List.of(), reasonsAfterAMinute(store));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb", "lmdb"})
+  void deletesEmptyAFullDiskAndTheirTombstonesStay(String engine) {
+    try (RestorableStore store = open(engine, false)) {
+      fill(store);
+      assertThrows(StoreException.class, () -> store.apply(List.of(large(100))));
+      StoredRecord tombstone = StoredRecord.tombstone(new RecordVersion(clock.unixMicros()));
+
+      for (int number = 0; number < DISK_BYTES >> 20; number++) {
+        store.apply(List.of(new Merge(TestDatabase.key(number), tombstone)));
+      }
+
+      assertFalse(staysFull(store));
+      store.apply(List.of(large(100)));
+      assertEquals(Optional.of(tombstone), store.read(TestDatabase.key(0)));
     }
   }
 

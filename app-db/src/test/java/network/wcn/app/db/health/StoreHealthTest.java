@@ -14,14 +14,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
+import network.wcn.tck.storage.FakeRecordStore;
 import org.junit.jupiter.api.Test;
 
 class StoreHealthTest {
   private static final long RESERVE = 64L << 20;
 
+  private static final Merge VALUE = TestDatabase.write(0, "value", 1);
+  private static final Merge DELETE =
+      new Merge(VALUE.key(), StoredRecord.tombstone(VALUE.incoming().header().version()));
+
+  private final FakeRecordStore records =
+      new FakeRecordStore(
+          new network.wcn.tck.storage.FakeDisk(), () -> TestDatabase.NOON * 1_000_000);
   private final AtomicLong nanos = new AtomicLong();
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final Readiness readiness = new Readiness();
@@ -66,7 +77,8 @@ class StoreHealthTest {
     private Runnable reclaim = () -> {};
 
     CheckedStore watched() {
-      return new CheckedStore(this::checkBackground, this::probe, this::reopen, () -> use, reclaim);
+      return new CheckedStore(
+          this::checkBackground, this::probe, this::reopen, () -> use, () -> 0, reclaim);
     }
 
     void checkBackground() {
@@ -95,6 +107,10 @@ class StoreHealthTest {
     StoreException fault = new StoreException(kind, "told to fail");
     watch.failed(fault);
     return fault;
+  }
+
+  private void admit(Merge merge) {
+    watch.admit(List.of(merge), store.watched(), records);
   }
 
   private void secondsPass(int seconds) {
@@ -179,7 +195,7 @@ class StoreHealthTest {
     disk.usable = RESERVE - 1;
     watch.look(store.watched());
 
-    StoreException refused = assertThrows(StoreException.class, watch::writing);
+    StoreException refused = assertThrows(StoreException.class, () -> admit(VALUE));
     assertEquals(StoreException.Kind.DISK_FULL, refused.kind());
     assertEquals(
         "free disk space is below the reserve of 64 MiB (STORAGE_FREE_RESERVE_BYTES)",
@@ -188,7 +204,7 @@ class StoreHealthTest {
 
     disk.usable = RESERVE;
     secondsPass(1);
-    watch.writing();
+    admit(VALUE);
     assertEquals(List.of(), readiness.reasons());
   }
 
@@ -299,6 +315,7 @@ class StoreHealthTest {
               throw new AssertionError("a probe that succeeds needs no reopening");
             },
             () -> SpaceUse.NONE,
+            () -> 0,
             () -> {});
 
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
@@ -307,5 +324,46 @@ class StoreHealthTest {
 
     secondsPass(5);
     assertEquals(List.of(), readiness.reasons());
+  }
+
+  @Test
+  void fastWritersDoNotOvershootBetweenTwoChecks() {
+    disk.usable = RESERVE + 100;
+    secondsPass(1);
+    admit(VALUE);
+    disk.usable = RESERVE - 1;
+
+    assertThrows(StoreException.class, () -> admit(VALUE));
+  }
+
+  @Test
+  void theSecondHalfOfTheReserveIsForDeletesThatFreeSomething() {
+    disk.usable = RESERVE / 4;
+    secondsPass(1);
+    assertThrows(StoreException.class, () -> admit(DELETE));
+
+    records.apply(List.of(VALUE));
+
+    admit(DELETE);
+  }
+
+  @Test
+  void aDeleteOnAFullDiskIsReclaimedWithinSeconds() {
+    disk.usable = RESERVE - 1;
+    secondsPass(1);
+
+    admit(DELETE);
+    secondsPass(30);
+
+    assertTrue(metrics.text().contains("wcn_db_store_reclaims 2\n"));
+  }
+
+  @Test
+  void deletesAreReclaimedBeforeTheDiskIsFull() {
+    admit(DELETE);
+    secondsPass(1);
+
+    assertEquals(List.of(), readiness.reasons());
+    assertTrue(metrics.text().contains("wcn_db_store_reclaims 1\n"));
   }
 }

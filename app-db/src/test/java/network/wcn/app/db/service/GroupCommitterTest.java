@@ -208,7 +208,7 @@ class GroupCommitterTest {
     stored.failNext(StoreException.Kind.DISK_FULL);
 
     assertEquals(
-        Refusal.internal("the database's disk is full"),
+        Refusal.internal("the database's disk is full; delete records or add disk space"),
         refusalOf(submit(committer, Samples.write("k", "v"))));
     assertMerged(submit(committer, Samples.write("k", "v")));
   }
@@ -335,5 +335,38 @@ class GroupCommitterTest {
       assertMerged(after);
     }
     assertEquals(List.of(1, 3, 1, 1, 1), failing.batchSizes());
+  }
+
+  @Test
+  void aFullDiskRefusesAValueButNotTheDeleteInItsBatch() {
+    Merge value = Samples.write("large", "v");
+    GatedStore full =
+        new GatedStore(
+            new FakeRecordStore(new FakeDisk(), Samples.CLOCK) {
+              @Override
+              public synchronized List<MergeResult> apply(List<Merge> merges) {
+                if (merges.contains(value)) {
+                  throw new StoreException(StoreException.Kind.DISK_FULL, "for this test");
+                }
+                return super.apply(merges);
+              }
+            });
+    try (GroupCommitter committer =
+        new GroupCommitter(
+            full, new GroupCommitter.Bounds(8, MUCH), retention, Ticker.system(), Metrics.none())) {
+      committer.submit(Samples.write("first", "v"), Samples.soon(), _ -> {});
+      full.awaitBatch();
+      var refused = submit(committer, value);
+      var deleted =
+          submit(
+              committer,
+              new Merge(
+                  Samples.key("first"),
+                  StoredRecord.tombstone(value.incoming().header().version())));
+      full.openGate();
+
+      assertTrue(refused.join().isPresent());
+      assertMerged(deleted);
+    }
   }
 }

@@ -2,6 +2,7 @@ package network.wcn.cli.contract;
 
 import java.time.Duration;
 import java.util.Locale;
+import network.wcn.app.base.command.WorkProgress;
 
 /** Writes sizes and durations in the output of commands so that people read them easily. */
 public final class Amounts {
@@ -19,11 +20,6 @@ public final class Amounts {
 
   /** Returns like {@code 5 s}, {@code 2 min 5 s} or {@code 3 h 2 min}. */
   static String time(Duration span) {
-    if (span.toMinutes() == 0) {
-      return span.toSeconds() + " s";
-    }
-    return span.toHours() == 0
-        ? span.toMinutes() + " min " + span.toSecondsPart() + " s"
-        : span.toHours() + " h " + span.toMinutesPart() + " min";
+    return WorkProgress.time(span);
   }
 }

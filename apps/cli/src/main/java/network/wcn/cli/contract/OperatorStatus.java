@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import network.wcn.app.base.command.CommandException;
@@ -112,6 +113,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     }
     lines.add(row("database", database()));
     lines.add("");
+    lines.addAll(DiskReport.table(Map.of("database", new DiskReport(database()))));
     lines.add(
         "stored %s, free %s; account %s"
             .formatted(
@@ -234,6 +236,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
       servers.get(i).path("advice").forEach(advice -> next.add(name + ": " + advice.asText()));
       versions.add(servers.get(i).path("version").asText());
     }
+    new DiskReport(database()).advice().ifPresent(advice -> next.add("database: " + advice));
     voters.ifPresent(table -> next.addAll(table.advice()));
     boolean isComplete =
         operator.path("nodes").findValues("answers").stream().allMatch(JsonNode::asBoolean);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.ToLongFunction;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -20,6 +23,8 @@ import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +44,14 @@ public final class BackupSchedule {
   private final OperatorId network;
   private final Instant databaseBegunAt;
   private final Maker maker;
+  private final ToLongFunction<Path> spareBytesAt;
   private final InstantSource clock;
+  private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
+  private final Metrics.Counter deletedEarly =
+      metrics.counter("wcn_network_backup_deleted_early_total");
+  private final WorkProgress progress = new WorkProgress();
+
+  private Optional<SharedDiskStore> folder = Optional.empty();
   private volatile Optional<Instant> newest = Optional.empty();
   private volatile Optional<String> problem = Optional.empty();
   private volatile Optional<Instant> checkingSince = Optional.empty();
@@ -50,7 +62,7 @@ public final class BackupSchedule {
   /** Writes and verifies one backup. */
   @FunctionalInterface
   public interface Maker {
-    void make(BackupStore store, String name) throws IOException;
+    void make(BackupStore store, String name, WorkProgress progress) throws IOException;
   }
 
   /**
@@ -58,23 +70,25 @@ public final class BackupSchedule {
    *
    * @param databaseBegunAt when the machine's database was created or released. Backups from before
    *     are never deleted: the network may have lost the records that they hold
+   * @param spareBytesAt returns how much may be written to a directory
    */
   public BackupSchedule(
       ScheduleSettings settings,
       OperatorId network,
       Instant databaseBegunAt,
       Maker maker,
+      ToLongFunction<Path> spareBytesAt,
       InstantSource clock) {
     this.settings = settings;
     this.network = network;
     this.databaseBegunAt = databaseBegunAt;
     this.maker = maker;
+    this.spareBytesAt = spareBytesAt;
     this.clock = clock;
   }
 
   /** Starts the thread, and shows its metrics and the page {@code /status/backup}. */
   public void start(Lifecycle lifecycle, ServedPorts ports) {
-    PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
     metrics.gauge(
         "wcn_network_backup_verified_timestamp_seconds",
         () -> newest.map(Instant::getEpochSecond).orElse(0L));
@@ -92,8 +106,38 @@ public final class BackupSchedule {
         .start(() -> {
           do {
             check();
-          } while (!lifecycle.awaitClosed(pause()));
+          } while (awaitNextCheck(lifecycle));
         });
+  }
+
+  /** Returns false if the server stops meanwhile. */
+  private boolean awaitNextCheck(Lifecycle lifecycle) {
+    for (long left = pause().toSeconds(); left > 0; left--) {
+      if (lifecycle.awaitClosed(Duration.ofSeconds(1))) {
+        return false;
+      }
+      yieldToData();
+    }
+    return true;
+  }
+
+  /** Deletes older backups if the database needs their space. */
+  void yieldToData() {
+    try {
+      if (folder.isPresent()) {
+        folder.get().makeRoom(0);
+      }
+    } catch (IOException | StoreException e) {
+      log.atDebug().setCause(e).log("Could not check the disk space");
+    }
+  }
+
+  private List<BackupName> deletableEarly(List<String> files) {
+    return verified(files).stream()
+        .skip(1)
+        .filter(name -> !name.begunAt().isBefore(databaseBegunAt))
+        .toList()
+        .reversed();
   }
 
   /** Random, so that machines rarely begin at once. If they do, there are two backups. */
@@ -117,6 +161,7 @@ public final class BackupSchedule {
                 + "; the backup destination is hanging, or is too slow for the backup interval")
         .or(() -> problem)
         .ifPresent(text -> page.put("problem", text));
+    progress.text().ifPresent(text -> page.put("progress", text));
     return page;
   }
 
@@ -124,6 +169,15 @@ public final class BackupSchedule {
   void check() {
     checkingSince = Optional.of(clock.instant().truncatedTo(ChronoUnit.SECONDS));
     try (BackupStore store = settings.store().get()) {
+      if (store instanceof FolderStore local) {
+        folder =
+            Optional.of(
+                new SharedDiskStore(
+                    local,
+                    () -> spareBytesAt.applyAsLong(local.folder()),
+                    this::deletableEarly,
+                    deletedEarly));
+      }
       newest = verified(store.names()).stream().findFirst().map(BackupName::begunAt);
       if (newest
           .filter(time -> time.plus(settings.interval()).isAfter(clock.instant()))
@@ -138,6 +192,7 @@ public final class BackupSchedule {
               e instanceof IOException files ? InputException.describe(files) : e.toString());
       log.error("The network backup failed and will be retried", e);
     } finally {
+      progress.end();
       checkingSince = Optional.empty();
     }
   }
@@ -145,7 +200,7 @@ public final class BackupSchedule {
   private void make(BackupStore store) throws IOException {
     BackupName name = new BackupName(network, clock.instant());
     try {
-      maker.make(store, name.file());
+      maker.make(folder.isPresent() ? folder.get() : store, name.file(), progress);
     } catch (UnreadableBackupException e) {
       unverified.ifPresent(earlier -> discard(store, earlier, e));
       unverified = Optional.of(name);

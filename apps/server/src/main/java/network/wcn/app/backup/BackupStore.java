@@ -18,6 +18,8 @@ public interface BackupStore extends AutoCloseable {
 
   InputStream read(String name) throws IOException;
 
+  long sizeBytes(String name) throws IOException;
+
   List<String> names() throws IOException;
 
   void delete(String name) throws IOException;

@@ -38,7 +38,7 @@ public record FolderStore(Path folder) implements BackupStore {
   }
 
   /** Such files could fill the disk. {@code now} is of the disk's clock, which dates them. */
-  private void deleteAbandoned(Instant now) {
+  void deleteAbandoned(Instant now) {
     try (DirectoryStream<Path> partials =
         Files.newDirectoryStream(folder, "*.wcn.[0-9]*.partial")) {
       for (Path file : partials) {
@@ -54,6 +54,11 @@ public record FolderStore(Path folder) implements BackupStore {
   @Override
   public InputStream read(String name) throws IOException {
     return Files.newInputStream(folder.resolve(name));
+  }
+
+  @Override
+  public long sizeBytes(String name) throws IOException {
+    return Files.size(folder.resolve(name));
   }
 
   @Override

@@ -6,9 +6,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.transfer.NetworkReader;
 import network.wcn.app.node.service.transfer.TransferException;
@@ -33,32 +33,32 @@ public record NetworkBackup(
     OperatorId network,
     Supplier<ContractView> views,
     AccountCipher cipher) {
-  /**
-   * Writes the file, reads it back, and returns how many records it has.
-   *
-   * @param progress is told the percentage that has been copied
-   */
+  /** Writes the file, reads it back, and returns how many records it has. */
   @CanIgnoreReturnValue
-  public long writeTo(BackupStore store, String name, IntConsumer progress) throws IOException {
+  public long writeTo(BackupStore store, String name, WorkProgress progress) throws IOException {
     try {
       store.write(name, out -> write(out, progress));
-    } catch (TransferException | ChainException | LinkException | UncheckedIOException e) {
+    } catch (TransferException | ChainException | LinkException e) {
       throw new IOException(e.getMessage(), e);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
-    try (InputStream in = open(store, name)) {
+    try (InputStream in = open(store, name, progress)) {
       return new BackupReader(in).read(cipher, _ -> {});
     }
   }
 
-  private static InputStream open(BackupStore store, String name) throws IOException {
+  private static InputStream open(BackupStore store, String name, WorkProgress progress)
+      throws IOException {
     try {
-      return store.read(name);
+      long sizeBytes = store.sizeBytes(name);
+      return progress.reading("Verifying the backup", store.read(name), sizeBytes);
     } catch (IOException e) {
       throw new UnreadableBackupException(e);
     }
   }
 
-  private void write(OutputStream out, IntConsumer progress) throws IOException {
+  private void write(OutputStream out, WorkProgress progress) throws IOException {
     ContractView view = views.get();
     if (!PrivateSettings.in(view).hasPlan()) {
       throw new IOException(
@@ -67,7 +67,8 @@ public record NetworkBackup(
     BackupWriter writer =
         new BackupWriter(out, new ViewBackup(network, view), cipher, Instant.now());
     try (NetworkReader reader = new NetworkReader(transport, addresses, views, data)) {
-      reader.read(writer::add, progress);
+      progress.begin("Copying the records", 100);
+      reader.read(writer::add, progress::reach);
     }
     writer.finish();
   }

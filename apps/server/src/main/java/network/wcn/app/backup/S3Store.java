@@ -24,6 +24,15 @@ record S3Store(S3Settings settings, S3Calls calls) implements BackupStore {
   }
 
   @Override
+  public long sizeBytes(String name) throws IOException {
+    return calls
+        .call(
+            "download of " + name,
+            s3 -> s3.headObject(of -> of.bucket(settings.bucket()).key(settings.prefix() + name)))
+        .contentLength();
+  }
+
+  @Override
   public List<String> names() throws IOException {
     return calls.call(
         "listing",

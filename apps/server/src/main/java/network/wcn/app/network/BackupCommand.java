@@ -7,17 +7,19 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.app.backup.FolderStore;
 import network.wcn.app.backup.NetworkBackup;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.ProgressLine;
+import network.wcn.app.base.command.WorkProgress;
+import network.wcn.app.base.disk.ScratchDirectory;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.cli.contract.Amounts;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.onchain.OnChainData;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +33,8 @@ import picocli.CommandLine.Parameters;
       "To restore it you need owner/owner.key, and nothing else."
     })
 final class BackupCommand implements Callable<Integer> {
+  private static final String UNVERIFIED = "unverified";
+
   @Mixin private DirectoryOptions options = new DirectoryOptions();
 
   @Parameters(paramLabel = "FILE", description = "File to write. It must not exist yet.")
@@ -69,26 +73,24 @@ final class BackupCommand implements Callable<Integer> {
   private long write(RunningNetwork network) {
     NetworkPlan plan = network.plan();
 
-    AtomicInteger percent = new AtomicInteger();
-    try (RpcTransport transport = network.openAsNode();
+    WorkProgress progress = new WorkProgress();
+    Path folder = file.toAbsolutePath().resolveSibling("");
+    try (ScratchDirectory scratch = ScratchDirectory.in(folder);
+        RpcTransport transport = network.openAsNode();
         ProgressLine.Ticking _ =
-            options
-                .progress()
-                .ticking(seconds ->
-                    seconds
-                        + " s: "
-                        + (percent.get() < 100 ? percent + " % copied" : "verifying"))) {
-      return new NetworkBackup(
-              transport,
-              new NodeAddresses(Optional.empty()),
-              new OnChainData(plan.clusterKey()),
-              plan.address(),
-              network::view,
-              plan.owner().cipher())
-          .writeTo(
-              new FolderStore(file.toAbsolutePath().resolveSibling("")),
-              file.getFileName().toString(),
-              percent::set);
+            options.progress().ticking(_ -> progress.text().orElse("Connecting"))) {
+      long records =
+          new NetworkBackup(
+                  transport,
+                  new NodeAddresses(Optional.empty()),
+                  new OnChainData(plan.clusterKey()),
+                  plan.address(),
+                  network::view,
+                  plan.owner().cipher())
+              .writeTo(new FolderStore(scratch.path()), UNVERIFIED, progress);
+      Files.move(scratch.path().resolve(UNVERIFIED), file);
+      FileTree.sync(folder);
+      return records;
     } catch (IOException e) {
       throw new CommandException("no backup was made: " + InputException.describe(e), e);
     }

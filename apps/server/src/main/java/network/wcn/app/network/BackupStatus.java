@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import network.wcn.app.base.command.Printable;
 
 /**
  * What the machines that have a {@code backup.env} say on their page {@code /status/backup}, by
@@ -35,14 +36,19 @@ record BackupStatus(Map<String, JsonNode> pages) {
 
   String line() {
     if (pages.isEmpty()) {
-      return "No reachable machine has scheduled backups; see docs/operate/backup.md.";
+      return "No reachable machine has scheduled network backups; see docs/operate/backup.md.";
     }
     return ageSeconds()
-        .map(Duration::ofSeconds)
-        .map(age ->
-            "The newest verified backup is %d h %d min old."
-                .formatted(age.toHours(), age.toMinutesPart()))
-        .orElse("There is no verified backup yet.");
+            .map(Duration::ofSeconds)
+            .map(age ->
+                "The newest verified backup is %d h %d min old."
+                    .formatted(age.toHours(), age.toMinutesPart()))
+            .orElse("There is no verified backup yet.")
+        + pages.values().stream()
+            .filter(page -> page.has("progress"))
+            .map(page -> " " + Printable.line(page.get("progress").asText()) + ".")
+            .findFirst()
+            .orElse("");
   }
 
   Stream<String> problems() {

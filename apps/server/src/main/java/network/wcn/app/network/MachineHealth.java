@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.Printable;
 import network.wcn.app.base.doctor.AwaitedReplicas;
+import network.wcn.app.base.http.Unready;
 import network.wcn.app.node.service.repair.RepairAdvice;
 
 /**
@@ -45,6 +46,11 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
 
   boolean answers() {
     return ready.has("ready");
+  }
+
+  /** Returns whether it is loading the records of a restore. Its voter starts afterwards. */
+  boolean isLoading() {
+    return ready.has("loading");
   }
 
   /** Returns whether the machine votes, is ready, and says nothing against its voter. */
@@ -82,6 +88,9 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     if (!answers()) {
       return Optional.of("no answer at TCP " + machine.nodePorts().metrics());
     }
+    if (isLoading()) {
+      return Optional.of(Printable.line(ready.get("loading").asText()).toLowerCase(Locale.ROOT));
+    }
     if (status.has("node")
         && !status.get("node").asText().equals(machine.node().peerId().toString())) {
       return Optional.of("is running with keys that differ from those in its directory");
@@ -94,6 +103,7 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
           "not ready: "
               + ready.path("reasons").valueStream().map(JsonNode::asText).collect(joining(", "))
               + lack
+              + (isFull() ? "; " + Unready.DISK_FULL.advice() : "")
               + (ready.has("repair") ? "; " + Printable.line(ready.get("repair").asText()) : ""));
     }
     if (status.isMissingNode()) {
@@ -111,6 +121,14 @@ record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
   /** Returns for whom its refill waits and what to do then, or else {@link #problem}. */
   Optional<String> explainedProblem() {
     return AwaitedReplicas.of(status).advice(AwaitedReplicas.RELEASE_ON_MACHINE).or(this::problem);
+  }
+
+  private boolean isFull() {
+    return ready
+        .path("reasons")
+        .valueStream()
+        .map(JsonNode::asText)
+        .anyMatch(Unready.DISK_FULL.text()::equals);
   }
 
   RepairAdvice repair() {

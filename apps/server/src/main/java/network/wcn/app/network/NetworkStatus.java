@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -16,6 +18,7 @@ import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.cli.contract.Amounts;
+import network.wcn.cli.contract.DiskReport;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.cli.contract.VoterTable;
 import network.wcn.cli.wiring.GroupAccess;
@@ -129,6 +132,9 @@ record NetworkStatus(
                     health.repair().laggards().stream()
                         .map(advice -> health.machine().host() + ": " + advice)),
             backups.problems(),
+            plan.machines().stream()
+                .flatMap(machine ->
+                    disk(machine).advice().stream().map(advice -> machine.host() + ": " + advice)),
             found.stream()
                 .filter(all -> !all.view().owner().equals(plan.owner().id()))
                 .map(_ -> RunningNetwork.OTHER_OWNER))
@@ -152,6 +158,11 @@ record NetworkStatus(
   }
 
   private Optional<String> voterState(Machine machine) {
+    if (machine.isVoter()
+        && machines.stream()
+            .anyMatch(health -> health.isLoading() && health.machine().equals(machine))) {
+      return Optional.of("starting");
+    }
     return voters.voters().stream()
         .filter(voter -> voter.address().peer().equals(machine.voter().peer()))
         .map(VoterHealth::state)
@@ -172,6 +183,16 @@ record NetworkStatus(
 
   private JsonNode operator(Machine machine) {
     return NodePages.operator(cluster, machine.account().id().toString());
+  }
+
+  private DiskReport disk(Machine machine) {
+    return new DiskReport(operator(machine).path("database"));
+  }
+
+  private List<String> diskTable() {
+    Map<String, DiskReport> disks = new LinkedHashMap<>();
+    plan.machines().forEach(machine -> disks.put(machine.host(), disk(machine)));
+    return DiskReport.table(disks);
   }
 
   private static Optional<Long> number(JsonNode value) {
@@ -203,6 +224,7 @@ record NetworkStatus(
                   + replicaNote(health)));
     }
     lines.add("");
+    lines.addAll(diskTable());
     if (cluster.has("replicas")) {
       lines.add(
           "%s; %s; clients: %s"
@@ -262,6 +284,7 @@ record NetworkStatus(
         .put("version", Optional.ofNullable(operator.at("/nodes/0/version").textValue()))
         .put("shards", number(operator.path("shards")))
         .put("stored_bytes", number(operator.at("/database/stored_bytes")))
-        .put("free_bytes", number(operator.at("/database/free_bytes")));
+        .put("free_bytes", number(operator.at("/database/free_bytes")))
+        .put("disk", disk(machine).json());
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -14,6 +15,7 @@ import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.backup.AccountCipher;
 import network.wcn.app.backup.BackupReader;
 import network.wcn.app.backup.BackupWriter;
+import network.wcn.app.base.disk.ScratchDirectory;
 import network.wcn.cli.setup.SecretFolder;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
@@ -21,7 +23,6 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.NodeOperator;
-import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
@@ -137,19 +138,30 @@ final class Restoration {
   }
 
   /**
-   * Writes each machine's records into its folder, and returns how many the backup has. After a
-   * failure no folder is left.
+   * Writes each machine's records into its folder, and returns how many the backup has. The folders
+   * are created last, so a run that fails or is interrupted can be repeated.
    */
   long shareOut(BackupReader backup, AccountCipher cipher, NetworkDirectory directory)
+      throws IOException {
+    SecretFolder.create(directory.path());
+    try (ScratchDirectory scratch = ScratchDirectory.in(directory.path())) {
+      long count = writeShares(backup, cipher, scratch.path());
+      for (Machine machine : plan.machines()) {
+        Path folder = directory.folder(machine);
+        SecretFolder.write(folder.resolve(FolderWriter.AWAITS_RECORDS), Bytes.utf8("\n"));
+        Files.move(scratch.path().resolve(machine.host()), folder.resolve(FolderWriter.RECORDS));
+      }
+      return count;
+    }
+  }
+
+  private long writeShares(BackupReader backup, AccountCipher cipher, Path scratch)
       throws IOException {
     List<OutputStream> files = new ArrayList<>();
     try {
       List<BackupWriter> bySlot = new ArrayList<>();
       for (Machine machine : plan.machines()) {
-        SecretFolder.create(directory.folder(machine));
-        SecretFolder.write(
-            directory.folder(machine).resolve(FolderWriter.AWAITS_RECORDS), Bytes.utf8("\n"));
-        files.add(Files.newOutputStream(directory.folder(machine).resolve(FolderWriter.RECORDS)));
+        files.add(Files.newOutputStream(scratch.resolve(machine.host())));
         bySlot.add(
             new BackupWriter(
                 files.getLast(), genesis, machine.account().cipher(), backup.header().begunAt()));
@@ -167,14 +179,12 @@ final class Restoration {
         writer.finish();
       }
       return count;
-    } catch (IOException | UncheckedIOException e) {
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    } finally {
       for (OutputStream file : files) {
         file.close();
       }
-      for (Machine machine : plan.machines()) {
-        FileTree.remove(directory.folder(machine));
-      }
-      throw new IOException(e.getMessage(), e);
     }
   }
 }

@@ -18,6 +18,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.ProgressLine;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.ProcessText;
@@ -74,7 +75,7 @@ final class RestoreCommand implements Callable<Integer> {
       } else if (Files.isDirectory(UserPath.parse(source))) {
         restoreNewest(new FolderStore(UserPath.parse(source)), owner, empty);
       } else {
-        restore(Files.newInputStream(UserPath.parse(source)), owner, empty);
+        restore(new FolderStore(Path.of("")), UserPath.parse(source).toString(), owner, empty);
       }
     } catch (IOException e) {
       throw new CommandException(source + " was not restored: " + InputException.describe(e), e);
@@ -88,7 +89,7 @@ final class RestoreCommand implements Callable<Integer> {
     Environment in = new Environment(ProcessText.environment());
     try (BackupStore bucket = in.finish(S3Settings.read(source.substring(0, end), in)).open()) {
       if (isFile) {
-        restore(bucket.read(source.substring(end + 1)), owner, empty);
+        restore(bucket, source.substring(end + 1), owner, empty);
       } else {
         restoreNewest(bucket, owner, empty);
       }
@@ -99,7 +100,7 @@ final class RestoreCommand implements Callable<Integer> {
       throws IOException {
     String file = BackupName.newestAmong(store.names(), Instant.now()).file();
     try {
-      restore(store.read(file), owner, empty);
+      restore(store, file, owner, empty);
     } catch (IOException e) {
       throw new IOException(
           "of its backups, %s is the newest, and %s".formatted(file, InputException.describe(e)),
@@ -107,9 +108,13 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void restore(InputStream file, Account owner, NetworkPlan empty) throws IOException {
-    try (file) {
-      BackupReader backup = new BackupReader(file);
+  private void restore(BackupStore store, String name, Account owner, NetworkPlan empty)
+      throws IOException {
+    WorkProgress progress = new WorkProgress();
+    try (InputStream file = store.read(name)) {
+      BackupReader backup =
+          new BackupReader(
+              progress.reading("Writing the machines' records", file, store.sizeBytes(name)));
       ContractView view = backup.header().view().view();
       NetworkPlan sealed =
           SealedPlan.open(view, owner)
@@ -125,7 +130,7 @@ final class RestoreCommand implements Callable<Integer> {
           sealed.ofAccount(backup.header().maker()).map(Machine::account).orElse(owner).cipher();
       long records;
       try (ProgressLine.Ticking _ =
-          options.progress().ticking(seconds -> seconds + " s: writing the machines' records")) {
+          options.progress().ticking(_ -> progress.text().orElseThrow())) {
         records = restoration.shareOut(backup, cipher, options.directory());
       }
       if (records == 0) {

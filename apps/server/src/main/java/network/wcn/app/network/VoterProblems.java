@@ -11,7 +11,12 @@ import network.wcn.cli.contract.VoterTable;
 record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHealth> machines) {
   /** Returns whether no machine can be ready, because the voters have no network yet. */
   boolean lacksNetwork() {
-    return isFounding() || awaitsImport();
+    return awaitsLoading() || isFounding() || awaitsImport();
+  }
+
+  private boolean awaitsLoading() {
+    return !table.hasMajority()
+        && machines.stream().anyMatch(health -> health.isLoading() && health.machine().isVoter());
   }
 
   private boolean isFounding() {
@@ -36,6 +41,16 @@ record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHealth> mac
 
   /** Returns the problems, the most urgent first. */
   List<String> list() {
+    if (awaitsLoading()) {
+      return Stream.concat(
+              MachineHealth.problems(
+                  machines.stream()
+                      .filter(health -> health.isLoading() || !health.answers())
+                      .toList())
+                  .stream(),
+              Stream.of("wait: the network starts when the machines have loaded their records"))
+          .toList();
+    }
     if (isFounding()) {
       return ofFounding();
     }

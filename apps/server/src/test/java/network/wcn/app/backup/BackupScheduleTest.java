@@ -26,6 +26,8 @@ class BackupScheduleTest {
   private Instant databaseBegunAt = START;
   private boolean isReadable = true;
   private boolean isStoreFailing;
+  private int backupBytes = 1;
+  private long diskBytes = Long.MAX_VALUE;
   private Runnable whileWriting = () -> {};
 
   private BackupSchedule schedule() {
@@ -33,8 +35,8 @@ class BackupScheduleTest {
         new ScheduleSettings(() -> new FolderStore(folder), Duration.ofDays(1), 2),
         NETWORK,
         databaseBegunAt,
-        (store, name) -> {
-          store.write(name, out -> out.write(1));
+        (store, name, _) -> {
+          store.write(name, out -> out.write(new byte[backupBytes]));
           whileWriting.run();
           if (isStoreFailing) {
             throw new UnreadableBackupException(new IOException("timeout"));
@@ -43,6 +45,7 @@ class BackupScheduleTest {
             throw new IOException("it is damaged");
           }
         },
+        place -> diskBytes - FileTree.sizeBytes(place),
         () -> now);
   }
 
@@ -142,5 +145,19 @@ class BackupScheduleTest {
   void aFolderThatIsMissingIsNotCreated() throws IOException {
     Files.delete(folder);
     assertThat(checkAt(0).status().get("problem").asText()).contains("there is no directory");
+  }
+
+  @Test
+  void onTheDatabasesDiskOlderBackupsGiveWayButNeverTheLastOne() throws IOException {
+    backupBytes = 4 << 20;
+    diskBytes = 9 << 20;
+    assertEquals(List.of(48L, 24L), hoursAfterChecksAt(0, 24, 48));
+
+    diskBytes = 0;
+    checkAt(49).yieldToData();
+
+    assertEquals(List.of(48L), hoursAfterChecksAt());
+    assertThat(checkAt(72).status().get("problem").asText()).contains("skipped to leave room");
+    assertThat(FileTree.namesIn(folder)).hasSize(2);
   }
 }

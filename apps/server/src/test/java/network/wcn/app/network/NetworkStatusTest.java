@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -104,6 +105,16 @@ class NetworkStatusTest {
 
     assertFalse(withSilentVoters(ready).contains("restore"));
     assertTrue(withSilentVoters(ready.put("voter", "no_quorum")).contains("restore"));
+  }
+
+  @Test
+  void machinesThatLoadARestoreOnlyNeedTime() {
+    ObjectNode ready =
+        JsonNodeFactory.instance.objectNode().put("ready", false).put("loading", "Loading: 40 %");
+
+    assertThat(withSilentVoters(ready))
+        .contains("127.0.0.1: loading: 40 %", "wait: the network starts")
+        .doesNotContain("no majority", "start it", "no answer");
   }
 
   private String withSilentVoters(JsonNode ready) {

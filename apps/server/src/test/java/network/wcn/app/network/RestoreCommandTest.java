@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import network.wcn.app.backup.BackupReader;
+import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,5 +130,16 @@ class RestoreCommandTest {
         .contains("RAFT_VOTERS")
         .doesNotContain("RAFT_GENESIS");
     assertFalse(directory.endBootstrap());
+  }
+
+  @Test
+  void aRestoreThatWasKilledCanBeRepeatedAndLeavesNothingBehind() throws IOException {
+    Path left = Files.createDirectories(root.resolve("net/.scratch-wcn-1"));
+    Files.writeString(left.resolve("192.0.2.1"), "half");
+
+    NetworkPlan _ = restored("net", "--host 192.0.2.1");
+
+    assertThat(FileTree.namesIn(root.resolve("net")))
+        .containsExactlyInAnyOrder("192.0.2.1", "owner", "clients", "client.json");
   }
 }

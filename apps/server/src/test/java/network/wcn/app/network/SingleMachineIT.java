@@ -76,7 +76,13 @@ class SingleMachineIT {
       var _ = server.awaitLine(Pattern.compile("run wcn network move 127.0.0.1=127.0.0.2"));
       var _ = server.awaitLine(Pattern.compile("The network backup is complete"));
       assertThat(wcn("network status --wait --dir %s", folder).done())
-          .contains("The newest verified backup is");
+          .contains("The newest verified backup is", "writable");
+      assertThat(
+              HttpPage.ofLocalPort(basePort + 12, "/status/voter-health", HttpPage.TIMEOUT)
+                  .orElseThrow()
+                  .body()
+                  .toUtf8())
+          .contains("\"state\":\"leader\"");
       assertEquals(
           List.of("$5", "hello"), ask(basePort + 41, "*2\r\n$3\r\nGET\r\n$8\r\ngreeting\r\n"));
       assertThat(ask(basePort + 40, "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n").getFirst())

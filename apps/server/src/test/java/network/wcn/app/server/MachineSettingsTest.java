@@ -95,5 +95,6 @@ class MachineSettingsTest {
             .contains("is damaged or not an export"),
         config.told());
     assertFalse(config.told().contains(key));
+    assertFalse(machines.command(0, "config").told().contains("All settings are valid"));
   }
 }

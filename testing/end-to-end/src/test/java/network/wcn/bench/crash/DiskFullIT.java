@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Extended
 class DiskFullIT {
-  private static final String REFUSAL = ": the database's disk is full";
+  private static final String REFUSAL =
+      ": the database's disk is full; delete records or add disk space";
   private static final int REFUSALS = 500;
 
   @TempDir private Path directory = Path.of("");

@@ -71,6 +71,13 @@ final class ServerMetrics {
     put("missing_shards", metrics.values("wcn_db_missing_shards").max(), 1);
     put("stored_bytes", metrics.values("wcn_db_directory_bytes").max(), 1);
     put("free_bytes", metrics.values("wcn_disk_available_space").max(), 1);
+    put("disk_bytes", metrics.values("wcn_disk_total_space").max(), 1);
+    put("backup_bytes", metrics.values("wcn_db_local_backup_bytes").max(), 1);
+    put("writable_bytes", metrics.values("wcn_db_writable_bytes").max(), 1);
+    put("full_in_seconds", metrics.values("wcn_db_disk_full_in_seconds").max(), 1);
+    put("backed_up_at", metrics.values("wcn_db_backup_last_success_timestamp_seconds").max(), 1);
+    put("backups_deleted_early", metrics.values("wcn_db_backup_deleted_early_total").max(), 1);
+    metrics.values("wcn_db_backup_failing").forEach(is -> json.put("backup_failing", is == 1));
     return json;
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -155,6 +156,11 @@ public class Output {
   /** Returns what long {@code work} returns, and shows meanwhile how long it takes. */
   public final <T> T during(String task, Supplier<T> work) {
     return progress().during(seconds -> task + ", " + seconds + " s", work);
+  }
+
+  /** Does the same, but shows {@code details} whenever there are any. */
+  public final <T> T during(String task, Supplier<Optional<String>> details, Supplier<T> work) {
+    return progress().during(seconds -> details.get().orElse(task + ", " + seconds + " s"), work);
   }
 
   /** Returns a line that shows how far long work is. */

@@ -27,7 +27,7 @@ public final class ProgressLine {
   /** Shows {@code text} instead of the previous one. */
   public void show(String text) {
     String shown = Printable.lines(text);
-    err.print(isTerminal ? "\r" + shown + "   " : shown + "\n");
+    err.print(isTerminal ? ERASE_LINE + shown : shown + "\n");
     err.flush();
   }
 

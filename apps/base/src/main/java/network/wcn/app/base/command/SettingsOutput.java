@@ -19,7 +19,7 @@ public final class SettingsOutput extends Output {
 
   /** Returns the exit status: {@link ExitStatus#WRONG_SETTINGS} if anything is wrong. */
   public int show(Environment read) {
-    answer(text(read), json(read));
+    answer(text(read) + verdict(List.of(read)), json(read));
     return status(List.of(read));
   }
 
@@ -30,10 +30,21 @@ public final class SettingsOutput extends Output {
     int status = status(files.values());
     answer(
         files.entrySet().stream()
-            .map(file -> "# " + file.getKey() + "\n" + text(file.getValue()))
-            .collect(Collectors.joining("\n\n")),
+                .map(file -> "# " + file.getKey() + "\n" + text(file.getValue()))
+                .collect(Collectors.joining("\n\n"))
+            + verdict(files.values()),
         new JsonObject().put("ok", status == ExitStatus.DONE).put("files", byName));
     return status;
+  }
+
+  /** There is one verdict for all files, so that it agrees with the exit status. */
+  private String verdict(Collection<Environment> all) {
+    if (isTemplate) {
+      return "";
+    }
+    return status(all) == ExitStatus.DONE
+        ? "\n\nAll settings are valid. Values in parentheses are defaults."
+        : "\n\nThe server cannot start. Correct the invalid settings that are listed above.";
   }
 
   private int status(Collection<Environment> all) {
@@ -68,17 +79,15 @@ public final class SettingsOutput extends Output {
         all.stream()
             .map(variable -> ("%-" + width + "s  %s").formatted(variable.name(), value(variable)))
             .collect(Collectors.joining("\n"));
-    String verdict =
-        problems.isEmpty()
-            ? "\n\nAll settings are valid. Values in parentheses are defaults."
-            : section("Invalid settings:", problems);
-    return values + verdict + (warnings.isEmpty() ? "" : section("Warnings:", warnings));
+    return values + section("Invalid settings:", problems) + section("Warnings:", warnings);
   }
 
   private static String section(String heading, List<?> lines) {
-    return lines.stream()
-        .map(line -> "  " + line)
-        .collect(Collectors.joining("\n", "\n\n" + heading + "\n", ""));
+    return lines.isEmpty()
+        ? ""
+        : lines.stream()
+            .map(line -> "  " + line)
+            .collect(Collectors.joining("\n", "\n\n" + heading + "\n", ""));
   }
 
   private static String value(Variable variable) {

@@ -17,7 +17,7 @@ public enum Unready {
   CLOCK_WRONG("set the clock: timedatectl set-ntp true"),
   VIEW_STALE("run wcn node doctor: no RPC provider or voter is reachable"),
   NO_QUORUM("run wcn voter doctor: this voter cannot reach a majority"),
-  DISK_FULL("free up disk space"),
+  DISK_FULL("delete records or add disk space: see docs/operate/disk.md"),
   DISK_READ_ONLY("check the disk: dmesg shows why it is read-only"),
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
   DISK_STALLED("check the disk and its connection: dmesg shows why I/O is hanging"),

@@ -11,6 +11,7 @@ import network.wcn.app.backup.BackupSchedule;
 import network.wcn.app.backup.NetworkBackup;
 import network.wcn.app.backup.ScheduleSettings;
 import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.gateway.GatewayServer;
 import network.wcn.relay.RelayServer;
@@ -33,7 +34,7 @@ final class Extras implements AutoCloseable {
   @GuardedBy("this")
   private boolean isClosed;
 
-  Extras(MachineSettings settings, NodeAdapters node) {
+  Extras(MachineSettings settings, NodeAdapters node, DatabaseServer database) {
     settings
         .relay()
         .ifPresent(relay ->
@@ -53,12 +54,16 @@ final class Extras implements AutoCloseable {
         .ifPresent(backup ->
             starters.put(
                 "backup",
-                (lifecycle, _, ports) -> schedule(backup, settings, node).start(lifecycle, ports)));
+                (lifecycle, _, ports) ->
+                    schedule(backup, settings, node, database).start(lifecycle, ports)));
     starters.keySet().forEach(name -> parts.put(name, new Part(name)));
   }
 
   private static BackupSchedule schedule(
-      ScheduleSettings settings, MachineSettings machine, NodeAdapters node) {
+      ScheduleSettings settings,
+      MachineSettings machine,
+      NodeAdapters node,
+      DatabaseServer database) {
     NetworkBackup backup =
         new NetworkBackup(
             node.transports().get(),
@@ -74,7 +79,8 @@ final class Extras implements AutoCloseable {
             .databaseIdentity()
             .map(identity -> Instant.ofEpochSecond(identity.adoptedAtUnixSeconds()))
             .orElseGet(Instant::now),
-        (store, name) -> backup.writeTo(store, name, _ -> {}),
+        backup::writeTo,
+        database::spareBytesAt,
         InstantSource.system());
   }
 

@@ -54,7 +54,7 @@ public final class MachineDoctor {
         isRunning ? "runs" : "is not running",
         "start it to also check connectivity to the other machines");
     if (isRunning) {
-      Doctor.examineCorruption(checkup, node.metricsPort());
+      Doctor.examineServer(checkup, node.metricsPort());
       settings
           .voter()
           .flatMap(VoterSettings::config)

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.http.Readiness;
@@ -36,13 +37,16 @@ final class MachinePages {
   private final Part node;
   private final Supplier<Optional<Part>> voter;
   private final Extras extras;
+  private final WorkProgress loading;
 
   MachinePages(
       Readiness readiness,
       Part database,
       Part node,
       Supplier<Optional<Part>> voter,
-      Extras extras) {
+      Extras extras,
+      WorkProgress loading) {
+    this.loading = loading;
     this.extras = extras;
     this.readiness = readiness;
     this.database = database;
@@ -65,6 +69,7 @@ final class MachinePages {
     routes.put("/metrics", this::metrics);
     routes.put("/status/voter-paths", toVoters::reply);
     routes.put("/status/voters", () -> list(voters.get()));
+    routes.put("/status/voter-health", new VoterHealthPage(voters)::reply);
     int port = settings.common().metricsPort();
     try {
       ports.openHttp(port, routes, HttpPages.localPaths(settings), this::otherPage);
@@ -92,6 +97,7 @@ final class MachinePages {
   }
 
   private HttpReply ready() {
+    readiness.note("loading", loading.text());
     readiness.note(
         "voter",
         voter

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.input.InputException;
@@ -71,8 +72,10 @@ public final class MachineServer {
     }
     createDataDirectory();
     settings.folder().trustCertificates();
-    Extras extras = new Extras(settings, nodeAdapters);
-    new MachinePages(readiness, database, node, () -> voter.map(VoterSupervisor::current), extras)
+    Extras extras = new Extras(settings, nodeAdapters, databaseServer);
+    WorkProgress loading = new WorkProgress();
+    new MachinePages(
+            readiness, database, node, () -> voter.map(VoterSupervisor::current), extras, loading)
         .open(
             new ServedPorts(lifecycle),
             settings.node(),
@@ -88,7 +91,7 @@ public final class MachineServer {
     lifecycle.onClose("database", database.lifecycle::shutDown);
     lifecycle.onClose("node", node.lifecycle::shutDown);
     lifecycle.onClose("extras", extras);
-    RestoredRecords.load(settings, databaseServer);
+    RestoredRecords.load(settings, databaseServer, loading);
     voter.ifPresent(VoterSupervisor::start);
     database.start(databaseServer::start);
     Optional<KnownVoters> known = KnownVoters.load(settings.folder(), contract);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.wcn.app.backup.AccountCipher;
 import network.wcn.app.backup.BackupReader;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.db.switching.CopyException;
@@ -26,19 +27,17 @@ import org.slf4j.LoggerFactory;
 final class RestoredRecords {
   private static final Logger log = LoggerFactory.getLogger(RestoredRecords.class);
   private static final int BATCH_BYTES = 4 << 20;
-  private static final int RECORDS_PER_LOG_LINE = 1_000_000;
 
   private final CopyTarget database;
   private final List<Merge> batch = new ArrayList<>();
   private int batchBytes;
-  private long count;
 
   private RestoredRecords(CopyTarget database) {
     this.database = database;
   }
 
   /** Deletes the file when all is stored; after a crash it is loaded again. */
-  static void load(MachineSettings settings, DatabaseServer server) {
+  static void load(MachineSettings settings, DatabaseServer server, WorkProgress progress) {
     Path file = settings.folder().path().resolve(MachineFolder.RECORDS);
     if (!Files.exists(file)) {
       return;
@@ -52,12 +51,15 @@ final class RestoredRecords {
       return;
     }
     log.atInfo().addKeyValue("file", file).log("Loading restored records");
-    server.fill(database -> new RestoredRecords(database).read(file, settings.cipher()));
+    server.fill(database -> new RestoredRecords(database).read(file, settings.cipher(), progress));
+    progress.end();
   }
 
-  private void read(Path file, AccountCipher cipher) {
+  private void read(Path file, AccountCipher cipher, WorkProgress progress) {
     try (InputStream in = Files.newInputStream(file)) {
-      long all = new BackupReader(in).read(cipher, this::add);
+      long all =
+          new BackupReader(progress.reading("Loading the restored records", in, Files.size(file)))
+              .read(cipher, this::add);
       store();
       Files.deleteIfExists(file.resolveSibling(MachineFolder.AWAITS_RECORDS));
       Files.delete(file);
@@ -72,9 +74,6 @@ final class RestoredRecords {
     batchBytes += frame.key().size() + frame.value().size();
     if (batchBytes >= BATCH_BYTES) {
       store();
-    }
-    if (++count % RECORDS_PER_LOG_LINE == 0) {
-      log.atInfo().addKeyValue("records", count).log("Loading restored records");
     }
   }
 

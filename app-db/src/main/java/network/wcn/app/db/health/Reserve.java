@@ -1,0 +1,137 @@
+package network.wcn.app.db.health;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.domain.ops.DiskBudget;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.port.storage.Merge;
+import network.wcn.port.storage.SpaceUse;
+import network.wcn.port.storage.StoreException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Refuses the writes for which the {@link DiskBudget} has no room. Thread-safe.
+ *
+ * <p>Besides the measurement every second, it measures whenever the writes since the last one may
+ * have reached the reserve. So even fast writers overshoot by one batch at most.
+ */
+final class Reserve {
+  private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
+  private static final long UNKNOWN_FREE_BYTES = Long.MAX_VALUE / 2;
+  private static final int ROW_OVERHEAD_BYTES = 64;
+
+  /** A record takes space in the log, in a table, and in the output of a compaction. */
+  private static final int COPIES = 3;
+
+  /** The state of the disk and the engine at one time. */
+  record Measurement(long usableBytes, SpaceUse use, DiskBudget budget) {}
+
+  private final Disk disk;
+  private final long reserveBytes;
+  private final AtomicLong unmeasuredBytes = new AtomicLong();
+  private final AtomicLong deleteBytes = new AtomicLong();
+  private final AtomicBoolean hasNewDeletes = new AtomicBoolean();
+  private volatile DiskBudget budget;
+
+  Reserve(Disk disk, long reserveBytes) {
+    this.disk = disk;
+    this.reserveBytes = reserveBytes;
+    this.budget = new DiskBudget(reserveBytes, 0, reserveBytes);
+  }
+
+  Measurement measure(CheckedStore store) {
+    unmeasuredBytes.set(0);
+    SpaceUse use = SpaceUse.NONE;
+    long compactionBytes = 0;
+    try {
+      use = store.spaceUse().get();
+      compactionBytes = store.compactionBytes().getAsLong();
+    } catch (StoreException _) {
+      // The store is closed, or has reported the fault.
+    }
+    long usable = usableBytes();
+    DiskBudget measured = new DiskBudget(use.roomBytes(usable), compactionBytes, reserveBytes);
+    budget = measured;
+    return new Measurement(usable, use, measured);
+  }
+
+  private long usableBytes() {
+    try {
+      return disk.usableBytes();
+    } catch (IOException e) {
+      log.atDebug().setCause(e).log("The free space is unknown");
+      return UNKNOWN_FREE_BYTES;
+    }
+  }
+
+  /** Counts a batch as written, or throws {@link #refusal}. */
+  void admit(List<Merge> merges, CheckedStore store, RecordReader stored) {
+    long unmeasured = unmeasuredBytes.get();
+    DiskBudget now =
+        unmeasured > 0 && COPIES * unmeasured > budget.writableBytes()
+            ? measure(store).budget()
+            : budget;
+    boolean isAdmitted =
+        switch (now.level(deleteBytes.get())) {
+          case ALL_WRITES -> true;
+          case DELETES_AND_TTLS -> mayUseReserve(merges);
+          case DELETES_OF_STORED_VALUES ->
+              mayUseReserve(merges)
+                  && merges.stream()
+                      .anyMatch(
+                          merge -> DiskBudget.freesSpace(merge.key(), merge.incoming(), stored));
+          case NO_WRITES -> false;
+        };
+    if (!isAdmitted) {
+      throw refusal();
+    }
+    count(merges, now.writableBytes() < 0);
+  }
+
+  private static boolean mayUseReserve(List<Merge> merges) {
+    return merges.stream()
+        .allMatch(merge -> DiskBudget.mayUseReserve(merge.key(), merge.incoming()));
+  }
+
+  private void count(List<Merge> merges, boolean isFull) {
+    long bytes = 0;
+    boolean deletes = false;
+    for (Merge merge : merges) {
+      bytes += ROW_OVERHEAD_BYTES + merge.key().sizeBytes() + merge.incoming().payload().size();
+      deletes |= DiskBudget.isDelete(merge.key(), merge.incoming());
+    }
+    unmeasuredBytes.addAndGet(bytes);
+    if (deletes) {
+      hasNewDeletes.set(true);
+      deleteBytes.addAndGet(isFull ? bytes : 0);
+    }
+  }
+
+  /** Returns whether anything was deleted since the last {@link #reclaim} began. */
+  boolean hasNewDeletes() {
+    return hasNewDeletes.get();
+  }
+
+  /** Lets the engine free space. Afterwards more deletes are accepted, even if it has failed. */
+  void reclaim(CheckedStore store) {
+    hasNewDeletes.set(false);
+    try {
+      store.reclaim().run();
+    } finally {
+      deleteBytes.set(0);
+    }
+  }
+
+  StoreException refusal() {
+    long keptFreeBytes = budget.keptFreeBytes();
+    return new StoreException(
+        StoreException.Kind.DISK_FULL,
+        "free disk space is below the reserve of %,d MiB (STORAGE_FREE_RESERVE_BYTES%s)"
+            .formatted(
+                keptFreeBytes >> 20,
+                keptFreeBytes > reserveBytes ? " and room for compactions" : ""));
+  }
+}
