@@ -3,6 +3,7 @@ package network.wcn.app.node.wiring;
 import dagger.Module;
 import dagger.Provides;
 import jakarta.inject.Singleton;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -76,7 +77,7 @@ final class NodeModule {
           chain
               .signerKey()
               .map(ChainSigner::of)
-              .or(() -> chain.signerUrl().map(ChainSigner::remote));
+              .or(() -> chain.signerUrl().map(NodeModule::remoteSigner));
       return ChainProvider.of(chain.providers().getFirst())
           .map(provider -> connect(provider, chain, signer, metrics))
           .orElseGet(() ->
@@ -96,6 +97,11 @@ final class NodeModule {
     } catch (IllegalArgumentException e) {
       throw new StartException("Failed to read RPC_PROVIDER_URL and its fallbacks", e);
     }
+  }
+
+  private static ChainSigner remoteSigner(URI service) {
+    SystemTrust.install();
+    return ChainSigner.remote(service);
   }
 
   private static EvmSettings evmSettings(NodeSettings settings) {

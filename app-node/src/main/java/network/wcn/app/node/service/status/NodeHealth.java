@@ -82,11 +82,7 @@ public final class NodeHealth {
     boolean isListed = view.isNode(self);
     // Other operators turn away a node that the contract does not list: it has nobody to reach.
     List<Integer> members = isListed ? view.primary().members() : List.of();
-    List<Integer> reachable =
-        members.stream()
-            .filter(slot ->
-                replicas.operator(slot).isReachable() || replicas.isReachedByForwarder(slot))
-            .toList();
+    List<Integer> reachable = members.stream().filter(replicas::reaches).toList();
     long forwarded = members.stream().filter(replicas::isReachedByForwarder).count();
     Isolation.Reach reach =
         isListed

@@ -30,6 +30,7 @@ public final class OracleAdapters {
    * @throws ChainException if the chain or the signer does not answer, or the address is wrong
    */
   public static IncentiveContracts incentives(OracleSettings settings, Metrics metrics) {
+    SystemTrust.install();
     Optional<ChainSigner> signer =
         settings
             .signerKey()
