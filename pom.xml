@@ -73,8 +73,8 @@
     <!-- How many classes of integration tests run at once: in most modules, and in those that would leave a core idle. -->
     <wcn.it.forks>1</wcn.it.forks>
     <wcn.it.forks.waiting>2</wcn.it.forks.waiting>
-    <!-- Whether no other module is tested during the extended tests of this one. -->
-    <wcn.it.alone>false</wcn.it.alone>
+    <!-- A pattern for the extended test classes during which no other test runs. -->
+    <wcn.it.alone>none</wcn.it.alone>
     <!-- True in modules with few but long tests, which then start before the others. -->
     <wcn.test.first>false</wcn.test.first>
 

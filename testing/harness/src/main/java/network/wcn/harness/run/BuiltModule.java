@@ -29,9 +29,14 @@ final class BuiltModule {
     }
   }
 
-  /** Divides the module's tests of a tier among as many JVMs as its pom.xml asks for. */
-  List<Fork> forks(Tier tier, List<String> properties) throws IOException {
-    List<String> classes = testClasses(tier);
+  /**
+   * Divides the module's tests of a tier among as many JVMs as its pom.xml asks for.
+   *
+   * @param alone selects either the tests that need the machine for themselves, or the others
+   */
+  List<Fork> forks(Tier tier, List<String> properties, boolean alone) throws IOException {
+    List<String> classes =
+        testClasses(tier).stream().filter(name -> runsAlone(tier, name) == alone).toList();
     String prefix = tier == Tier.EXTENDED ? "extended." : "";
     int count = Math.min(number(prefix + "forks"), classes.size());
     List<String> options = new ArrayList<>();
@@ -48,14 +53,15 @@ final class BuiltModule {
                 IntStream.iterate(index, i -> i < classes.size(), i -> i + count)
                     .mapToObj(classes::get)
                     .toList(),
-                directory.resolve("target/%s-reports/%d".formatted(tier, index + 1)),
+                directory.resolve(
+                    "target/%s-reports/%s%d".formatted(tier, alone ? "alone-" : "", index + 1)),
                 Duration.ofSeconds(number("timeoutSeconds"))))
         .toList();
   }
 
-  /** Returns whether the module's tests of a tier need the machine for themselves. */
-  boolean runsAlone(Tier tier) {
-    return tier == Tier.EXTENDED && Boolean.parseBoolean(settings.getProperty("extended.alone"));
+  private boolean runsAlone(Tier tier, String testClass) {
+    return tier == Tier.EXTENDED
+        && testClass.matches(".*\\.(" + settings.getProperty("extended.alone") + ")");
   }
 
   /** Returns whether the module's tests take much longer than their number suggests. */

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Runs the tests of all modules, a few JVMs at a time, and prints every failure and the totals. */
 public final class TestRun {
-  /** Each test JVM and its servers may take gigabytes of memory. */
-  private static final int MAX_JOBS = 4;
 
   private TestRun() {}
 
@@ -65,7 +63,8 @@ public final class TestRun {
     for (Path directory : modules) {
       BuiltModule module = new BuiltModule(directory);
       List<Fork> group = module.startsFirst() ? first : others;
-      (module.runsAlone(tier) ? alone : group).addAll(module.forks(tier, properties));
+      group.addAll(module.forks(tier, properties, /* alone= */ false));
+      alone.addAll(module.forks(tier, properties, /* alone= */ true));
     }
     // The longest forks start first, so that no core is idle at the end.
     others.sort(Comparator.comparingInt(Fork::cost).reversed());
@@ -80,17 +79,22 @@ public final class TestRun {
 
   /** Starts the forks in order. */
   static Results run(List<Fork> forks) throws InterruptedException, ExecutionException {
-    // One more than there are cores, because many tests wait more than they compute.
-    int jobs =
-        Integer.getInteger(
-            "wcn.test.jobs", Math.min(Runtime.getRuntime().availableProcessors() + 1, MAX_JOBS));
-    System.out.printf("Test JVMs to run: %d, up to %d at a time%n", forks.size(), jobs);
+    JobSlots slots = new JobSlots();
+    System.out.printf("Test JVMs to run: %d, up to %d at a time%n", forks.size(), slots.max());
     AtomicInteger finished = new AtomicInteger();
-    try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
-      List<Future<Results>> running =
-          forks.stream()
-              .map(fork -> threads.submit(() -> runAndShow(fork, finished, forks.size())))
-              .toList();
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Future<Results>> running = new ArrayList<>();
+      for (Fork fork : forks) {
+        slots.acquire();
+        running.add(
+            threads.submit(() -> {
+              try {
+                return runAndShow(fork, finished, forks.size());
+              } finally {
+                slots.release();
+              }
+            }));
+      }
       Results results = Results.NONE;
       for (Future<Results> each : running) {
         results = results.plus(each.get());

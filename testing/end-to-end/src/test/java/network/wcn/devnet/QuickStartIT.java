@@ -1,4 +1,4 @@
-package network.wcn.arch.packaging;
+package network.wcn.devnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the README's first commands through {@code ./wcn}, in a copy of the sources that was never
- * built. Only the ports and the home directory differ, since a developer may be using the defaults.
+ * Runs the README's first commands through {@code ./wcn}, in a copy of the sources that the
+ * launcher has never built. Outside the long tier, that build reuses the compiled classes. Only the
+ * ports and the home directory differ, since a developer may be using the defaults.
  */
 @Extended
 @Timeout(900)
@@ -26,9 +27,12 @@ class QuickStartIT {
 
   @BeforeAll
   static void copySourcesAndBuild() throws Exception {
-    String _ =
-        new Shell(checkout)
-            .run("tar -C \"$project\" --exclude={target,.build,.git,node_modules} -c . | tar -x");
+    String archive = "cd '" + ProjectDirectory.root() + "' && tar -c";
+    String _ = run("(" + archive + " --exclude={target,.build,.git,node_modules} .) | tar -x");
+    if (!Boolean.getBoolean("wcn.long")) {
+      String _ = run("(" + archive + " {*,*/*}/target/classes) | tar -x");
+      Files.writeString(checkout.resolve(".mvn/maven.config"), "-Dmaven.main.skip=true");
+    }
     assertThat(run("./wcn --version")).contains("building");
   }
 
