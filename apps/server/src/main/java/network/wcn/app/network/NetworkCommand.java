@@ -55,11 +55,14 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
               description = "Wait until all machines and voters are ready and have caught up.")
           boolean isAwaited) {
     NetworkPlan plan = options.directory().read();
-    if (isAwaited) {
-      Waiting.until(options, () -> NetworkStatus.pending(plan));
-    }
-    NetworkStatus status =
-        options.during("Asking the machines", () -> NetworkStatus.ask(plan, PageReader.DEFAULT));
+    NetworkStatus status;
+    do {
+      if (isAwaited) {
+        Waiting.until(options, () -> NetworkStatus.pending(plan));
+      }
+      status =
+          options.during("Asking the machines", () -> NetworkStatus.ask(plan, PageReader.DEFAULT));
+    } while (isAwaited && !status.isHealthy());
     if (status.isHealthy()) {
       endBootstrap(options);
     }
