@@ -352,6 +352,25 @@ tests:
           - exp_annotations:
               summary: 2 of the machines are not ready, so some or all records have no quorum. See wcn network status.
 
+  - name: a client reaches its limits
+    interval: 1m
+    input_series:
+      - {series: 'wcn_namespace_bytes{instance="a",client="shop"}', values: 95x20}
+      - {series: 'wcn_namespace_bytes{instance="a",client="unlimited"}', values: 9999x20}
+      - {series: 'wcn_namespace_max_bytes{instance="a",client="shop"}', values: 100x20}
+      - {series: 'wcn_namespace_rejected{instance="a",client="shop"}', values: 0+5x20}
+    alert_rule_test:
+      - alertname: WcnQuotaNearlyFull
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {client: shop}
+            exp_annotations: {summary: "shop has used 90 % of its storage quota. See wcn network usage."}
+      - alertname: WcnClientLimited
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {client: shop}
+            exp_annotations: {summary: "shop is being rejected by a quota or rate limit. See wcn network usage."}
+
   - name: only lasting memory pressure alerts
     interval: 1m
     input_series:

@@ -38,7 +38,10 @@ public abstract sealed class OperationException extends RuntimeException permits
     OVERLOADED("Overloaded"),
     /** This client was closed. */
     CLOSED("Closed"),
-    /** Nodes are rate limiting this client's requests for private namespace tokens. */
+    /**
+     * Nodes are rate limiting this client's operations, or its requests for private namespace
+     * tokens.
+     */
     THROTTLED("Throttled"),
     /**
      * A compare-and-set may have been applied, or may still be applied. The message gives the
@@ -108,6 +111,9 @@ public abstract sealed class OperationException extends RuntimeException permits
   private static Kind kindOf(Refusal refusal) {
     if (refusal.isInvalid()) {
       return Kind.INVALID;
+    }
+    if (refusal.isThrottled()) {
+      return Kind.THROTTLED;
     }
     if (refusal.isNetwork()) {
       return Kind.NETWORK;

@@ -52,6 +52,7 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.comparison.ShardPage;
+import network.wcn.domain.usage.StorageTally;
 import network.wcn.harness.Seeds;
 import network.wcn.wire.encryption.EncryptionMode;
 import network.wcn.wire.encryption.RecordCipher;
@@ -76,6 +77,7 @@ import network.wcn.wire.storage.ShardChangeCodec;
 import network.wcn.wire.storage.ShardPageCodec;
 import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
+import network.wcn.wire.storage.UsageCodec;
 import network.wcn.wire.stored.StoredKeyCodec;
 import network.wcn.wire.stored.StoredValue;
 import org.junit.jupiter.api.DynamicTest;
@@ -194,6 +196,16 @@ class FuzzTest {
         "MetricsJson.RESPONSE.decode",
         again(MetricsJson.RESPONSE::decode, MetricsJson.RESPONSE::encode),
         texts("get_metrics.response"));
+    add(
+        "UsageCodec.decodeScope",
+        again(UsageCodec::decodeScope, UsageCodec::encodeScope),
+        List.of(
+            UsageCodec.encodeScope(
+                new StorageTally.Scope(ShardSet.ALL, Set.of(Namespace.SHARED)))));
+    add(
+        "UsageCodec.decodeReport",
+        again(UsageCodec::decodeReport, UsageCodec::encodeReport),
+        List.of(Bytes.fromHex("010201" + "00".repeat(21) + "030405060708")));
     add(
         "MetricsJson.USAGE_ANSWER.decode",
         again(MetricsJson.USAGE_ANSWER::decode, MetricsJson.USAGE_ANSWER::encode),

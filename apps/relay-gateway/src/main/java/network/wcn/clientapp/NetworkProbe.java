@@ -16,7 +16,9 @@ final class NetworkProbe {
       var _ = records.getExp(KEY);
       return Optional.empty();
     } catch (OperationException e) {
-      return Optional.of(e);
+      // A rate limit is an answer, too. Otherwise a busy client would make all its gateways
+      // unready.
+      return e.kind() == OperationException.Kind.THROTTLED ? Optional.empty() : Optional.of(e);
     }
   }
 }

@@ -25,7 +25,7 @@ public enum Api {
   /** Tokens for private namespaces; served by our nodes to clients. */
   AUTH("Auth1", List.of(AuthMethod.CREATE_NONCE, AuthMethod.CREATE_TOKEN, AuthMethod.REVOKE_TOKEN)),
   /** Prometheus text; served by nodes and databases. */
-  METRICS("Metrics", List.of(MetricsMethod.GET_METRICS)),
+  METRICS("Metrics", List.of(MetricsMethod.GET_METRICS, MetricsMethod.GET_USAGE)),
   /** What clients call at replicas when they coordinate by themselves; served by our nodes. */
   DIRECT("Direct1", DirectMethod.ALL);
 

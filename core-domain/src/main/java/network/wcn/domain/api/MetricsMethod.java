@@ -1,8 +1,14 @@
 package network.wcn.domain.api;
 
-/** The remote call with which a node reads the metrics of other nodes and of its database. */
+/**
+ * The remote calls with which a node reads the metrics and usage of other nodes and of its
+ * database.
+ */
 public final class MetricsMethod {
   public static final RpcMethod GET_METRICS = RpcMethod.unary(0, "GetMetrics");
+
+  /** Our extension since 0.6.0; other servers end the call without an answer. */
+  public static final RpcMethod GET_USAGE = RpcMethod.unary(1, "GetUsage");
 
   private MetricsMethod() {}
 }

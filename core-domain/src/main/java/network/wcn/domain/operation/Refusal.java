@@ -12,6 +12,7 @@ public record Refusal(Code code, Optional<String> message) {
   private static final String NETWORK_PREFIX = "NETWORK: ";
   private static final String UNKNOWN_PREFIX = "UNKNOWN: ";
   private static final String INVALID_PREFIX = "INVALID: ";
+  private static final String THROTTLED_PREFIX = "THROTTLED: ";
 
   /** Kinds of refusals the storage API knows. */
   public enum Code {
@@ -74,6 +75,16 @@ public record Refusal(Code code, Optional<String> message) {
   /** Returns the refusal of a request that breaks a stated limit: no node will take it. */
   public static Refusal invalid(String reason) {
     return internal(INVALID_PREFIX + reason);
+  }
+
+  /** Returns the refusal of a request beyond its client's rate limit: a later retry may succeed. */
+  public static Refusal throttled(String reason) {
+    return internal(THROTTLED_PREFIX + reason);
+  }
+
+  /** Returns whether this is a {@link #throttled} refusal. */
+  public boolean isThrottled() {
+    return begins(THROTTLED_PREFIX);
   }
 
   /** Returns whether this is a {@link #network} refusal. */

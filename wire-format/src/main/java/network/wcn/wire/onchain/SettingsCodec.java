@@ -36,6 +36,7 @@ public final class SettingsCodec {
   static final int HOST_NAMES = 18;
   static final int SEALED_PLAN = 19;
   private static final int MAX_TTL = 20;
+  static final int QUOTAS = 21;
 
   private SettingsCodec() {}
 

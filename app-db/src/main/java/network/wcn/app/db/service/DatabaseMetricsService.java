@@ -6,14 +6,17 @@ import java.util.Optional;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.usage.StorageTally;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.wire.json.ApiError;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.MetricsJson;
+import network.wcn.wire.storage.UsageCodec;
 
 /**
  * Sends the database's metrics to the operator's nodes, as Prometheus text, and its usage.
@@ -25,9 +28,15 @@ final class DatabaseMetricsService implements RpcService {
   private final AllowedPeers allowed;
   private final PrometheusMetrics metrics;
   private final ReaderThreads threads;
+  private final StorageAccounting accounting;
   private final UsageMeter meter = new UsageMeter();
 
-  DatabaseMetricsService(AllowedPeers allowed, PrometheusMetrics metrics, ReaderThreads threads) {
+  DatabaseMetricsService(
+      AllowedPeers allowed,
+      PrometheusMetrics metrics,
+      ReaderThreads threads,
+      StorageAccounting accounting) {
+    this.accounting = accounting;
     this.allowed = allowed;
     this.metrics = metrics;
     this.threads = threads;
@@ -50,6 +59,14 @@ final class DatabaseMetricsService implements RpcService {
 
   @Override
   public void serve(InboundCall call) {
+    if (call.method().equals(MetricsMethod.GET_USAGE)) {
+      StorageTally.Scope scope = UsageCodec.decodeScope(call.request());
+      // Sorting thousands of namespaces takes too long for the transport's thread.
+      Thread.ofVirtual()
+          .name("usage")
+          .start(() -> call.answer(UsageCodec.encodeReport(accounting.report(scope))));
+      return;
+    }
     String target = MetricsJson.REQUEST.decodeRequest(call.request());
     if (!target.equals(MetricsJson.DATABASE) && !target.equals(MetricsJson.USAGE)) {
       String message = "a database has metrics of \"db\" only, not of \"" + target + "\"";

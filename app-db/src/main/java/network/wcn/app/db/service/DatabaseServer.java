@@ -142,7 +142,11 @@ public final class DatabaseServer {
     lifecycle.onClose("readers", readers);
     KeyLister lister = new KeyLister(store, store.missing()::forRead, ticker, metrics);
     lifecycle.onClose("lister", lister);
-    GroupCommitter committer = new GroupCommitter(store, bounds(), retention, ticker, metrics);
+    StorageAccounting accounting =
+        new StorageAccounting(store, store.missing()::forRead, clock, ticker);
+    lifecycle.closing("usage scan", accounting).start();
+    GroupCommitter committer =
+        new GroupCommitter(store, accounting::apply, bounds(), retention, ticker, metrics);
     lifecycle.onClose("committer", committer);
     areResponsive.set(
         () -> disk.isLive() && !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
@@ -192,7 +196,8 @@ public final class DatabaseServer {
     lifecycle.onClose("repairs", repairs);
     GuardedService guarded = new GuardedService(repairs, guard);
     lifecycle.onClose("claims", guarded);
-    DatabaseMetricsService metricsService = new DatabaseMetricsService(allowed, metrics, readers);
+    DatabaseMetricsService metricsService =
+        new DatabaseMetricsService(allowed, metrics, readers, accounting);
     ports.openRpc(
         transport,
         server("primary", settings.common().primaryPort(), Priority.HIGH),

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.RecordKey;
@@ -43,6 +44,7 @@ final class GroupCommitter implements AutoCloseable {
   private static final Refusal CLOSING = Refusal.network("the database is closing");
 
   private final RecordStore store;
+  private final Function<List<Merge>, List<MergeResult>> writer;
   private final Bounds bounds;
   private final ConfirmedClock retention;
   private final Ticker ticker;
@@ -103,7 +105,19 @@ final class GroupCommitter implements AutoCloseable {
   /** Starts the committer of {@code store}; no other code may apply merges to it. */
   GroupCommitter(
       RecordStore store, Bounds bounds, ConfirmedClock retention, Ticker ticker, Metrics metrics) {
+    this(store, store::apply, bounds, retention, ticker, metrics);
+  }
+
+  /** Starts a committer that applies its batches to {@code store} through {@code writer}. */
+  GroupCommitter(
+      RecordStore store,
+      Function<List<Merge>, List<MergeResult>> writer,
+      Bounds bounds,
+      ConfirmedClock retention,
+      Ticker ticker,
+      Metrics metrics) {
     this.store = store;
+    this.writer = writer;
     this.bounds = bounds;
     this.retention = retention;
     this.ticker = ticker;
@@ -321,7 +335,7 @@ final class GroupCommitter implements AutoCloseable {
     List<MergeResult> results;
     merges.forEach(merge -> retention.confirm(merge.incoming().header().version()));
     try {
-      results = store.apply(merges);
+      results = writer.apply(merges);
     } catch (RuntimeException failure) {
       retryOrRefuse(callers, failure);
       return;

@@ -32,6 +32,7 @@ import network.wcn.app.node.service.status.RegionGauges;
 import network.wcn.app.node.service.status.SharedSignerWarning;
 import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.MigrationService;
+import network.wcn.app.node.service.usage.UsageService;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.RpcTransport;
 
@@ -81,6 +82,8 @@ interface NodeParts {
   AuthService auth();
 
   NodeMetricsService metricsService();
+
+  UsageService usage();
 
   RewardsPoller rewards();
 

@@ -58,6 +58,7 @@ public final class NodeServer {
     startBackgroundWork(parts);
     pages.show(parts.rewards());
     pages.show(parts.paths());
+    pages.show(parts.usage());
     RepairPage repair = new RepairPage(parts.repair(), parts.tracker()::view, StatusPage::operator);
     repair.export(metrics, parts.timer());
     pages.show(parts.clusterMetrics(), parts.status(), repair, parts.clusterStatus());
@@ -95,6 +96,7 @@ public final class NodeServer {
         .start(parts.timer());
     parts.maintenance().start(parts.timer());
     parts.antiEntropy().start();
+    parts.usage().start();
   }
 
   private void serve(NodeParts parts, ServedPorts ports) {

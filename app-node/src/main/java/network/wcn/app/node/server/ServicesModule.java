@@ -31,6 +31,7 @@ import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.transfer.DataRelay;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.service.transfer.TransferTimeouts;
+import network.wcn.app.node.service.usage.QuotaGate;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
@@ -73,6 +74,7 @@ final class ServicesModule {
   @Provides
   @Singleton
   static CoordinatorService coordinator(
+      QuotaGate quotas,
       PrometheusMetrics metrics,
       WallClock clock,
       Ticker ticker,
@@ -82,12 +84,13 @@ final class ServicesModule {
       ClusterTracker tracker,
       ForwardingLinks replicas) {
     return new CoordinatorService(
-        tracker, access, replicas, timer, clock, clockCheck, ticker, metrics);
+        tracker, access, quotas, replicas, timer, clock, clockCheck, ticker, metrics);
   }
 
   @Provides
   @Singleton
   static DirectService direct(
+      QuotaGate quotas,
       PrometheusMetrics metrics,
       WallClock clock,
       Ticker ticker,
@@ -97,7 +100,7 @@ final class ServicesModule {
       ForwardingLinks replicas,
       CoordinatorService coordinator) {
     return new DirectService(
-        tracker, access, replicas, coordinator::repair, clock, clockCheck, ticker, metrics);
+        tracker, access, quotas, replicas, coordinator::repair, clock, clockCheck, ticker, metrics);
   }
 
   @Provides

@@ -6,6 +6,7 @@ import javax.inject.Singleton;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.coordination.ForwardingLinks;
 import network.wcn.app.node.service.membership.ClusterLinks;
@@ -25,9 +26,14 @@ import network.wcn.app.node.service.status.RegionGauges;
 import network.wcn.app.node.service.status.SharedSignerWarning;
 import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.MigrationService;
+import network.wcn.app.node.service.usage.QuotaGate;
+import network.wcn.app.node.service.usage.UsageCalls;
+import network.wcn.app.node.service.usage.UsageService;
 import network.wcn.app.node.settings.NodeSettings;
+import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.Isolation;
+import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 
@@ -140,6 +146,7 @@ final class StatusModule {
   @Provides
   @Singleton
   static NodeMetricsService metricsService(
+      UsageService usage,
       PrometheusMetrics metrics,
       WallClock clock,
       NodeInspector inspector,
@@ -153,6 +160,7 @@ final class StatusModule {
         inspector,
         status,
         () -> disputes.answer(tracker.view(), operator.idIn(tracker.view())),
+        usage::ownReport,
         clock);
   }
 
@@ -172,5 +180,38 @@ final class StatusModule {
         operator::slotIn,
         slot -> links.operator(slot).isReachable() || links.isReachedByForwarder(slot),
         metrics);
+  }
+
+  @Provides
+  @Singleton
+  static QuotaGate quotaGate(Ticker ticker) {
+    return new QuotaGate(ticker);
+  }
+
+  @Provides
+  @Singleton
+  static UsageService usage(
+      NodeSettings settings,
+      PrometheusMetrics metrics,
+      Ticker ticker,
+      PeerId self,
+      Lifecycle lifecycle,
+      RpcTransport transport,
+      NodeAddresses addresses,
+      ClusterTracker tracker,
+      OwnOperator operator,
+      QuotaGate gate) {
+    UsageCalls calls =
+        new UsageCalls(
+            transport,
+            addresses,
+            settings.database().secondary(Api.METRICS),
+            node ->
+                node.peerId().equals(self) && node.primaryPort() == settings.common().primaryPort(),
+            ticker);
+    UsageService service =
+        new UsageService(tracker, operator::slotIn, gate, calls, metrics, ticker);
+    tracker.follow((view, _) -> service.onView(view));
+    return lifecycle.closing("usage", service);
   }
 }

@@ -1,5 +1,7 @@
 package network.wcn.app.node.shell;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
@@ -14,6 +16,8 @@ import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.doctor.SupportBundle;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.lifecycle.StartException;
@@ -21,6 +25,7 @@ import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.repair.ManualRepair;
 import network.wcn.app.node.service.status.NodeDoctor;
 import network.wcn.app.node.service.transfer.TransferException;
+import network.wcn.app.node.service.usage.UsageTable;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.node.wiring.NodeComponent;
 import network.wcn.domain.api.Api;
@@ -92,6 +97,25 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand, 
             transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK)) {
       return new ManualRepair(Map.of("database", database)).run(output);
     }
+  }
+
+  @Command(
+      name = "usage",
+      description =
+          "Shows the records, bytes and operations of each namespace in the network. The node must be running on this machine.")
+  void usage(@Mixin Output output) throws IOException {
+    int port = NodeSettings.from(variables).common().metricsPort();
+    HttpReply page =
+        output
+            .during(
+                "Asking the nodes",
+                () -> HttpPage.ofLocalPort(port, UsageTable.PATH, Duration.ofSeconds(10)))
+            .filter(HttpReply::isOk)
+            .orElseThrow(() ->
+                new CommandException(
+                    "no node reports usage on TCP port %d; start the node, or restart it after an upgrade"
+                        .formatted(port)));
+    UsageTable.show(page.parseJson(), output);
   }
 
   @Command(

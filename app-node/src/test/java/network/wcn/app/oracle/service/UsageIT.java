@@ -79,6 +79,9 @@ class UsageIT {
                 call(link, MetricsMethod.GET_METRICS, MetricsJson.REQUEST.encode(MetricsJson.NODE)))
             .as("a client reads no metrics")
             .isInstanceOf(LinkException.class);
+        assertThatThrownBy(() -> call(link, MetricsMethod.GET_USAGE, Bytes.empty()))
+            .as("a client learns no namespaces")
+            .isInstanceOf(LinkException.class);
       }
     }
   }

@@ -20,8 +20,10 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.usage.Quotas;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OperatorDataCodec;
+import network.wcn.wire.onchain.QuotaSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /** Turns a {@link NetworkPlan} into what the voters keep: operators, and the first view. */
@@ -83,6 +85,7 @@ final class ContractContent {
         plan,
         replicas,
         NetworkSettings.DEFAULTS.withMaxTtl(TimeToLive.UNLIMITED),
+        Quotas.NONE,
         machine -> operator(plan, machine));
   }
 
@@ -91,13 +94,14 @@ final class ContractContent {
       NetworkPlan plan,
       int replicas,
       NetworkSettings kept,
+      Quotas quotas,
       Function<Machine, NodeOperator> operatorOf) {
     ContractSettings settings =
         SealedPlan.appliedTo(
             new ContractSettings(
                 Math.max(MAX_OPERATOR_DATA_BYTES, kept.maxOperatorDataBytes()),
                 Math.min(NetworkPlan.MIN_MACHINES, plan.machines().size()),
-                SettingsCodec.encode(kept).extra()),
+                QuotaSettings.appliedTo(SettingsCodec.encode(kept), quotas).extra()),
             plan);
     List<Machine> machines = plan.machines();
     List<OperatorEntry> operators =

@@ -34,7 +34,9 @@ import picocli.CommandLine.Option;
       BackupCommand.class,
       RestoreCommand.class,
       AccessCommands.Grant.class,
-      AccessCommands.Revoke.class
+      AccessCommands.Revoke.class,
+      UsageCommand.class,
+      QuotaCommand.class
     },
     footer = {
       "",

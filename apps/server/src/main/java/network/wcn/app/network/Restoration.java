@@ -23,6 +23,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.NodeOperator;
+import network.wcn.wire.onchain.QuotaSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
@@ -56,6 +57,7 @@ final class Restoration {
             plan,
             replicas,
             SettingsCodec.decode(lost.view().settings()).withPlacements(Map.of()),
+            QuotaSettings.in(lost.view().settings()),
             this::operatorOf);
   }
 

@@ -6,17 +6,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.usage.ClientQuota;
+import network.wcn.domain.usage.Quotas;
 import network.wcn.wire.onchain.PrivateSettings;
+import network.wcn.wire.onchain.QuotaSettings;
 
 /**
  * The plan as the network keeps it in its settings: a format, then {@code network.json}, deflated
@@ -42,7 +49,29 @@ final class SealedPlan {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new PrivateSettings(names, Bytes.wrap(sealed.toByteArray())).appliedTo(old);
+    return new PrivateSettings(names, Bytes.wrap(sealed.toByteArray()))
+        .appliedTo(QuotaSettings.appliedTo(old, quotas(plan, old)));
+  }
+
+  /**
+   * Returns the plan's clients whose namespaces are known, with their limits in {@code settings}.
+   */
+  static Quotas quotas(NetworkPlan plan, ContractSettings settings) {
+    List<ClientQuota> clients = new ArrayList<>();
+    new TreeMap<>(plan.clients())
+        .forEach((name, client) ->
+            client
+                .namespace()
+                .map(key -> Namespace.ofKey(key.publicKey()))
+                .ifPresent(namespace ->
+                    clients.add(
+                        new ClientQuota(
+                            name,
+                            client.peer(),
+                            namespace,
+                            ClientQuota.UNLIMITED,
+                            ClientQuota.UNLIMITED))));
+    return new Quotas(clients).withLimitsOf(QuotaSettings.in(settings));
   }
 
   /** Returns nothing if the view has no plan, or one for another key. */

@@ -15,7 +15,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import network.wcn.app.backup.BackupReader;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.usage.ClientQuota;
+import network.wcn.domain.usage.Quotas;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.onchain.QuotaSettings;
+import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +66,29 @@ class RestoreCommandTest {
     assertNotEquals(one.clientNodes(), renewed.clientNodes());
     assertNotEquals(one.address(), renewed.address());
     assertEquals(one.clients(), renewed.clients());
+  }
+
+  @Test
+  void aRestoredNetworkKeepsItsQuotas() {
+    NetworkPlan plan = restored("one", "--host 127.0.0.1");
+    ClientQuota limited =
+        SealedPlan.quotas(plan, SettingsCodec.encode(NetworkSettings.DEFAULTS))
+            .clients()
+            .getFirst()
+            .withLimits(1000, 50);
+    ContractView lost =
+        ContractContent.genesis(
+                plan,
+                1,
+                NetworkSettings.DEFAULTS,
+                new Quotas(List.of(limited)),
+                machine -> ContractContent.operator(plan, machine))
+            .view();
+
+    ContractView restored =
+        new Restoration(Findings.of(lost, plan), plan, 1, false).genesis().view();
+
+    assertThat(QuotaSettings.in(restored.settings()).clients()).contains(limited);
   }
 
   @Test

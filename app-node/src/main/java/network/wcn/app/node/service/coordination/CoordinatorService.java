@@ -16,6 +16,7 @@ import network.wcn.app.node.service.auth.ClientAccess;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.app.node.service.usage.QuotaGate;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
@@ -30,6 +31,7 @@ import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.routing.ReadPlanner;
+import network.wcn.domain.usage.OperationMeter;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
@@ -54,6 +56,7 @@ public final class CoordinatorService implements RpcService {
 
   private final ViewSource views;
   private final ClientAccess access;
+  private final QuotaGate quotas;
   private final OperatorLinks replicas;
   private final Timer timer;
   private final WallClock clock;
@@ -68,6 +71,7 @@ public final class CoordinatorService implements RpcService {
   public CoordinatorService(
       ViewSource views,
       ClientAccess access,
+      QuotaGate quotas,
       OperatorLinks replicas,
       Timer timer,
       WallClock clock,
@@ -76,6 +80,7 @@ public final class CoordinatorService implements RpcService {
       Metrics metrics) {
     this.views = views;
     this.access = access;
+    this.quotas = quotas;
     this.replicas = replicas;
     this.timer = timer;
     this.clock = clock;
@@ -118,7 +123,8 @@ public final class CoordinatorService implements RpcService {
   public void serve(InboundCall call, Operation operation, ClusterView view) {
     Optional<Refusal> refusal =
         CoordinatorAdmission.refusal(
-            operation, clockCheck.isWrong(), view.settings().maxTtl(), clock.unixSeconds());
+                operation, clockCheck.isWrong(), view.settings().maxTtl(), clock.unixSeconds())
+            .or(() -> quotas.admit(call.peer(), operation, OperationMeter.WHOLE));
     if (refusal.isPresent()) {
       call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
       return;

@@ -14,6 +14,7 @@ import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.app.node.service.usage.QuotaGate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.DirectMethod;
@@ -28,6 +29,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.usage.OperationMeter;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.CallHandler;
@@ -53,6 +55,7 @@ public final class DirectService implements RpcService {
 
   private final ViewSource views;
   private final ClientAccess access;
+  private final QuotaGate quotas;
   private final OperatorLinks replicas;
   private final Consumer<Operation.RecordRead> repair;
   private final WallClock clock;
@@ -68,6 +71,7 @@ public final class DirectService implements RpcService {
   public DirectService(
       ViewSource views,
       ClientAccess access,
+      QuotaGate quotas,
       OperatorLinks replicas,
       Consumer<Operation.RecordRead> repair,
       WallClock clock,
@@ -76,6 +80,7 @@ public final class DirectService implements RpcService {
       Metrics metrics) {
     this.views = views;
     this.access = access;
+    this.quotas = quotas;
     this.replicas = replicas;
     this.repair = repair;
     this.clock = clock;
@@ -142,8 +147,14 @@ public final class DirectService implements RpcService {
             clockCheck.isWrong(),
             KeyspaceSchedule.unixNanos(clock.unixMicros()));
     switch (verdict) {
-      case DirectRights.Verdict.Serve(int slot, StorageRequest request) ->
-          passOn(call, slot, request);
+      case DirectRights.Verdict.Serve(int slot, StorageRequest request) -> {
+        int cost = OperationMeter.costAtReplica(request.operation(), view.primary().replicaCount());
+        quotas
+            .admit(call.peer(), request.operation(), cost)
+            .ifPresentOrElse(
+                refusal -> call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal))),
+                () -> passOn(call, slot, request));
+      }
       case DirectRights.Verdict.Refuse(DirectRefusal reason) ->
           refuse(call, reason, direct.request().operation());
     }

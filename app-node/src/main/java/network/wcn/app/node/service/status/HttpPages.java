@@ -15,6 +15,8 @@ import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.repair.RepairAdvice;
 import network.wcn.app.node.service.repair.RepairPage;
 import network.wcn.app.node.service.rewards.RewardsPoller;
+import network.wcn.app.node.service.usage.UsageService;
+import network.wcn.app.node.service.usage.UsageTable;
 import network.wcn.app.node.settings.NodeSettings;
 
 /** Serves the HTTP pages on which operators see a node's health, metrics and status. */
@@ -40,7 +42,8 @@ public final class HttpPages {
             "/status/cluster",
             "/status/migration",
             "/status/paths",
-            "/status/rewards")) {
+            "/status/rewards",
+            UsageTable.PATH)) {
       routes.put(path, () -> ofCluster.getOrDefault(path, HttpPages::starting).get());
     }
     HttpReply statusPage = HttpReply.html(ClusterStatusPage.html());
@@ -61,6 +64,11 @@ public final class HttpPages {
   /** Shows the paths to the other nodes from now on. */
   public void show(PathsPage paths) {
     ofCluster.put("/status/paths", paths::reply);
+  }
+
+  /** Shows the usage of namespaces from now on. */
+  public void show(UsageService usage) {
+    ofCluster.put(UsageTable.PATH, usage::reply);
   }
 
   /** Shows stake and rewards from now on. */

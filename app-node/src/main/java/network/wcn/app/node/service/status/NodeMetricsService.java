@@ -13,9 +13,11 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.usage.UsageReport;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.PeerClass;
@@ -24,6 +26,7 @@ import network.wcn.port.time.WallClock;
 import network.wcn.wire.json.ApiError;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.MetricsJson;
+import network.wcn.wire.storage.UsageCodec;
 
 /**
  * Lets every node show the whole network: tells other nodes the metrics of this node and its
@@ -40,6 +43,7 @@ public final class NodeMetricsService implements RpcService {
   private final NodeInspector inspector;
   private final StatusPage status;
   private final Supplier<String> owners;
+  private final Supplier<UsageReport> namespaces;
   private final WallClock clock;
 
   @GuardedBy("this")
@@ -55,12 +59,14 @@ public final class NodeMetricsService implements RpcService {
       NodeInspector inspector,
       StatusPage status,
       Supplier<String> owners,
+      Supplier<UsageReport> namespaces,
       WallClock clock) {
     this.views = views;
     this.metrics = metrics;
     this.inspector = inspector;
     this.status = status;
     this.owners = owners;
+    this.namespaces = namespaces;
     this.clock = clock;
   }
 
@@ -84,6 +90,16 @@ public final class NodeMetricsService implements RpcService {
 
   @Override
   public void serve(InboundCall call) {
+    if (call.method().equals(MetricsMethod.GET_METRICS)) {
+      serveMetrics(call);
+    } else if (views.view().isNode(call.peer())) {
+      call.answer(UsageCodec.encodeReport(namespaces.get()));
+    } else {
+      call.fail();
+    }
+  }
+
+  private void serveMetrics(InboundCall call) {
     String target = MetricsJson.REQUEST.decodeRequest(call.request());
     if (!FOR_CLIENTS.contains(target) && !views.view().isNode(call.peer())) {
       call.fail();

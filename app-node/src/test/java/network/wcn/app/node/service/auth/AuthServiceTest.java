@@ -27,6 +27,7 @@ import network.wcn.app.node.service.FakeReplicas;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.coordination.CoordinatorService;
+import network.wcn.app.node.service.usage.QuotaGate;
 import network.wcn.client.ClientNode;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
@@ -111,6 +112,7 @@ class AuthServiceTest {
         new CoordinatorService(
             () -> view,
             access,
+            new QuotaGate(Ticker.system()),
             new FakeReplicas(),
             timer,
             clock,

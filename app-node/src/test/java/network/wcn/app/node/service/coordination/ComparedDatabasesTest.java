@@ -33,6 +33,7 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.transfer.OwnShards;
 import network.wcn.app.node.service.transfer.TransferTimeouts;
+import network.wcn.app.node.service.usage.QuotaGate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
@@ -216,6 +217,7 @@ class ComparedDatabasesTest {
         new CoordinatorService(
             network::view,
             TestNetwork.access(),
+            new QuotaGate(ticker),
             replicas,
             timer,
             clock,

@@ -21,6 +21,7 @@ import network.wcn.app.node.service.FakeReplicas;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.ClockCheck;
+import network.wcn.app.node.service.usage.QuotaGate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
@@ -65,6 +66,7 @@ class CoordinatorServiceTest {
     return new CoordinatorService(
         network::view,
         TestNetwork.access(),
+        new QuotaGate(Ticker.system()),
         asked,
         timer,
         TestNetwork.CLOCK,

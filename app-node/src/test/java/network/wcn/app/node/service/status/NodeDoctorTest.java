@@ -16,6 +16,7 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.usage.UsageReport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.rpc.TestService;
@@ -46,6 +47,7 @@ class NodeDoctorTest {
             TestNetwork.inspector(wires.transport(node), slot, index),
             network.statusPage(node, slot),
             () -> "{}",
+            () -> UsageReport.EMPTY,
             clock));
   }
 

@@ -8,6 +8,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.rpc.FakeRpcNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.domain.usage.UsageReport;
 import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class SharedSignerWarningTest {
             inspector(1),
             network.statusPage(TestNetwork.peer(OWN, 1), OWN),
             () -> "{}",
+            () -> UsageReport.EMPTY,
             TestNetwork.CLOCK));
     SharedSignerWarning watch =
         new SharedSignerWarning(

@@ -75,6 +75,13 @@ public final class PrometheusMetrics implements Metrics {
     all.put(new SeriesName(name, List.of(labels)), new Series.OfGauge(value));
   }
 
+  /** Sets the gauges of {@code name} to these values, by their labels, and removes its others. */
+  public void replaceGauges(String name, Map<List<String>, Long> values) {
+    values.forEach((labels, value) ->
+        all.put(new SeriesName(name, labels), new Series.OfGauge(value::doubleValue)));
+    all.keySet().removeIf(key -> key.name().equals(name) && !values.containsKey(key.labels()));
+  }
+
   private static IllegalArgumentException taken(SeriesName key, Series series, String wanted) {
     return new IllegalArgumentException(
         key.name() + " is a " + series.type() + " already, asked for a " + wanted);

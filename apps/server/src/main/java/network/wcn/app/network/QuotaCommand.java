@@ -1,0 +1,158 @@
+package network.wcn.app.network;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.input.ByteSize;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.usage.ClientQuota;
+import network.wcn.domain.usage.Quotas;
+import network.wcn.wire.onchain.QuotaSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code wcn network quota}. */
+@Command(
+    name = "quota",
+    description = {
+      "Sets or shows a client's storage quota and rate limit.",
+      "Over its quota, a client can read and delete but not store. Limits also apply to all clients that share its namespace. An omitted limit stays unchanged."
+    })
+final class QuotaCommand implements Runnable {
+  private static final String NONE = "none";
+
+  @Mixin private DirectoryOptions options = new DirectoryOptions();
+
+  @Parameters(
+      paramLabel = "NAME",
+      description = "Name of the client, as given to wcn network grant.")
+  private String name = "";
+
+  @Option(
+      names = "--storage",
+      paramLabel = "SIZE",
+      description = "Total size of keys and values, such as 500MB or 10GiB, or none.")
+  private Optional<String> storage = Optional.empty();
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description = "Operations per second in the whole network, or none.")
+  private Optional<String> rate = Optional.empty();
+
+  @Override
+  public void run() {
+    Optional<Long> maxBytes = storage.map(this::parseStorage);
+    Optional<Integer> maxRate = rate.map(this::parseRate);
+    try (RunningNetwork network = options.connect()) {
+      if (maxBytes.isPresent() || maxRate.isPresent()) {
+        network.submitUntilDone(found -> change(found, maxBytes, maxRate));
+        warnOfSilentMachines(network.plan());
+      }
+      show(network.findings());
+    }
+  }
+
+  private long parseStorage(String text) {
+    return text.equalsIgnoreCase(NONE)
+        ? ClientQuota.UNLIMITED
+        : ByteSize.parse(text)
+            .filter(bytes -> bytes > 0)
+            .orElseThrow(() ->
+                options.wrongUsage(
+                    "--storage must be a positive size such as 500MB or 10GiB, or none; got "
+                        + text));
+  }
+
+  private int parseRate(String text) {
+    if (text.equalsIgnoreCase(NONE)) {
+      return ClientQuota.UNLIMITED;
+    }
+    if (!text.matches("[0-9]{1,18}")) {
+      throw options.wrongUsage(
+          "--rate must be a number of operations per second, or none; got " + text);
+    }
+    options.requireRange("--rate", Long.parseLong(text), 1, ClientQuota.MAX_RATE);
+    return Integer.parseInt(text);
+  }
+
+  private Optional<ContractCall> change(
+      Findings found, Optional<Long> maxBytes, Optional<Integer> maxRate) {
+    ClientQuota old = quotaIn(found);
+    ClientQuota next =
+        old.withLimits(
+            maxBytes.orElse(old.maxBytes()), maxRate.orElse(old.maxOperationsPerSecond()));
+    ContractSettings before = found.view().settings();
+    ContractSettings after =
+        QuotaSettings.appliedTo(before, quotasIn(found).withLimitsOf(new Quotas(List.of(next))));
+    return after.equals(before)
+        ? Optional.empty()
+        : Optional.of(new ContractCall.UpdateSettings(after));
+  }
+
+  private static Quotas quotasIn(Findings found) {
+    return SealedPlan.quotas(found.plan(), found.view().settings());
+  }
+
+  private ClientQuota quotaIn(Findings found) {
+    return quotasIn(found)
+        .named(name)
+        .orElseThrow(() ->
+            new CommandException(
+                found.plan().client(name).isPresent()
+                    ? "the namespace of %s is unknown; put its file back at %s"
+                        .formatted(name, options.directory().clientFile(name))
+                    : "there is no client %s; the clients are %s"
+                        .formatted(name, found.plan().clients().keySet())));
+  }
+
+  private void warnOfSilentMachines(NetworkPlan plan) {
+    if (UsageCommand.ask(plan, options)
+        .filter(page -> page.path("reporting_nodes").equals(page.path("nodes")))
+        .isEmpty()) {
+      options.warn(
+          "some machines are down or run a release before 0.6.0. Those releases do not enforce limits");
+    }
+  }
+
+  private void show(Findings found) {
+    ClientQuota quota = quotaIn(found);
+    List<String> sharing =
+        quotasIn(found).namesOf(quota.namespace()).stream()
+            .filter(other -> !other.equals(name))
+            .toList();
+    String text =
+        "%s has %s and %s."
+            .formatted(
+                name,
+                quota.limitsStorage()
+                    ? "a storage quota of " + ByteSize.format(quota.maxBytes())
+                    : "no storage quota",
+                quota.limitsRate()
+                    ? "a limit of " + quota.maxOperationsPerSecond() + " operations per second"
+                    : "no rate limit");
+    options.answer(
+        sharing.isEmpty()
+            ? text
+            : text
+                + "\nIt shares its namespace with "
+                + String.join(", ", sharing)
+                + ". The lowest limits apply to them together.",
+        new JsonObject()
+            .put("name", name)
+            .put("namespace", quota.namespace())
+            .put(
+                "max_bytes",
+                Optional.of(quota).filter(ClientQuota::limitsStorage).map(ClientQuota::maxBytes))
+            .put(
+                "max_operations_per_second",
+                Optional.of(quota)
+                    .filter(ClientQuota::limitsRate)
+                    .map(ClientQuota::maxOperationsPerSecond))
+            .put("shared_with", sharing));
+  }
+}

@@ -1,0 +1,87 @@
+package network.wcn.domain.usage;
+
+import java.util.Optional;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.overload.TokenBucket;
+
+/**
+ * Counts one namespace's operations at one node, and enforces that node's share of its rate limit.
+ * Not safe for use by several threads at once.
+ *
+ * <p>A node may use what the others leave of the limit, and at least a share in proportion to its
+ * demand. With a limit of 100 and demands of 300 and 100, two nodes admit 75 and 25 per second.
+ */
+public final class OperationMeter {
+  /** The cost of a whole operation. Every number of replicas, and every majority, divides it. */
+  public static final int WHOLE = 30;
+
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private final TokenBucket bucket;
+  private long reads;
+  private long writes;
+  private long rejected;
+  private long intervalStartNanos;
+  private long costBeforeInterval;
+  private long requestsPerSecond;
+
+  public OperationMeter(long nowNanos) {
+    this.bucket = new TokenBucket(nowNanos);
+    this.intervalStartNanos = nowNanos;
+  }
+
+  /** Returns the cost of a direct call: a write goes to all replicas, a read to a majority. */
+  public static int costAtReplica(Operation operation, int replicaCount) {
+    return WHOLE / (isWrite(operation) ? replicaCount : replicaCount / 2 + 1);
+  }
+
+  private static boolean isWrite(Operation operation) {
+    return operation instanceof Operation.Write || operation instanceof Operation.Conditional;
+  }
+
+  /**
+   * Takes {@code cost} from this node's share of the limit, or returns why it cannot.
+   *
+   * @param demandElsewhere the requests per second at all other nodes
+   */
+  public Optional<Refusal> throttle(
+      ClientQuota quota, int cost, long demandElsewhere, long nowNanos) {
+    int limit = quota.maxOperationsPerSecond();
+    double demand = Math.max(1, requestsPerSecond);
+    double share =
+        Math.max((double) limit - demandElsewhere, limit * demand / (demand + demandElsewhere));
+    int costPerSecond = (int) Math.ceil(share * WHOLE);
+    // A capacity that shrank with the share would turn an earlier burst into a long outage.
+    return bucket.tryTake(cost, costPerSecond, (long) limit * WHOLE, nowNanos)
+        ? Optional.empty()
+        : Optional.of(
+            Refusal.throttled(
+                "rate limit exceeded: %s may run %d operations per second; slow down, or ask the network's owner to raise the limit"
+                    .formatted(quota.name(), limit)));
+  }
+
+  public void count(Operation operation, int cost, boolean isRejected) {
+    if (isRejected) {
+      rejected += cost;
+    } else if (isWrite(operation)) {
+      writes += cost;
+    } else {
+      reads += cost;
+    }
+  }
+
+  /** Measures the demand since the last call. Any request makes it at least 1. */
+  public void endInterval(long nowNanos) {
+    long cost = reads + writes + rejected;
+    double seconds = Math.max(1, (nowNanos - intervalStartNanos) / NANOS_PER_SECOND);
+    requestsPerSecond = (long) Math.ceil((cost - costBeforeInterval) / seconds / WHOLE);
+    costBeforeInterval = cost;
+    intervalStartNanos = nowNanos;
+  }
+
+  public NamespaceUsage usage() {
+    return new NamespaceUsage(
+        0, 0, reads / WHOLE, writes / WHOLE, rejected / WHOLE, requestsPerSecond);
+  }
+}

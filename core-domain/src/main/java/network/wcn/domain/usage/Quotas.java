@@ -1,0 +1,142 @@
+package network.wcn.domain.usage;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.ToLongFunction;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.verified.SignedRecord;
+
+/**
+ * Decides which limits apply to an operation. Immutable.
+ *
+ * <p>Records do not say who wrote them, so a limit applies to its client's namespace, whoever uses
+ * it. If clients share a namespace, the lowest limit counts. Any client can make a new namespace by
+ * generating a key, so limits also follow the client: with a storage quota it cannot store in a
+ * namespace that has none, and its rate limit covers all namespaces that have none.
+ *
+ * @see "docs/operate/usage.md"
+ */
+public final class Quotas {
+  public static final Quotas NONE = new Quotas(List.of());
+
+  private final List<ClientQuota> clients;
+  private final Map<PeerId, ClientQuota> byClient = new HashMap<>();
+  private final Map<Namespace, List<String>> names = new HashMap<>();
+  private final Map<Namespace, ClientQuota> storage = new LinkedHashMap<>();
+  private final Map<Namespace, ClientQuota> rates = new HashMap<>();
+
+  public Quotas(List<ClientQuota> clients) {
+    this.clients = List.copyOf(clients);
+    for (ClientQuota each : clients) {
+      byClient.put(each.client(), each);
+      names.computeIfAbsent(each.namespace(), _ -> new ArrayList<>()).add(each.name());
+      if (each.limitsStorage()) {
+        storage.merge(each.namespace(), each, lowest(ClientQuota::maxBytes));
+      }
+      if (each.limitsRate()) {
+        rates.merge(each.namespace(), each, lowest(ClientQuota::maxOperationsPerSecond));
+      }
+    }
+  }
+
+  private static BinaryOperator<ClientQuota> lowest(ToLongFunction<ClientQuota> limit) {
+    return BinaryOperator.minBy(Comparator.comparingLong(limit));
+  }
+
+  public List<ClientQuota> clients() {
+    return clients;
+  }
+
+  public Optional<ClientQuota> named(String name) {
+    return clients.stream().filter(each -> each.name().equals(name)).findFirst();
+  }
+
+  /** Returns these clients with the limits of those in {@code changed} that have the same names. */
+  public Quotas withLimitsOf(Quotas changed) {
+    return new Quotas(
+        clients.stream()
+            .map(each ->
+                changed
+                    .named(each.name())
+                    .map(other -> each.withLimits(other.maxBytes(), other.maxOperationsPerSecond()))
+                    .orElse(each))
+            .toList());
+  }
+
+  /** Returns the names of the clients that own {@code namespace}. */
+  public List<String> namesOf(Namespace namespace) {
+    return List.copyOf(names.getOrDefault(namespace, List.of()));
+  }
+
+  public boolean isNamed(Namespace namespace) {
+    return names.containsKey(namespace);
+  }
+
+  public boolean hasLimits() {
+    return !storage.isEmpty() || !rates.isEmpty();
+  }
+
+  /** Returns the namespaces that have a storage quota. */
+  public Set<Namespace> withStorageQuota() {
+    return Collections.unmodifiableSet(storage.keySet());
+  }
+
+  /** Returns the client whose storage quota applies to {@code namespace}. */
+  public Optional<ClientQuota> storageQuota(Namespace namespace) {
+    return Optional.ofNullable(storage.get(namespace));
+  }
+
+  /** Returns the client whose rate limit applies to {@code namespace}. */
+  public Optional<ClientQuota> rateLimit(Namespace namespace) {
+    return Optional.ofNullable(rates.get(namespace));
+  }
+
+  /** Returns the namespace to which an operation of {@code client} on {@code used} is charged. */
+  public Namespace chargedTo(PeerId client, Namespace used) {
+    ClientQuota own = rates.isEmpty() || rates.containsKey(used) ? null : byClient.get(client);
+    return own != null && own.limitsRate() ? own.namespace() : used;
+  }
+
+  /** Returns why a storage quota forbids {@code operation}, given the usage of the network. */
+  public Optional<Refusal> storageRefusal(PeerId client, Operation operation, UsageReport usage) {
+    if (storage.isEmpty() || !storesValue(operation)) {
+      return Optional.empty();
+    }
+    ClientQuota quota = storage.get(operation.namespace());
+    if (quota == null) {
+      return Optional.ofNullable(byClient.get(client))
+          .filter(ClientQuota::limitsStorage)
+          .map(own ->
+              Refusal.invalid(
+                  own.name()
+                      + " has a storage quota, so it cannot write to a namespace without one"));
+    }
+    long usedBytes = usage.of(operation.namespace()).bytes();
+    return usedBytes < quota.maxBytes()
+        ? Optional.empty()
+        : Optional.of(
+            Refusal.invalid(
+                "storage quota exceeded: %s stores %d of %d bytes; delete records, or ask the network's owner to raise the quota"
+                    .formatted(quota.name(), usedBytes, quota.maxBytes())));
+  }
+
+  private static boolean storesValue(Operation operation) {
+    return switch (operation) {
+      case Operation.Set set ->
+          !(set.namespace().isVerified() && SignedRecord.isDeletion(set.value()));
+      case Operation.Conditional conditional -> storesValue(conditional.write());
+      case Operation.Read _, Operation.ListKeys _, Operation.Del _, Operation.SetExp _ -> false;
+    };
+  }
+}

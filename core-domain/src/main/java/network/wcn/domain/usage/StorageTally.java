@@ -1,0 +1,96 @@
+package network.wcn.domain.usage;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * Counts a database's records by namespace: by one scan in the order of the shards, and then by the
+ * writes to the shards that the scan has passed. Not safe for use by several threads at once.
+ *
+ * <p>A record counts if it had not expired when the scan began. That time is fixed, so a write
+ * subtracts exactly what was once added for the record that it replaces. Later expirations show
+ * only in the next tally.
+ */
+public final class StorageTally {
+  static final int MAX_NAMESPACES = 10_000;
+
+  private final Scope scope;
+  private final long startUnixSeconds;
+  private final Map<Namespace, NamespaceUsage> totals = new LinkedHashMap<>();
+  private int passedShards;
+
+  /**
+   * What a node asks its database to count.
+   *
+   * @param shards those that the operator holds; during and after a migration the database has more
+   * @param tracked the namespaces whose writes are counted at once, and that are always listed
+   */
+  public record Scope(ShardSet shards, Set<Namespace> tracked) {
+    public Scope {
+      tracked = Collections.unmodifiableSet(new LinkedHashSet<>(tracked));
+    }
+  }
+
+  /** What matters of a stored record, so that its value need not be kept. */
+  public record Entry(RecordKey key, RecordHeader header, long sizeBytes) {
+    public static Entry of(RecordKey key, StoredRecord record) {
+      return new Entry(key, record.header(), (long) key.sizeBytes() + record.payload().size());
+    }
+  }
+
+  public StorageTally(Scope scope, long startUnixSeconds) {
+    this.scope = scope;
+    this.startUnixSeconds = startUnixSeconds;
+    scope.tracked.forEach(namespace -> totals.put(namespace, NamespaceUsage.NONE));
+  }
+
+  /** Notes that the scan has taken its snapshots of all shards up to {@code last}. */
+  public void advanceThrough(ShardId last) {
+    passedShards = last.index() + 1;
+  }
+
+  /** Counts a record that the scan has found, or that a write has left. */
+  public void add(Entry entry) {
+    count(entry, 1);
+  }
+
+  /** Subtracts a record that a write has replaced. */
+  public void subtract(Entry entry) {
+    count(entry, -1);
+  }
+
+  private void count(Entry entry, int sign) {
+    Namespace namespace = entry.key.namespace();
+    ShardId shard = ShardId.of(entry.key.key());
+    boolean isInternal =
+        namespace.equals(Namespace.OF_NODES) || namespace.equals(Namespace.OF_BALLOTS);
+    if (!isInternal
+        && shard.index() < passedShards
+        && scope.shards.contains(shard)
+        && entry.header.isLive(startUnixSeconds)) {
+      boolean isListed = totals.size() < MAX_NAMESPACES || totals.containsKey(namespace);
+      totals.merge(
+          isListed ? namespace : UsageReport.OTHER,
+          NamespaceUsage.stored(sign, sign * entry.sizeBytes),
+          NamespaceUsage::plus);
+    }
+  }
+
+  /** Returns the totals, which are complete once the scan has ended. */
+  public UsageReport report(long nowUnixSeconds) {
+    Map<Namespace, NamespaceUsage> found = new LinkedHashMap<>(totals);
+    // A namespace that has just got its quota may delete records whose writes were not counted.
+    found.values().removeIf(usage -> usage.records() <= 0 || usage.bytes() < 0);
+    return new UsageReport(
+        scope.shards.count(), Math.max(0, nowUnixSeconds - startUnixSeconds), found);
+  }
+}

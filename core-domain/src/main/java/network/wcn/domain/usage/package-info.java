@@ -1,0 +1,7 @@
+/**
+ * Accounts for what each namespace stores and does, and limits clients. Start with {@code Quotas}.
+ */
+@NullMarked
+package network.wcn.domain.usage;
+
+import org.jspecify.annotations.NullMarked;

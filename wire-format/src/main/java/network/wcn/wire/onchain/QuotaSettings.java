@@ -1,0 +1,61 @@
+package network.wcn.wire.onchain;
+
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.usage.ClientQuota;
+import network.wcn.domain.usage.Quotas;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.postcard.PostcardReader;
+import network.wcn.wire.postcard.PostcardWriter;
+
+/**
+ * Stores the names and limits of a private network's clients in its settings.
+ *
+ * @see "docs/internals/contract.md#settings"
+ */
+public final class QuotaSettings {
+  private static final int FORMAT = 1;
+
+  private QuotaSettings() {}
+
+  /** Returns what {@code settings} hold; no clients if that is malformed or of a later format. */
+  public static Quotas in(ContractSettings settings) {
+    try {
+      PostcardReader in = new PostcardReader(SettingsCodec.value(settings, SettingsCodec.QUOTAS));
+      return in.remaining() > 0 && in.u8() == FORMAT
+          ? new Quotas(in.list(Namespace.SIZE_BYTES, QuotaSettings::read))
+          : Quotas.NONE;
+    } catch (MalformedMessageException | IllegalArgumentException _) {
+      return Quotas.NONE;
+    }
+  }
+
+  private static ClientQuota read(PostcardReader in) {
+    return new ClientQuota(
+        in.string(),
+        new PeerId(in.bytes()),
+        Namespace.fromBytes(in.fixed(Namespace.SIZE_BYTES)),
+        in.u64(),
+        in.u32());
+  }
+
+  /** Returns {@code old} with these clients in place of its own. */
+  public static ContractSettings appliedTo(ContractSettings old, Quotas quotas) {
+    Bytes value =
+        PostcardWriter.encode(out -> {
+          out.u8(FORMAT);
+          out.list(quotas.clients(), QuotaSettings::write);
+        });
+    return SettingsCodec.withValue(old, SettingsCodec.QUOTAS, value);
+  }
+
+  private static void write(PostcardWriter out, ClientQuota quota) {
+    out.string(quota.name());
+    out.bytes(quota.client().multihash());
+    out.fixed(quota.namespace().toBytes());
+    out.u64(quota.maxBytes());
+    out.u32(quota.maxOperationsPerSecond());
+  }
+}
