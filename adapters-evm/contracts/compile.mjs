@@ -1,4 +1,5 @@
-// Compiles src/ with solc from npm and writes artifacts/ (or the directory named as argument): ABI and code as JSON.
+// Compiles src/ with solc from npm and writes artifacts/ (or the directory named as argument): ABI, storage
+// layout and code as JSON.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -19,6 +20,7 @@ const wanted = {
   'src/ClusterLoader.sol': ['ClusterLoader'],
   'src/DevnetCluster.sol': ['DevnetCluster'],
   '@openzeppelin/contracts/proxy/ERC1967/ERC1967Proxy.sol': ['ERC1967Proxy'],
+  '@openzeppelin/contracts/governance/TimelockController.sol': ['TimelockController'],
   'src/incentive/NodePerformanceRewards.sol': ['NodePerformanceRewards'],
   'src/incentive/OperatorRegistry.sol': ['OperatorRegistry'],
   'src/incentive/PerformanceManager.sol': ['PerformanceManager'],
@@ -31,6 +33,20 @@ const wanted = {
   'src/open/StakeGovernor.sol': ['StakeGovernor'],
 };
 const read = (path) => readFileSync(path.startsWith('@') ? join(modules, path) : join(here, path), 'utf8');
+
+/** Returns a type with the fields of its structs, and without the compiler's IDs. */
+function typeName(types, id) {
+  const { label, members, key, value, base } = types[id];
+  if (members) return `{${members.map((member) => `${typeName(types, member.type)} ${member.label}`).join(', ')}}`;
+  if (key) return `mapping(${typeName(types, key)} => ${typeName(types, value)})`;
+  return base ? typeName(types, base) + label.slice(label.lastIndexOf('[')) : label;
+}
+
+/** Returns slot, offset, name and type of each field. Gaps are left out, since new fields take their place. */
+const fields = ({ storage, types }) =>
+  storage
+    .filter((field) => !/gap$/i.test(field.label))
+    .map((field) => `${field.slot}+${field.offset} ${field.label}: ${typeName(types, field.type)}`);
 
 const result = JSON.parse(
   solc.compile(
@@ -45,7 +61,7 @@ const result = JSON.parse(
         outputSelection: Object.fromEntries(
           Object.entries(wanted).map(([path, names]) => [
             path,
-            Object.fromEntries(names.map((name) => [name, ['abi', 'evm.bytecode.object', 'evm.deployedBytecode.object']])),
+            Object.fromEntries(names.map((name) => [name, ['abi', 'storageLayout', 'evm.bytecode.object', 'evm.deployedBytecode.object']])),
           ]),
         ),
       },
@@ -54,17 +70,24 @@ const result = JSON.parse(
   ),
 );
 
-for (const problem of result.errors ?? []) {
+// OpenZeppelin's `at` and our released `leave` cannot be renamed.
+const problems = (result.errors ?? []).filter((problem) => !/^"(at|leave)" will be promoted to keyword/.test(problem.message));
+for (const problem of problems) {
   console.error(problem.formattedMessage);
 }
-if (result.errors?.length > 0) {
+if (problems.length > 0) {
   process.exit(1);
 }
 mkdirSync(output, { recursive: true });
 for (const [path, names] of Object.entries(wanted)) {
   for (const name of names) {
     const contract = result.contracts[path][name];
-    const artifact = { compiler: solc.version(), abi: contract.abi, bytecode: '0x' + contract.evm.bytecode.object };
+    const artifact = {
+      compiler: solc.version(),
+      abi: contract.abi,
+      storage: fields(contract.storageLayout),
+      bytecode: '0x' + contract.evm.bytecode.object,
+    };
     writeFileSync(join(output, name + '.json'), JSON.stringify(artifact, null, 1) + '\n');
     console.log(`${name}: ${contract.evm.deployedBytecode.object.length / 2} bytes of code`);
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: UNLICENSED
-pragma solidity 0.8.26;
+pragma solidity 0.8.37;
 
 /// The calendar of rewards: weeks from Thursday 00:00 UTC, counted from Unix time 0.
 library Epochs {

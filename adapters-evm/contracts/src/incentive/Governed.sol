@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: UNLICENSED
-pragma solidity 0.8.26;
+pragma solidity 0.8.37;
 
 import {AccessControlUpgradeable} from "@openzeppelin/contracts-upgradeable/access/AccessControlUpgradeable.sol";
 import {UUPSUpgradeable} from "@openzeppelin/contracts-upgradeable/proxy/utils/UUPSUpgradeable.sol";
@@ -12,7 +12,7 @@ abstract contract Governed is AccessControlUpgradeable, UUPSUpgradeable {
     bytes32 public constant PAUSER_ROLE = keccak256("PAUSER_ROLE");
 
     /// Grows with each release that changes one of these contracts. Those of version 1 lack this function.
-    uint256 public constant VERSION = 4;
+    uint256 public constant VERSION = 5;
 
     bool public paused;
 
@@ -40,8 +40,7 @@ abstract contract Governed is AccessControlUpgradeable, UUPSUpgradeable {
     }
 
     function setPaused(bool value) external onlyRole(value ? PAUSER_ROLE : DEFAULT_ADMIN_ROLE) {
-        paused = value;
-        emit PauseUpdated(value, msg.sender);
+        _setPaused(value);
     }
 
     /// Offers the sender's roles to `account`; the zero address takes the offer back. Nothing changes until it accepts,
@@ -60,6 +59,11 @@ abstract contract Governed is AccessControlUpgradeable, UUPSUpgradeable {
         delete pendingAdmin;
         delete outgoingAdmin;
         _handOver(from, msg.sender);
+    }
+
+    function _setPaused(bool value) internal virtual {
+        paused = value;
+        emit PauseUpdated(value, msg.sender);
     }
 
     /// Moves what the first admin got at the deployment.

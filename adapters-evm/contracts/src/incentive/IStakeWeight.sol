@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: UNLICENSED
-pragma solidity 0.8.26;
+pragma solidity 0.8.37;
 
 /// All that other contracts need of StakeWeight, ours or the one on OP Mainnet.
 interface IStakeWeight {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: UNLICENSED
-pragma solidity 0.8.26;
+pragma solidity 0.8.37;
 
 /// SHA-512 (FIPS 180-4) of exactly 96 bytes, which is one block: all that Ed25519 needs for a message of 32 bytes.
 library Sha512 {

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: UNLICENSED
-pragma solidity 0.8.26;
+pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Cluster, Keyspace, NodeOperator, Settings} from "../Cluster.sol";
 import {Epochs} from "../incentive/Epochs.sol";
 import {PerformanceManager} from "../incentive/PerformanceManager.sol";
 import {Delegation} from "./Delegation.sol";
-import {AdmissionRules, Enrolment, Exit} from "./Enrolment.sol";
+import {AdmissionRules, Enrolment} from "./Enrolment.sol";
+import {Exit} from "./IEnrolment.sol";
+import {IPlannerErrors} from "./IPlannerErrors.sol";
+import {MigrationPlanner, Network} from "./MigrationPlanner.sol";
+import {Slots} from "./Slots.sol";
 
 /// Where the migrations stand. Times are seconds of blocks.
 struct Progress {
@@ -21,34 +25,20 @@ struct Progress {
     uint16 newcomers;
 }
 
-/// The slots of the members that have to go, by their recorded reasons.
-struct Exits {
-    uint256 left;
-    uint256 expelled;
-    uint256 stalled;
-    /// Those whose reason could have ended, and has not in time.
-    uint256 pastGrace;
-    /// Those that are suspended or have a low score.
-    uint256 failing;
-}
-
 // It changes only the cluster and the registry, and neither calls back.
 // slither-disable-start reentrancy-no-eth,reentrancy-benign,reentrancy-events
 
 /// Owns the cluster of an open network, and runs its migrations one at a time. Anybody may call `advance`, which takes
 /// the one step that the rules prescribe. Its admin is the timelock of the network's governor.
-contract Admission is Enrolment {
-    /// Fewer operators cannot hold five replicas, whatever the cluster's settings say.
-    uint256 private constant MIN_MEMBERS = 5;
-
-    /// So many members are a minority of every shard's replicas.
-    uint256 private constant MINORITY = 2;
-
-    /// More candidates would not fit into one transaction.
-    uint256 private constant MAX_JOINING = 5;
+contract Admission is Enrolment, IPlannerErrors {
+    using Slots for Cluster;
+    using Slots for uint256;
 
     /// Nodes need some seconds to follow the end of a migration, and the next one may use its version again.
     uint256 private constant REST = 1 minutes;
+
+    /// Deployed with this code, so an upgrade replaces both.
+    MigrationPlanner private immutable PLANNER = new MigrationPlanner();
 
     address public governor;
     Progress private progress;
@@ -69,11 +59,7 @@ contract Admission is Enrolment {
     error HeldUpByMaintenance(uint256 until);
     error InvalidClusterSettings();
     error MigrationRuns(uint256 deadline);
-    error NewcomerLimit(uint256 until);
-    error NothingToDo();
     error Resting(uint256 until);
-    error TooFewCandidates(uint256 ready, uint256 needed);
-    error TooManyUnproven();
 
     struct Peers {
         address timelock;
@@ -100,12 +86,12 @@ contract Admission is Enrolment {
     /// Accepts the cluster from its owner, if it is at rest, spreads its shards evenly, and lists only operators that
     /// have shards and are registered.
     function takeOver() external {
-        (uint256 members, uint8 strategy) = _keyspace(0);
-        if (strategy != 0 || _copying() != 0 || members != _listed()) revert ClusterNotReady();
-        for (uint256 slot = 0; members >> slot != 0; slot++) {
-            if (_has(members, slot) && _idOf(_at(slot)) == 0) revert ClusterNotReady();
+        (uint256 members, uint8 strategy) = cluster.keyspace(0);
+        if (strategy != 0 || cluster.copying() != 0 || members != _listed()) revert ClusterNotReady();
+        for (; members != 0; members &= members - 1) {
+            if (_idOf(_firstOf(members)) == 0) revert ClusterNotReady();
         }
-        (uint16 maxDataBytes, uint8 minOperators) = _limits();
+        (uint16 maxDataBytes, uint8 minOperators,) = cluster.settings();
         _checkSettings(maxDataBytes, minOperators);
         cluster.acceptOwnership();
     }
@@ -115,10 +101,10 @@ contract Admission is Enrolment {
         bool awaitsReport;
         (unproven, awaitsReport) = getHolders();
         if (progress.deadline == 0) return _start(awaitsReport);
-        uint256 copying = _copying();
+        uint256 copying = cluster.copying();
         if (copying != 0) {
             if (block.timestamp < progress.deadline) revert MigrationRuns(progress.deadline);
-            _abort(copying);
+            _abort(copying, awaitsReport);
         }
         _settle();
     }
@@ -147,33 +133,21 @@ contract Admission is Enrolment {
 
     /// The slots of the unproven members, and whether the last removal's epoch still lacks its report.
     function getHolders() public view returns (uint256 slots, bool awaitsReport) {
-        uint64 epoch = _lastReviewedEpoch();
-        slots = unproven;
-        for (uint256 slot = 0; slots >> slot != 0; slot++) {
-            if (_has(slots, slot) && _hasProven(_at(slot), epoch)) slots ^= 1 << slot;
+        for (uint256 rest = unproven; rest != 0; rest &= rest - 1) {
+            uint64 id = _idOf(_firstOf(rest));
+            if (!ASSESSOR.hasProven(manager, id, joinedAt[id], rules.minScore)) slots |= rest.lowest();
         }
-        awaitsReport = epoch < lastRemovalEpoch;
+        awaitsReport = ASSESSOR.lastReviewedEpoch(manager) < lastRemovalEpoch;
     }
 
     function getState() external view returns (AdmissionRules memory, Progress memory, address[] memory) {
         return (rules, progress, queue);
     }
 
-    /// Those that must go come first, and alone if they can, so that no candidate can hold them back.
     function _start(bool awaitsReport) private {
         if (block.timestamp < progress.restsUntil) revert Resting(progress.restsUntil);
-        uint256 members = _newestKeyspace();
-        (uint256 dropped, uint256 leaver) = _leavers(members, awaitsReport);
-        uint256 staying = _count(members & ~dropped);
-        uint256 minimum = _minimum();
-        uint256 needed = Math.saturatingSub(minimum, staying);
-        bool isOptional = needed == 0 && dropped == 0 && (leaver == 0 || staying == minimum);
-        if (needed > MAX_JOINING) revert TooManyUnproven();
-        address[] memory newcomers = _pick(isOptional ? 1 : needed, isOptional);
-        uint256 target = members & ~dropped;
-        if (staying + newcomers.length > minimum) target &= ~leaver;
-        if (newcomers.length != 0 && _count(target & unproven) + newcomers.length > _maxUnproven()) revert TooManyUnproven();
-        if (!_waitsForMaintenance()) _migrate(target, newcomers);
+        (uint256 staying, address[] memory joining) = PLANNER.plan(_network(awaitsReport), queue);
+        if (!_waitsForMaintenance()) _migrate(staying, joining);
     }
 
     function _migrate(uint256 target, address[] memory newcomers) private {
@@ -184,22 +158,6 @@ contract Admission is Enrolment {
             target |= uint256(1) << cluster.operatorSlotIndexes(newcomers[i]);
         }
         cluster.startMigration(Keyspace(target, 0));
-    }
-
-    /// The first candidates that have passed. The limit does not hold for those without which no migration could end.
-    function _pick(uint256 count, bool isLimited) private view returns (address[] memory picked) {
-        picked = new address[](count);
-        uint256 found = 0;
-        uint256 waiting = queue.length;
-        for (uint256 i = 0; i < waiting && found < count; i++) {
-            address candidate = queue[i];
-            if (!_hasPassed(candidate)) continue;
-            _checkReviewed(candidate);
-            picked[found++] = candidate;
-        }
-        if (!isLimited && found < count) revert TooFewCandidates(found, count);
-        if (found < count) revert NothingToDo();
-        if (isLimited && _newcomers() >= rules.newcomersPerEpoch) revert NewcomerLimit(Epochs.end(Epochs.at(block.timestamp)));
     }
 
     /// The cluster starts no migration during maintenance, so an operator could otherwise hold all up for ever.
@@ -225,54 +183,40 @@ contract Admission is Enrolment {
         cluster.setMaintenance(false);
     }
 
-    /// Candidates that have not finished are out. A member is blamed only if few are late, and more of the proven
-    /// members have finished: a stranger's word shows nothing.
-    function _abort(uint256 copying) private {
-        uint256 finished = _newestKeyspace() & ~copying;
+    /// Candidates that have not finished are out, and at most one member.
+    function _abort(uint256 copying, bool awaitsReport) private {
+        uint256 finished = cluster.newestKeyspace() & ~copying;
         (uint64 id,,,) = cluster.migration();
         cluster.abortMigration(id);
-        uint256 members = _newestKeyspace();
-        for (uint256 late = copying & ~members; late != 0; late &= late - 1) {
-            _setExit(_at(_first(late)), Exit.Stalled);
+        Network memory network = _network(awaitsReport);
+        for (uint256 late = copying & ~network.members; late != 0; late &= late - 1) {
+            _setExit(_firstOf(late), Exit.Stalled);
         }
-        Exits memory recorded = _exits(members);
-        copying &= members & ~recorded.expelled;
-        uint256 suspects = copying | recorded.stalled;
-        if (_count(suspects) <= MINORITY && _count(finished & members & ~unproven) > _count(suspects & ~unproven)) {
-            _stallYoungest(copying);
-        }
-    }
-
-    /// One at a time, since one may have held the other up.
-    function _stallYoungest(uint256 late) private {
-        address youngest = address(0);
-        for (; late != 0; late &= late - 1) {
-            address operator = _at(_first(late));
-            if (_joinedAt(operator) >= _joinedAt(youngest)) youngest = operator;
-        }
-        if (youngest != address(0)) _setExit(youngest, Exit.Stalled);
+        address blamed = PLANNER.blame(network, copying, finished);
+        if (blamed != address(0)) _setExit(blamed, Exit.Stalled);
     }
 
     /// Leaves only members in the cluster. Each call removes one operator, since that costs gas for all its data.
     function _settle() private {
-        uint256 members = _newestKeyspace();
+        uint256 members = cluster.newestKeyspace();
         uint256 others = _listed() & ~members;
-        if (others != 0) _remove(_first(others));
-        if (_count(others) > 1) return;
+        if (others != 0) _removeFirstOf(others);
+        if (others.count() > 1) return;
         progress.deadline = 0;
         progress.restsUntil = uint48(block.timestamp + REST);
-        for (uint256 slot = 0; members >> slot != 0; slot++) {
-            if (_has(members, slot) && _isCandidate(_at(slot))) {
-                unproven |= 1 << slot;
-                _join(_at(slot));
+        for (; members != 0; members &= members - 1) {
+            address operator = _firstOf(members);
+            if (_isCandidate(operator)) {
+                unproven |= members.lowest();
+                _join(operator);
             }
         }
     }
 
     /// A candidate whose migration failed for others keeps its place in the queue.
-    function _remove(uint256 slot) private {
-        address operator = _at(slot);
-        unproven &= ~(1 << slot);
+    function _removeFirstOf(uint256 slots) private {
+        address operator = _firstOf(slots);
+        unproven &= ~slots.lowest();
         if (_permitHolder() == operator) _endMaintenance();
         cluster.removeNodeOperator(operator);
         bool isMember = !_isCandidate(operator);
@@ -281,70 +225,22 @@ contract Admission is Enrolment {
         if (isMember || exit != Exit.None) _release(operator);
     }
 
-    /// The members that no migration may wait for, and one of the others that have to go. Where many fail at once, the
-    /// cause lies elsewhere, and the others could not take their data.
-    function _leavers(uint256 members, bool awaitsReport) private view returns (uint256 dropped, uint256 leaver) {
-        Exits memory recorded = _exits(members);
-        dropped = recorded.expelled | (_count(recorded.stalled) <= MINORITY ? recorded.stalled : 0);
-        uint256 due = awaitsReport ? 0 : recorded.pastGrace;
-        if (2 * _count(recorded.failing) >= _count(members)) due &= ~recorded.failing;
-        due |= recorded.left;
-        if (due != 0) {
-            uint256 slot = _first(due & unproven == 0 ? due : due & unproven);
-            _checkReviewed(_at(slot));
-            leaver = 1 << slot;
-        }
-    }
-
-    function _exits(uint256 members) private view returns (Exits memory recorded) {
-        for (uint256 slot = 0; members >> slot != 0; slot++) {
-            if (!_has(members, slot)) continue;
-            address member = _at(slot);
-            Exit exit = exits[member];
-            uint256 bit = 1 << slot;
-            if (exit == Exit.Stalled) recorded.stalled |= bit;
-            else if (exit == Exit.Expelled) recorded.expelled |= bit;
-            else if (exit == Exit.Left) recorded.left |= bit;
-            else if (exit != Exit.None && block.timestamp >= exitSince[member] + rules.probation) recorded.pastGrace |= bit;
-            if (exit == Exit.Suspension || exit == Exit.LowScore) recorded.failing |= bit;
-        }
+    function _network(bool awaitsReport) private view returns (Network memory) {
+        return Network(this, ASSESSOR, cluster, cluster.newestKeyspace(), unproven, awaitsReport, _newcomers(), rules.newcomersPerEpoch);
     }
 
     /// A minimum above either keyspace would keep the cluster from removing those outside it.
     function _checkSettings(uint256 maxDataBytes, uint256 minOperators) private view {
-        uint256 members = _count(_newestKeyspace());
-        if (_copying() != 0) {
-            (uint256 inForce,) = _keyspace(1);
-            members = Math.min(members, _count(inForce));
+        uint256 members = cluster.newestKeyspace().count();
+        if (cluster.copying() != 0) {
+            (uint256 inForce,) = cluster.keyspace(1);
+            members = Math.min(members, inForce.count());
         }
-        if (maxDataBytes < MAX_DATA_BYTES || members < Math.max(MIN_MEMBERS, minOperators)) revert InvalidClusterSettings();
-    }
-
-    /// A newcomer takes two epochs to prove itself.
-    function _maxUnproven() private view returns (uint256) {
-        return MINORITY * Math.max(1, rules.newcomersPerEpoch);
+        if (maxDataBytes < MAX_DATA_BYTES || members < Math.max(Slots.MIN_MEMBERS, minOperators)) revert InvalidClusterSettings();
     }
 
     function _newcomers() private view returns (uint256) {
         return progress.epoch == Epochs.at(block.timestamp) ? progress.newcomers : 0;
-    }
-
-    function _minimum() private view returns (uint256) {
-        (, uint8 minOperators) = _limits();
-        return Math.max(MIN_MEMBERS, minOperators);
-    }
-
-    function _newestKeyspace() private view returns (uint256 mask) {
-        (mask,) = _keyspace(0);
-    }
-
-    /// The newest has the age 0, and the one before it 1.
-    function _keyspace(uint64 age) private view returns (uint256 mask, uint8 strategy) {
-        return cluster.keyspaces((cluster.keyspaceVersion() + age) % 2);
-    }
-
-    function _limits() private view returns (uint16 maxDataBytes, uint8 minOperators) {
-        (maxDataBytes, minOperators,) = cluster.settings();
     }
 
     function _listed() private view returns (uint256) {
@@ -355,27 +251,8 @@ contract Admission is Enrolment {
         return cluster.maintenanceSlot();
     }
 
-    function _copying() private view returns (uint256 mask) {
-        (,,, mask) = cluster.migration();
-    }
-
-    function _at(uint256 slot) private view returns (address) {
-        return cluster.getOperatorAt(uint8(slot));
-    }
-
-    function _has(uint256 mask, uint256 slot) private pure returns (bool) {
-        return (mask >> slot) & 1 == 1;
-    }
-
-    /// The lowest slot of a mask that is not empty.
-    function _first(uint256 mask) private pure returns (uint256 slot) {
-        while (!_has(mask, slot)) slot++;
-    }
-
-    function _count(uint256 mask) private pure returns (uint256 count) {
-        for (; mask != 0; mask &= mask - 1) {
-            count++;
-        }
+    function _firstOf(uint256 slots) private view returns (address) {
+        return cluster.firstOf(slots);
     }
 }
 // slither-disable-end reentrancy-no-eth,reentrancy-benign,reentrancy-events

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: UNLICENSED
-pragma solidity 0.8.26;
+pragma solidity 0.8.37;
 
 import {EIP712Upgradeable} from "@openzeppelin/contracts-upgradeable/utils/cryptography/EIP712Upgradeable.sol";
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {SignatureChecker} from "@openzeppelin/contracts/utils/cryptography/SignatureChecker.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Cluster} from "../Cluster.sol";
@@ -9,7 +10,9 @@ import {Epochs} from "../incentive/Epochs.sol";
 import {Governed} from "../incentive/Governed.sol";
 import {OperatorRegistry} from "../incentive/OperatorRegistry.sol";
 import {PerformanceManager} from "../incentive/PerformanceManager.sol";
+import {Assessor} from "./Assessor.sol";
 import {Delegation} from "./Delegation.sol";
+import {Exit, IEnrolment, Standing} from "./IEnrolment.sol";
 
 /// Times are seconds.
 struct AdmissionRules {
@@ -31,42 +34,11 @@ struct Application {
     uint256 validUntil;
 }
 
-/// Why an operator has to go. Those before `Left` follow from facts, and end with them. No migration waits for those
-/// after it.
-enum Exit {
-    None,
-    Stake,
-    Suspension,
-    LowScore,
-    Probation,
-    Left,
-    Expelled,
-    Stalled
-}
-
-/// The facts that decide about a candidate or a member.
-struct Standing {
-    /// In the registry; 0 for a stranger.
-    uint64 id;
-    address owner;
-    uint256 weight;
-    bool isSuspended;
-    /// The better of its last two final scores; 100 % if it has no two.
-    uint256 recentScore;
-    Exit exit;
-    uint48 joinedAt;
-    /// 0 for a member.
-    uint48 appliedAt;
-    /// Those that have vouched for a candidate, and still are oracles.
-    address[] oracles;
-    bytes data;
-}
-
 // It changes only the cluster and the registry, and neither calls back.
 // slither-disable-start reentrancy-no-eth,reentrancy-benign,reentrancy-events
 
 /// Who wants to join an open network, and who has to go. `Admission` moves them in and out.
-abstract contract Enrolment is Governed, EIP712Upgradeable {
+abstract contract Enrolment is Governed, EIP712Upgradeable, IEnrolment {
     /// Keeps the gas low of a migration that adds several candidates.
     uint256 internal constant MAX_DATA_BYTES = 1024;
 
@@ -74,8 +46,8 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
     uint256 private constant MAX_PERIOD = 30 days;
     uint256 private constant MAX_NEWCOMERS = 16;
 
-    /// How long after its probation a candidate may still pass it.
-    uint256 private constant GRACE = 1 weeks;
+    /// How long a member must keep its stake to get back the part of the grace period that it has used.
+    uint256 private constant GRACE_RENEWAL = 13 weeks;
 
     bytes32 private constant ORACLE_ROLE = keccak256("ORACLE_ROLE");
     bytes32 private constant APPLY_TYPE =
@@ -87,25 +59,42 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         bytes data;
     }
 
+    /// A lack of stake that has ended. Its duration includes the earlier ones that still counted.
+    struct Shortfall {
+        uint48 duration;
+        uint48 endedAt;
+    }
+
+    /// Deployed with this code, so an upgrade replaces both.
+    Assessor internal immutable ASSESSOR = new Assessor();
+
     Cluster public cluster;
     PerformanceManager public manager;
     OperatorRegistry public registry;
     Delegation public delegation;
-    AdmissionRules internal rules;
+    AdmissionRules public rules;
 
     /// The candidates, in the order in which they applied.
     address[] internal queue;
     mapping(address operator => Candidate) internal candidates;
-    mapping(address operator => Exit) internal exits;
+    mapping(address operator => Exit) public exits;
 
     /// When each operator got its shards: 0 for those of the time before, and never for a candidate.
     mapping(uint64 id => uint48) public joinedAt;
 
-    /// Since when a reason to go is recorded. A member has as long as a probation to end it.
-    mapping(address operator => uint256) public exitSince;
+    /// When a reason to go was recorded, less the part of the grace period that was already used then.
+    mapping(address operator => uint256) private graceStart;
+    mapping(address operator => Shortfall) private shortfalls;
+
+    /// The account that applied for each operator, and the latest application of each account.
+    mapping(uint64 id => address) public applicantOf;
+    mapping(address account => uint64 id) private lastApplicationOf;
+
+    /// When the latest pause ended.
+    uint256 private resumedAt;
 
     /// Leaves room for later fields of this contract in front of those of `Admission`.
-    uint256[7] private enrolmentGap;
+    uint256[3] private enrolmentGap;
 
     event Applied(address indexed operator, uint64 indexed id, address indexed owner);
     event Vouched(address indexed operator, address indexed oracle);
@@ -121,15 +110,14 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
     error NotCandidate(address operator);
     error NotEnrolled(address operator);
     error NotOwner(address caller, uint256 id);
-    error ReviewDue(address operator);
     error TooLittleWeight(uint256 weight, uint256 needed);
     error UnchangedState();
+    error WeightInUse(uint256 until);
 
     /// The sender is the account that stakes and is paid. The operator's account and the network key have signed.
     function applyFor(Application calldata a) external whenNotPaused {
         if (a.data.length == 0 || a.data.length > MAX_DATA_BYTES) revert InvalidApplication(a.data.length);
-        uint256 weight = delegation.weightAt(msg.sender, block.timestamp);
-        if (weight < _minWeight()) revert TooLittleWeight(weight, _minWeight());
+        _checkWeight();
         bytes32 consent = keccak256(abi.encode(APPLY_TYPE, msg.sender, a.networkKey, keccak256(a.data), a.validUntil));
         if (!SignatureChecker.isValidSignatureNow(a.operator, _hashTypedDataV4(consent), a.operatorSignature)) {
             revert InvalidConsent(a.operator);
@@ -138,6 +126,7 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         // The registry refuses a known operator, and a second one of the same owner.
         uint64 id = registry.register(a.operator, msg.sender, a.networkKey, a.keySignature, a.validUntil);
         if (_isListed(a.operator) || _isCandidate(a.operator)) revert InvalidAddress(a.operator);
+        _reserveWeight(id);
         queue.push(a.operator);
         candidates[a.operator] = Candidate(uint48(block.timestamp), new address[](0), a.data);
         joinedAt[id] = type(uint48).max;
@@ -149,7 +138,7 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         if (!manager.hasRole(ORACLE_ROLE, msg.sender)) revert AccessControlUnauthorizedAccount(msg.sender, ORACLE_ROLE);
         Candidate storage candidate = candidates[operator];
         if (!_isCandidate(operator) || _idOf(operator) != id) revert NotCandidate(operator);
-        uint256 until = uint256(candidate.appliedAt) + rules.probation;
+        uint256 until = _probationEnd(operator);
         if (block.timestamp < until) revert InProbation(until);
         for (uint256 i = 0; i < candidate.oracles.length; i++) {
             if (candidate.oracles[i] == msg.sender) revert UnchangedState();
@@ -160,17 +149,18 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
 
     /// The operator's owner gives up an application, or asks to be relieved of its shards. That is final.
     function leave(address operator) external whenNotPaused {
-        Standing memory standing = _enrolled(operator);
-        if (msg.sender != standing.owner) revert NotOwner(msg.sender, standing.id);
-        if (standing.exit >= Exit.Left) revert UnchangedState();
+        _checkEnrolled(operator);
+        uint64 id = _idOf(operator);
+        if (msg.sender != registry.ownerAt(id, uint48(block.timestamp))) revert NotOwner(msg.sender, id);
+        if (exits[operator] >= Exit.Left) revert UnchangedState();
         _setExit(operator, Exit.Left);
     }
 
     /// Anybody may record that there is a reason for an operator to go, or no longer.
     function review(address operator) external whenNotPaused {
-        Standing memory standing = _enrolled(operator);
-        Exit due = _dueExit(standing);
-        if (standing.exit >= Exit.Left || standing.exit == due) revert UnchangedState();
+        _checkEnrolled(operator);
+        Exit due = ASSESSOR.dueExit(this, operator);
+        if (exits[operator] >= Exit.Left || exits[operator] == due) revert UnchangedState();
         _setExit(operator, due);
     }
 
@@ -185,11 +175,41 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         _setRules(next);
     }
 
-    function standingsOf(address[] calldata operators) external view returns (Standing[] memory standings) {
-        standings = new Standing[](operators.length);
-        for (uint256 i = 0; i < operators.length; i++) {
-            standings[i] = _standing(operators[i]);
+    function standingsOf(address[] calldata operators) external view returns (Standing[] memory) {
+        bytes memory answer = Address.functionStaticCall(address(ASSESSOR), abi.encodeCall(Assessor.standingsOf, (this, operators)));
+        // The answer is passed on as it is, because the code to decode and encode it again is large.
+        // solhint-disable-next-line no-inline-assembly
+        assembly ("memory-safe") {
+            return(add(answer, 32), mload(answer))
         }
+    }
+
+    /// One probation before `graceEnd`. Tools add the probation to it, which is right for every version.
+    function exitSince(address operator) external view returns (uint256) {
+        return graceEnd(operator) - rules.probation;
+    }
+
+    /// Answers as `Standing` does.
+    function applicationOf(address operator) external view returns (uint48 appliedAt, bytes memory data) {
+        if (_isCandidate(operator)) appliedAt = uint48(_probationEnd(operator) - rules.probation);
+        data = candidates[operator].data;
+    }
+
+    /// Those that have vouched for a candidate, even if they are no longer oracles.
+    function vouchersOf(address candidate) external view returns (address[] memory) {
+        return candidates[candidate].oracles;
+    }
+
+    /// Until when a member may end its recorded reason to go. New backers and owners count from the next epoch, so
+    /// for a lack of stake this is the end of an epoch.
+    function graceEnd(address operator) public view returns (uint256 end) {
+        end = graceStart[operator] + rules.probation;
+        if (exits[operator] == Exit.Stake) end = Epochs.end(Epochs.at(end));
+    }
+
+    function _setPaused(bool value) internal override {
+        if (paused && !value) resumedAt = block.timestamp;
+        super._setPaused(value);
     }
 
     function _setRules(AdmissionRules calldata next) internal {
@@ -203,7 +223,7 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
 
     /// A candidate that the cluster does not list is out at once; everybody else needs a migration first.
     function _setExit(address operator, Exit exit) internal {
-        if (exits[operator] == Exit.None) exitSince[operator] = block.timestamp;
+        _trackGrace(operator);
         exits[operator] = exit;
         emit ExitUpdated(operator, exit);
         if (!_isListed(operator)) _release(operator);
@@ -219,13 +239,10 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
     function _release(address operator) internal {
         emit Released(operator, exits[operator]);
         delete exits[operator];
+        delete shortfalls[operator];
         if (_isCandidate(operator)) _dequeue(operator);
         uint64 id = _idOf(operator);
         if (id != 0) registry.remove(id);
-    }
-
-    function _joinedAt(address operator) internal view returns (uint48) {
-        return joinedAt[_idOf(operator)];
     }
 
     function _isCandidate(address operator) internal view returns (bool) {
@@ -240,25 +257,34 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         return registry.idOfClusterAddress(operator);
     }
 
-    function _hasPassed(address candidate) internal view returns (bool) {
-        return _areEnough(_oracles(candidate));
+    /// Called before the recorded reason changes. Time without stake adds up: otherwise members could take turns with
+    /// one stake, and each turn would restart a grace period.
+    function _trackGrace(address operator) private {
+        if (exits[operator] == Exit.Stake) {
+            shortfalls[operator] = Shortfall(uint48(block.timestamp - graceStart[operator]), uint48(block.timestamp));
+        } else if (exits[operator] == Exit.None) {
+            Shortfall storage last = shortfalls[operator];
+            graceStart[operator] = block.timestamp - (block.timestamp < last.endedAt + GRACE_RENEWAL ? last.duration : 0);
+        }
     }
 
-    /// The facts are dear to read, so a migration reads only those of the operators that it moves.
-    function _checkReviewed(address operator) internal view {
-        if (exits[operator] < Exit.Left && exits[operator] != _dueExit(_standing(operator))) revert ReviewDue(operator);
+    /// Lets the sender's weight count for a new operator, unless it still counts for one that it has transferred.
+    function _reserveWeight(uint64 id) private {
+        if (ASSESSOR.isWeightInUse(this, msg.sender, lastApplicationOf[msg.sender])) {
+            revert WeightInUse(Epochs.end(Epochs.at(block.timestamp)));
+        }
+        applicantOf[id] = msg.sender;
+        lastApplicationOf[msg.sender] = id;
     }
 
-    /// Whether a member has shown for a whole epoch that it holds its data.
-    function _hasProven(address operator, uint64 epoch) internal view returns (bool) {
-        uint64 id = _idOf(operator);
-        return _counts(epoch, id) && _finalScore(epoch, id) >= Math.max(1, rules.minScore)
-            && manager.penaltyOf(epoch, id).failedAudits == 0;
+    function _checkWeight() private view {
+        (uint256 weight, uint256 needed) = ASSESSOR.weightOf(this, msg.sender);
+        if (weight < needed) revert TooLittleWeight(weight, needed);
     }
 
-    function _lastReviewedEpoch() internal view returns (uint64 epoch) {
-        epoch = manager.nextEpoch() - 1;
-        if (!_isFinal(epoch)) epoch--;
+    /// Oracles cannot vouch during a pause, so the time in which they must do so restarts after it.
+    function _probationEnd(address candidate) private view returns (uint256) {
+        return Math.max(uint256(candidates[candidate].appliedAt) + rules.probation, resumedAt);
     }
 
     function _dequeue(address operator) private {
@@ -271,74 +297,12 @@ abstract contract Enrolment is Governed, EIP712Upgradeable {
         delete candidates[operator];
     }
 
-    function _enrolled(address operator) private view returns (Standing memory) {
+    function _checkEnrolled(address operator) private view {
         if (!_isEnrolled(operator)) revert NotEnrolled(operator);
-        return _standing(operator);
     }
 
     function _isEnrolled(address operator) private view returns (bool) {
         return operator != address(0) && (_isCandidate(operator) || _isListed(operator));
-    }
-
-    function _standing(address operator) private view returns (Standing memory s) {
-        s.id = _idOf(operator);
-        s.owner = registry.ownerAt(s.id, uint48(block.timestamp));
-        s.weight = delegation.weightAt(s.owner, block.timestamp);
-        s.isSuspended = manager.isSuspended(s.id);
-        s.recentScore = _recentScore(s.id);
-        s.exit = exits[operator];
-        s.joinedAt = joinedAt[s.id];
-        s.appliedAt = candidates[operator].appliedAt;
-        s.oracles = _oracles(operator);
-        s.data = candidates[operator].data;
-    }
-
-    function _dueExit(Standing memory s) private view returns (Exit) {
-        if (s.isSuspended) return Exit.Suspension;
-        if (s.weight < _minWeight()) return Exit.Stake;
-        if (s.recentScore < rules.minScore) return Exit.LowScore;
-        bool isOverdue = s.appliedAt != 0 && block.timestamp >= uint256(s.appliedAt) + rules.probation + GRACE;
-        return isOverdue && !_areEnough(s.oracles) ? Exit.Probation : Exit.None;
-    }
-
-    function _recentScore(uint64 id) private view returns (uint256) {
-        uint64 newest = _lastReviewedEpoch();
-        return Math.max(_finalScore(newest, id), _finalScore(newest - 1, id));
-    }
-
-    function _finalScore(uint64 epoch, uint64 id) private view returns (uint256) {
-        return _counts(epoch, id) ? manager.scoreOf(epoch, id) : BPS;
-    }
-
-    /// Whether the epoch has a final report, and the operator was a member for all of it.
-    function _counts(uint64 epoch, uint64 id) private view returns (bool) {
-        (,, bytes32 reportHash) = manager.accepted(epoch);
-        return reportHash != 0 && _isFinal(epoch) && registry.isEligible(id, epoch) && joinedAt[id] <= Epochs.start(epoch);
-    }
-
-    function _isFinal(uint64 epoch) private view returns (bool) {
-        uint256 reviewEnd = manager.claimableAt(epoch);
-        return reviewEnd != 0 && block.timestamp >= reviewEnd;
-    }
-
-    function _oracles(address operator) private view returns (address[] memory oracles) {
-        address[] storage all = candidates[operator].oracles;
-        uint256 count = 0;
-        for (uint256 i = 0; i < all.length; i++) {
-            if (manager.hasRole(ORACLE_ROLE, all[i])) count++;
-        }
-        oracles = new address[](count);
-        for (uint256 i = all.length; count > 0; i--) {
-            if (manager.hasRole(ORACLE_ROLE, all[i - 1])) oracles[--count] = all[i - 1];
-        }
-    }
-
-    function _areEnough(address[] memory oracles) private view returns (bool) {
-        return oracles.length >= manager.requiredOracles();
-    }
-
-    function _minWeight() private view returns (uint256) {
-        return manager.parametersOf(uint64(Epochs.at(block.timestamp))).minStakeWeight;
     }
 }
 // slither-disable-end reentrancy-no-eth,reentrancy-benign,reentrancy-events

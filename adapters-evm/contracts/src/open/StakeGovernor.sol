@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: UNLICENSED
-pragma solidity 0.8.26;
+pragma solidity 0.8.37;
 
 import {Governor} from "@openzeppelin/contracts/governance/Governor.sol";
 import {GovernorCountingSimple} from "@openzeppelin/contracts/governance/extensions/GovernorCountingSimple.sol";
@@ -30,6 +30,9 @@ contract StakeGovernor is
     GovernorStorage,
     GovernorTimelockControl
 {
+    /// As in `Governed`. Governors before version 5 lack this function.
+    uint256 public constant VERSION = 5;
+
     uint256 private constant BPS = 10_000;
     uint256 private constant MAX_DESCRIPTION_BYTES = 1000;
     uint256 private constant MAX_PERIOD = 30 days;
@@ -42,6 +45,12 @@ contract StakeGovernor is
     uint256 private constant PAGE = 128;
     uint256 private constant SWEEP = 16;
 
+    /// What the votes so far would decide, and until when the latest change of that can be answered.
+    struct Outcome {
+        bool isPassing;
+        uint48 answerUntil;
+    }
+
     IStakeWeight private immutable STAKE_WEIGHT;
 
     uint16 public quorumBps;
@@ -53,6 +62,8 @@ contract StakeGovernor is
     /// the total of a time that has passed.
     mapping(uint256 snapshot => uint256) private quorums;
     mapping(uint256 snapshot => bool) private isQuorumFixed;
+
+    mapping(uint256 proposalId => Outcome) private outcomes;
 
     uint256[] private ids;
 
@@ -103,6 +114,10 @@ contract StakeGovernor is
         }
     }
 
+    function proposalDeadline(uint256 id) public view override(Governor, GovernorPreventLateQuorum) returns (uint256) {
+        return Math.max(super.proposalDeadline(id), outcomes[id].answerUntil);
+    }
+
     function quorum(uint256 snapshot) public view override returns (uint256) {
         return quorums[snapshot];
     }
@@ -137,6 +152,7 @@ contract StakeGovernor is
         if (!isQuorumFixed[snapshot]) _raiseQuorum(snapshot);
         isQuorumFixed[snapshot] = true;
         super._tallyUpdated(id);
+        _extendIfTurned(id);
     }
 
     /// Whatever its calls are, a proposal must leave rules under which the next one can pass. So it may raise the
@@ -155,7 +171,7 @@ contract StakeGovernor is
         if (quorumBps > maxQuorumBps || proposalThreshold() > maxThreshold) revert UnreachedVotingRules();
     }
 
-    /// Half of the period is left to answer a quorum, however late it is reached.
+    /// Half of the period is left to answer a quorum or a new outcome, however late it comes.
     function _setVotingPeriod(uint32 period) internal override {
         super._setVotingPeriod(period);
         _setLateQuorumVoteExtension(period / 2);
@@ -164,6 +180,18 @@ contract StakeGovernor is
     /// No guardian may cancel: it could then keep itself from being replaced.
     function _validateCancel(uint256 id, address caller) internal view override returns (bool) {
         return _isOpen(id) && caller == proposalProposer(id);
+    }
+
+    /// OpenZeppelin extends a vote only once, at its quorum, which an abstention can reach while the proposal is losing.
+    function _extendIfTurned(uint256 id) private {
+        Outcome storage outcome = outcomes[id];
+        if (outcome.isPassing == (_quorumReached(id) && _voteSucceeded(id))) return;
+        outcome.isPassing = !outcome.isPassing;
+        uint48 until = clock() + lateQuorumVoteExtension();
+        if (until > proposalDeadline(id)) {
+            outcome.answerUntil = until;
+            emit ProposalExtended(id, until);
+        }
     }
 
     function _list(uint256 id, address proposer) private {
@@ -223,10 +251,6 @@ contract StakeGovernor is
 
     function proposalThreshold() public view override(Governor, GovernorSettings) returns (uint256) {
         return super.proposalThreshold();
-    }
-
-    function proposalDeadline(uint256 id) public view override(Governor, GovernorPreventLateQuorum) returns (uint256) {
-        return super.proposalDeadline(id);
     }
 
     function proposalNeedsQueuing(uint256 id) public view override(Governor, GovernorTimelockControl) returns (bool) {

@@ -1,5 +1,6 @@
 package network.wcn.adapter.evm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,6 +50,18 @@ class ContractCodeIT {
           content(fresh.resolve(artifact)),
           content(CONTRACTS.resolve("artifacts").resolve(artifact)),
           artifact);
+    }
+  }
+
+  /** A proxy keeps its storage through an upgrade, so a released field must stay where it is. */
+  @Test
+  void releasedStorageFieldsKeepTheirSlotsAndTypes() {
+    JsonNode released = Vectors.readFile(CONTRACTS.resolve("released-storage.json"));
+    for (Map.Entry<String, JsonNode> contract : released.properties()) {
+      JsonNode artifact =
+          Vectors.readFile(CONTRACTS.resolve("artifacts/" + contract.getKey() + ".json"));
+
+      assertThat(artifact.path("storage")).as(contract.getKey()).containsAll(contract.getValue());
     }
   }
 

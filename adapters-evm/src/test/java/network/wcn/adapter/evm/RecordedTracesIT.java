@@ -97,6 +97,11 @@ class RecordedTracesIT {
       if (text(revert, "to").equalsIgnoreCase(implementation)) {
         assertEquals(
             expected, chain.call(from, Optional.of(implementation), calldata), revert::toString);
+      } else if (text(revert, "error").equals("ERC1967NonPayable")) {
+        // That takes a proxy without a first call, which our newer OpenZeppelin refuses outright.
+        assertEquals(
+            Answer.revert(TestChain.keccak("ERC1967ProxyUninitialized()").slice(0, 4)),
+            failedConstruction(chain, revert, implementation));
       } else if (text(revert, "function").equals("constructor")) {
         assertEquals(expected, failedConstruction(chain, revert, implementation));
       } else if (revert.get("to").isNull()) {
@@ -116,7 +121,8 @@ class RecordedTracesIT {
     boolean isWithValue = text(revert, "error").equals("ERC1967NonPayable");
     Bytes creation =
         ContractArtifact.proxy(
-            OperatorId.parse(isWithValue ? implementation : NOBODY), Bytes.empty());
+            OperatorId.parse(isWithValue ? implementation : NOBODY),
+            isWithValue ? Bytes.empty() : ContractAbi.version());
     try {
       chain.rpc(
           "eth_call",

@@ -217,7 +217,16 @@ public enum IncentiveError {
       "TooManyProposals(address)", "{0:account} has 8 open proposals, and must cancel one or wait"),
   UNABLE_TO_CANCEL(
       "GovernorUnableToCancel(uint256,address)",
-      "{1:account} cannot cancel proposal {0:proposal}: it is not its proposer, or it is too late");
+      "{1:account} cannot cancel proposal {0:proposal}: it is not its proposer, or it is too late"),
+  MEMBER_LACKS_STAKE(
+      "MemberLacksStake(address)",
+      "the network cannot grow until {0:account} has the minimum stake weight again, or is removed"),
+  WEIGHT_IN_USE(
+      "WeightInUse(uint256)",
+      "this account's stake weight counts for the operator that it transferred until {0:time}; apply again then"),
+  VOTE_EXTENSION_TOO_LONG(
+      "GovernorPreventLateQuorumVoteExtensionTooLarge(uint256,uint256)",
+      "an extension of {0:number} seconds is longer than the voting period of {1:number} seconds");
 
   private final String signature;
   private final String template;

@@ -12,7 +12,8 @@ import network.wcn.domain.incentive.AdmissionRules;
  *     failed audit. Founders are proven.
  * @param awaitsReport whether a member had to go for its stake, its score or a suspension in an
  *     epoch that has no final report yet
- * @param exitSince since when each member's reason to go is recorded
+ * @param exitSince one probation before the end of each member's grace period. That is when its
+ *     reason was recorded, unless the contract has shortened or extended the period
  */
 public record Holders(
     Set<OperatorId> unproven, boolean awaitsReport, Map<OperatorId, Long> exitSince) {
@@ -36,7 +37,7 @@ public record Holders(
     return !unproven.contains(member.address());
   }
 
-  /** Returns until when a member may end its recorded reason to go: as long as a probation. */
+  /** Returns until when a member may end its recorded reason to go. */
   public long graceEnd(Standing member, AdmissionRules rules) {
     return exitSince.getOrDefault(member.address(), 0L) + rules.probation().toSeconds();
   }

@@ -104,6 +104,7 @@ public record Roster(
   /**
    * Does the same for a caller that last saw the contract paused at {@code pausedAt}. Nobody can
    * vouch during a pause, and ending one takes longer than the {@link #GRACE}, so that begins anew.
+   * Contracts from version 5 on enforce this themselves.
    */
   public List<Standing> dueReviews(long pausedAt) {
     boolean isGraceOver = now >= pausedAt + GRACE.toSeconds();

@@ -10,7 +10,7 @@ import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.membership.SlotMask;
 
-/** Chooses the next step of an open network, as {@code Admission.sol} does. */
+/** Chooses the next step of an open network, as {@code Admission.sol} and its planner do. */
 record StepRules(Roster roster, Holders holders) {
   /** More candidates would not fit into one transaction. */
   private static final int MAX_JOINING = 5;
@@ -60,6 +60,7 @@ record StepRules(Roster roster, Holders holders) {
     List<Standing> leaving = Stream.concat(dropped.stream(), relieved).toList();
     return lackOfCandidates(joining, needed, isOptional)
         .or(() -> lackOfProof(joining, leaving))
+        .or(() -> leaving.isEmpty() ? lackOfStake() : Optional.empty())
         .or(this::heldUp)
         .orElseGet(() -> new Step.Start(addresses(joining), addresses(leaving)));
   }
@@ -114,6 +115,17 @@ record StepRules(Roster roster, Holders holders) {
     return !joining.isEmpty() && unproven + joining.size() > Holders.maxUnproven(roster.rules())
         ? Optional.of(waitFor(IncentiveError.TOO_MANY_UNPROVEN))
         : Optional.empty();
+  }
+
+  /**
+   * The network does not grow while a member lacks stake, because that stake may have moved on to
+   * the candidate. A recorded suspension hides a lack of stake.
+   */
+  private Optional<Step> lackOfStake() {
+    return members(each -> each.exit() == Exit.STAKE || each.exit() == Exit.SUSPENSION).stream()
+        .filter(member -> member.weight().compareTo(roster.minWeight()) < 0)
+        .findFirst()
+        .map(member -> waitFor(IncentiveError.MEMBER_LACKS_STAKE, member.address()));
   }
 
   /**

@@ -444,6 +444,21 @@ class RosterTest {
     assertEquals(new Step.Start(List.of(), List.of(address(5))), next());
   }
 
+  @ParameterizedTest
+  @CsvSource({"STAKE, 9, false", "SUSPENSION, 9, false", "SUSPENSION, 10, true"})
+  void theNetworkDoesNotGrowWhileAMemberLacksStake(Exit exit, long weight, boolean grows) {
+    members(NONE, NONE, NONE, NONE, NONE);
+    members.add(facts(standing(5, exit, 0), weight, exit == Exit.SUSPENSION, 10_000));
+    holders = new Holders(Set.of(), false, Map.of(address(5), NOW));
+    passedCandidates(7);
+
+    assertEquals(
+        grows
+            ? new Step.Start(List.of(address(7)), List.of())
+            : new Step.Wait(IncentiveError.MEMBER_LACKS_STAKE.with(address(5))),
+        next());
+  }
+
   @Test
   void aRecordedReasonThatHasEndedRemovesNobody() {
     members(NONE, NONE, NONE, NONE, NONE, Exit.STAKE);

@@ -7,7 +7,9 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.adapter.evm.RevertException;
 import network.wcn.domain.Bytes;
@@ -26,6 +28,10 @@ import org.web3j.crypto.Hash;
 final class Abi {
   static final int SELECTOR_BYTES = 4;
   private static final int WORD_BYTES = 32;
+  private static final Map<Bytes, IncentiveError> ERRORS =
+      Arrays.stream(IncentiveError.values())
+          .collect(
+              Collectors.toUnmodifiableMap(error -> selector(error.signature()), error -> error));
 
   private Abi() {}
 
@@ -97,10 +103,9 @@ final class Abi {
 
   /** Returns the refusal that a contract reverted with; empty if it is none of ours. */
   static Optional<IncentiveRefusal> refusal(Bytes revertData) {
-    return Arrays.stream(IncentiveError.values())
+    return Optional.ofNullable(
+            ERRORS.get(revertData.slice(0, Math.min(SELECTOR_BYTES, revertData.size()))))
         .filter(error -> revertData.size() == SELECTOR_BYTES + WORD_BYTES * error.argumentCount())
-        .filter(error -> revertData.startsWith(selector(error.signature())))
-        .findFirst()
         .map(error ->
             new IncentiveRefusal(
                 error, words(revertData.slice(SELECTOR_BYTES, revertData.size()))));

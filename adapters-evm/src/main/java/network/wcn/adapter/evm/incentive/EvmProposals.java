@@ -54,7 +54,7 @@ final class EvmProposals {
 
   List<Proposal> open() {
     List<Proposal> open = new ArrayList<>();
-    for (ProposalId id : isOutdated(governor) ? allIds() : openIds()) {
+    for (ProposalId id : listsOpenProposals() ? openIds() : allIds()) {
       Proposal.State state = state(id);
       if (state.isOpen()) {
         open.add(proposal(id, state));
@@ -63,9 +63,9 @@ final class EvmProposals {
     return open;
   }
 
-  /** Returns whether a governor is that of 0.4.0. */
-  static boolean isOutdated(ContractReader governor) {
-    return !governor.answers("lateQuorumVoteExtension()");
+  /** The governor of 0.4.0 does not. */
+  private boolean listsOpenProposals() {
+    return governor.answers("lateQuorumVoteExtension()");
   }
 
   private List<ProposalId> allIds() {

@@ -17,10 +17,13 @@ import network.wcn.port.incentive.IncentiveContracts;
 /** Reads versions and roles of our contracts ({@code Governed.sol}). */
 public final class Governance {
   /** The version of the contracts that this release deploys. */
-  public static final long VERSION = 4;
+  public static final long VERSION = 5;
 
   /** Later versions have changed only the contracts of an open network. */
   private static final long VERSION_OF_REWARDS = 3;
+
+  /** The last version that changed how backing works. */
+  private static final long VERSION_OF_DELEGATION = 4;
 
   private final EvmConnection chain;
   private final CallAbi contracts;
@@ -44,8 +47,8 @@ public final class Governance {
   public boolean isOutdated(IncentiveContract contract) {
     ContractReader reader = reader(contract);
     return switch (contract) {
-      case GOVERNOR -> EvmProposals.isOutdated(reader);
-      case ADMISSION, DELEGATION -> version(reader) < VERSION;
+      case ADMISSION, GOVERNOR -> version(reader) < VERSION;
+      case DELEGATION -> version(reader) < VERSION_OF_DELEGATION;
       default -> version(reader) < VERSION_OF_REWARDS;
     };
   }

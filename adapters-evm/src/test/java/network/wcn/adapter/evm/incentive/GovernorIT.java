@@ -96,6 +96,26 @@ class GovernorIT {
   }
 
   @Test
+  void everyLateChangeOfTheOutcomeLeavesHalfAPeriodToAnswer() {
+    open.stake(5, Tokens.wei(1));
+    ProposalId id = propose(HARMLESS);
+    chain.moveTo(newest().votingStart() + 1);
+    chain.send(owner(0), new OpenCall.Vote(id, OpenCall.Ballot.ABSTAIN));
+    chain.send(owner(1), new OpenCall.Vote(id, OpenCall.Ballot.ABSTAIN));
+    Duration half = RULES.period().dividedBy(2);
+
+    assertThat(extensionByLastSecondVote(5, OpenCall.Ballot.FOR)).isEqualTo(half);
+    assertThat(extensionByLastSecondVote(2, OpenCall.Ballot.AGAINST)).isEqualTo(half);
+    assertThat(extensionByLastSecondVote(3, OpenCall.Ballot.AGAINST)).isZero();
+  }
+
+  private static Duration extensionByLastSecondVote(int party, OpenCall.Ballot ballot) {
+    chain.moveTo(newest().votingEnd());
+    chain.send(owner(party), new OpenCall.Vote(newest().id(), ballot));
+    return Duration.ofSeconds(newest().votingEnd() - chain.now());
+  }
+
+  @Test
   void stakeThatIsLockedAfterAProposalCountsForItsQuorum() {
     ProposalId id = propose(HARMLESS);
     open.stake(5);

@@ -9,9 +9,9 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.Proxy;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.evm.ContractArtifact;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.adapter.evm.RevertException;
@@ -57,8 +58,6 @@ final class IncentiveChain implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final DevelopmentChain process;
   final EvmConnection connection;
   final IncentiveContracts contracts;
@@ -74,17 +73,24 @@ final class IncentiveChain implements AutoCloseable {
 
   /** Starts a chain whose contracts of staking {@code distributor} deploys. */
   IncentiveChain(Function<EvmConnection, OperatorId> distributor) {
+    this(distributor, ContractArtifact::creationCode);
+  }
+
+  /** Does the same with the creation code that {@code code} returns for a contract's name. */
+  IncentiveChain(Function<EvmConnection, OperatorId> distributor, Function<String, Bytes> code) {
     process =
         DevelopmentChain.start(
             Path.of(System.getProperty("wcn.root", "..")),
             "--timestamp",
             Long.toString(FIRST.plus(-1).start()),
             "--auto-impersonate");
+    // A request over WebSocket takes much less CPU time than one with HttpClient.
     var settings =
-        EvmSettings.of(List.of(process.httpUrl()), OptionalLong.empty(), Optional.empty());
+        EvmSettings.of(List.of(process.webSocketUrl()), OptionalLong.empty(), Optional.empty());
     connection = new EvmConnection(settings, Optional.of(ADMIN_KEY), Metrics.none());
     OperatorId rewards =
-        deployment(connection).deployRewards(distributor.apply(connection), ORACLE, PARAMETERS);
+        deployment(connection, code)
+            .deployRewards(distributor.apply(connection), ORACLE, PARAMETERS);
     contracts = EvmIncentiveContracts.ofRewards(connection, rewards);
     staking = contracts.staking();
     performance = contracts.performance().orElseThrow();
@@ -96,10 +102,15 @@ final class IncentiveChain implements AutoCloseable {
   }
 
   static IncentiveDeployment deployment(EvmConnection connection) {
+    return deployment(connection, ContractArtifact::creationCode);
+  }
+
+  static IncentiveDeployment deployment(EvmConnection connection, Function<String, Bytes> code) {
     return new IncentiveDeployment(
         connection,
         ADMIN,
-        (contract, _, gas) -> System.out.println(contract + " deployed for gas " + gas));
+        (contract, _, gas) -> System.out.println(contract + " deployed for gas " + gas),
+        code);
   }
 
   static OperatorId account(int number) {
@@ -177,6 +188,16 @@ final class IncentiveChain implements AutoCloseable {
     return Optional.empty();
   }
 
+  /** Makes a call, unless the contract reverts for whatever reason. */
+  boolean isAccepted(OperatorId sender, OperatorId to, Bytes data) {
+    try {
+      return attempt(sender, to, data).isEmpty();
+    } catch (RevertException _) {
+      // Refused with an error that no command of ours can cause.
+      return false;
+    }
+  }
+
   void send(OperatorId sender, IncentiveCall call) {
     assertThat(attempt(sender, call)).isEmpty();
   }
@@ -209,27 +230,21 @@ final class IncentiveChain implements AutoCloseable {
       String body =
           JSON.writeValueAsString(
               Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", parameters));
-      HttpRequest request =
-          HttpRequest.newBuilder(process.httpUrl())
-              .header("Content-Type", "application/json")
-              .POST(HttpRequest.BodyPublishers.ofString(body))
-              .build();
-      JsonNode answer =
-          JSON.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+      URLConnection request = process.httpUrl().toURL().openConnection(Proxy.NO_PROXY);
+      request.setRequestProperty("Content-Type", "application/json");
+      request.setDoOutput(true);
+      request.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+      JsonNode answer = JSON.readTree(request.getInputStream());
       assertThat(answer.has("error")).as("%s: %s", method, answer).isFalse();
       return answer.path("result");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
     }
   }
 
   @Override
   public void close() {
     contracts.close();
-    http.close();
     process.close();
   }
 }

@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongToIntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -28,8 +30,11 @@ import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.PenaltyRules;
+import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.RegistryMessage;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
@@ -40,6 +45,7 @@ import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
 import network.wcn.domain.open.Step;
 import network.wcn.port.incentive.OpenNetworkReader;
+import network.wcn.wire.identity.SecretKey;
 
 /** An open network on a local chain. Each party has an owner and an operator. */
 final class OpenChain implements AutoCloseable {
@@ -55,32 +61,41 @@ final class OpenChain implements AutoCloseable {
 
   private static final Map<Integer, ChainSigner> SIGNERS = new HashMap<>();
 
-  final IncentiveChain chain = new IncentiveChain();
+  final IncentiveChain chain;
   final OpenNetworkReader network;
   final OperatorId timelock;
   final OperatorId cluster;
 
   /** Contracts to which proxies can be upgraded. */
-  final OperatorId clusterCode = create(ContractArtifact.creationCode("Cluster"));
+  final OperatorId clusterCode;
 
-  final OperatorId delegationCode = create(ContractArtifact.creationCode("Delegation"));
-  private int keys;
+  final OperatorId delegationCode;
+  private final Map<NetworkKey, SecretKey> keys = new HashMap<>();
 
   OpenChain() {
     this(FOUNDERS);
   }
 
   OpenChain(int founders) {
+    this(founders, ContractArtifact::creationCode);
+  }
+
+  /** Deploys the creation code that {@code code} returns for a contract's name. */
+  OpenChain(int founders, Function<String, Bytes> code) {
+    chain =
+        new IncentiveChain(
+            connection -> IncentiveChain.deployment(connection, code).deployTestStaking(), code);
+    clusterCode = create(ContractArtifact.creationCode("Cluster"));
+    delegationCode = create(ContractArtifact.creationCode("Delegation"));
     cluster = deployCluster(founders);
     for (int party = 0; party < founders; party++) {
-      chain.send(
-          ADMIN, chain.registration(operator(party), owner(party), IncentiveChain.key(++keys)));
+      chain.send(ADMIN, chain.registration(operator(party), owner(party), newKey()));
       stake(party);
     }
     chain.fund(Tokens.wei(10_000_000));
     chain.send(ADMIN, new IncentiveCall.SchedulePenaltyRules(new PenaltyRules(1, 5_000, 1)));
     OperatorId admission =
-        IncentiveChain.deployment(chain.connection)
+        IncentiveChain.deployment(chain.connection, code)
             .deployOpen(chain.contracts, cluster, GUARDIAN, RULES, VotingRules.DEFAULTS);
     chain.send(ADMIN, new OpenCall.SetAdmission(admission));
     network = chain.contracts.open().orElseThrow();
@@ -110,7 +125,11 @@ final class OpenChain implements AutoCloseable {
   }
 
   static OperatorId owner(int party) {
-    return account(0x100 + party);
+    return ownerKey(party).account();
+  }
+
+  static ChainSigner ownerKey(int party) {
+    return signer(0x1000 + party);
   }
 
   static OperatorId operator(int party) {
@@ -133,20 +152,59 @@ final class OpenChain implements AutoCloseable {
 
   /** Returns the application of a party, with a new network key. */
   OpenCall.Apply application(int party) {
-    return application(party, party, Bytes.utf8("nodes of " + party));
+    return application(party, party);
   }
 
   /** Returns one to which the operator of {@code consenting} has agreed. */
   OpenCall.Apply application(int party, int consenting, Bytes data) {
-    IncentiveCall.Register proof =
-        chain.registration(operator(party), owner(party), IncentiveChain.key(++keys));
-    Bytes consent = network.consent(owner(party), proof.key(), data, proof.deadline());
+    return application(owner(party), party, consenting, data);
+  }
+
+  /** Returns the application of one party's owner for another party's operator. */
+  OpenCall.Apply application(int staker, int party) {
+    return application(owner(staker), party, party, Bytes.utf8("nodes of " + party));
+  }
+
+  private OpenCall.Apply application(OperatorId owner, int party, int consenting, Bytes data) {
+    IncentiveCall.Register proof = chain.registration(operator(party), owner, newKey());
+    Bytes consent = network.consent(owner, proof.key(), data, proof.deadline());
     return new OpenCall.Apply(
         new OperatorEntry(operator(party), data),
         proof.key(),
         proof.signature(),
         signer(consenting).signDigest(consent),
         proof.deadline());
+  }
+
+  /** Returns the transfer of a registered operator to a party's owner. */
+  IncentiveCall transfer(long id, int party) {
+    RegisteredOperator operator = chain.performance.registry().withId(id).orElseThrow();
+    Bytes digest =
+        chain.performance.digest(
+            new RegistryMessage.OwnerChange(operator, owner(party), chain.now()));
+    return new IncentiveCall.TransferOperator(
+        id, owner(party), sign(operator, digest), ownerKey(party).signDigest(digest), chain.now());
+  }
+
+  /** Returns the change of a registered operator's network key. */
+  IncentiveCall rotation(long id) {
+    RegisteredOperator operator = chain.performance.registry().withId(id).orElseThrow();
+    SecretKey next = newKey();
+    var key = new NetworkKey(next.publicKey());
+    Bytes digest =
+        chain.performance.digest(new RegistryMessage.Rotation(operator, key, chain.now()));
+    return new IncentiveCall.RotateKey(
+        id, key, sign(operator, digest), next.sign(digest), chain.now());
+  }
+
+  private Bytes sign(RegisteredOperator operator, Bytes digest) {
+    return Objects.requireNonNull(keys.get(operator.key())).sign(digest);
+  }
+
+  private SecretKey newKey() {
+    SecretKey key = IncentiveChain.key(keys.size() + 1);
+    keys.put(new NetworkKey(key.publicKey()), key);
+    return key;
   }
 
   /** Lets parties stake, apply and pass their probation, in this order. */
@@ -235,17 +293,20 @@ final class OpenChain implements AutoCloseable {
     for (Epoch epoch = chain.performance.nextEpoch();
         epoch.end() <= chain.now();
         epoch = epoch.plus(1)) {
-      List<Long> ids = chain.performance.registry().eligible(epoch).stream().sorted().toList();
-      if (ids.isEmpty()) {
+      AuditedReport report = reportOf(epoch, units, failedBps);
+      if (report.failedAuditsBps().isEmpty()) {
         return;
       }
-      List<EpochReport.Entry> entries =
-          ids.stream().map(id -> entry(id, units.applyAsInt(id))).toList();
-      var report =
-          new AuditedReport(
-              EpochReport.of(epoch, entries), ids.stream().map(failedBps::applyAsInt).toList());
       chain.send(ORACLE, new IncentiveCall.SubmitAuditedReport(report, 1, List.of()));
     }
+  }
+
+  AuditedReport reportOf(Epoch epoch, LongToIntFunction units, LongToIntFunction failedBps) {
+    List<Long> ids = chain.performance.registry().eligible(epoch).stream().sorted().toList();
+    List<EpochReport.Entry> entries =
+        ids.stream().map(id -> entry(id, units.applyAsInt(id))).toList();
+    return new AuditedReport(
+        EpochReport.of(epoch, entries), ids.stream().map(failedBps::applyAsInt).toList());
   }
 
   private static EpochReport.Entry entry(long id, int units) {

@@ -10,21 +10,13 @@ import com.esaulpaugh.headlong.abi.ArrayType;
 import com.esaulpaugh.headlong.abi.Function;
 import com.esaulpaugh.headlong.abi.Tuple;
 import com.esaulpaugh.headlong.abi.TupleType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.lang.reflect.Array;
 import java.math.BigInteger;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import network.wcn.adapter.evm.RevertException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
@@ -34,12 +26,16 @@ import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.open.Exit;
 import network.wcn.domain.open.Holders;
+import network.wcn.domain.open.Roster;
+import network.wcn.domain.open.Standing;
 import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What strangers try against the members of an open network. */
 @Extended
@@ -128,6 +124,99 @@ class StrangersIT {
   }
 
   @Test
+  void aTransferFreesAStakeOnlyInTheNextEpoch() {
+    open.stake(10);
+    chain.send(owner(10), open.application(10));
+
+    for (int party : List.of(0, 10)) {
+      chain.send(owner(party), open.transfer(open.standing(party).id(), 20 + party));
+
+      assertThat(chain.attempt(owner(party), open.application(party, 11)))
+          .contains(IncentiveError.WEIGHT_IN_USE.with(IncentiveChain.FIRST.end()));
+    }
+    assertThat(open.network.roster().dueReviews()).isEmpty();
+  }
+
+  @Test
+  void aStakeThatIsPassedOnGainsNoSecondMemberAndRestartsNoGrace() {
+    long id = open.standing(0).id();
+    chain.send(owner(0), open.transfer(id, 20));
+    reviewInNextEpoch();
+    chain.send(owner(20), open.transfer(id, 0));
+    assertThat(open.network.roster().dueReviews()).as("while the stake is lent").isEmpty();
+    chain.send(owner(0), open.transfer(id, 20));
+    chain.send(owner(0), open.application(0, 10));
+    open.skip(OpenChain.RULES.probation());
+    chain.send(ORACLE, new OpenCall.Vouch(operator(10), open.standing(10).id()));
+
+    assertThat(open.advance()).contains(IncentiveError.MEMBER_LACKS_STAKE.with(operator(0)));
+    reviewInNextEpoch();
+    migrate();
+    migrate();
+
+    assertThat(open.network.roster().members())
+        .extracting(Standing::address)
+        .contains(operator(10))
+        .doesNotContain(operator(0));
+  }
+
+  @Test
+  void aMemberThatFindsANewBackerInItsGraceStays() {
+    loseStakeAndFindABacker();
+
+    chain.moveTo(Epoch.at(chain.now()).end() - 1);
+    assertThat(open.advance()).contains(IncentiveError.NOTHING_TO_DO.with());
+    reviewInNextEpoch();
+
+    assertThat(open.standing(0).exit()).isEqualTo(Exit.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, true", "13, false"})
+  void graceThatWasUsedComesBackAfterThirteenWeeks(int weeksWithStake, boolean isRemoved) {
+    loseStakeAndFindABacker();
+    reviewInNextEpoch();
+    open.skip(Duration.ofDays(7L * (weeksWithStake - 1)));
+
+    chain.send(owner(10), new OpenCall.Back(OperatorId.ZERO));
+    reviewInNextEpoch();
+
+    assertThat(open.advance().isEmpty()).isEqualTo(isRemoved);
+  }
+
+  private static void loseStakeAndFindABacker() {
+    open.stake(10);
+    chain.send(owner(0), open.transfer(open.standing(0).id(), 20));
+    chain.send(owner(20), new OpenCall.SetCommission(0));
+    reviewInNextEpoch();
+    assertThat(open.standing(0).exit()).isEqualTo(Exit.STAKE);
+    open.skip(Duration.ofHours(1));
+    chain.send(owner(10), new OpenCall.Back(owner(20)));
+  }
+
+  private static void reviewInNextEpoch() {
+    chain.moveTo(Epoch.at(chain.now()).end());
+    review();
+  }
+
+  @Test
+  void aCandidateHasAWeekToPassAfterAPause() {
+    open.stake(10);
+    chain.send(owner(10), open.application(10));
+    chain.send(OpenChain.GUARDIAN, new IncentiveCall.SetPaused(IncentiveContract.ADMISSION, true));
+    open.skip(Duration.ofDays(20));
+    chain.send(open.timelock, new IncentiveCall.SetPaused(IncentiveContract.ADMISSION, false));
+    var review = new OpenCall.Review(operator(10));
+
+    open.skip(Roster.GRACE.minusSeconds(1));
+    assertThat(chain.attempt(owner(99), review)).contains(IncentiveError.UNCHANGED_STATE.with());
+    assertThat(open.network.roster().dueReviews()).isEmpty();
+    open.skip(Duration.ofSeconds(1));
+
+    assertThat(chain.attempt(owner(99), review)).isEmpty();
+  }
+
+  @Test
   void aStepCostsNoMoreForManyExpelledMembersAndTheirPermitEndsWithThem() {
     open.maintain(operator(7), true);
     for (int party : List.of(5, 6, 7, 7, 99)) {
@@ -164,43 +253,14 @@ class StrangersIT {
   }
 
   @Test
-  void noFunctionLetsAnOperatorOrAStrangerHarmAnother() throws IOException {
+  void noFunctionLetsAnOperatorOrAStrangerHarmAnother() {
     List<Object> before = stateOfVictim();
-    Map<String, OperatorId> contracts =
-        new TreeMap<>(
-            Map.of(
-                "Cluster",
-                open.cluster,
-                "Admission",
-                chain.address(IncentiveContract.ADMISSION),
-                "Delegation",
-                chain.address(IncentiveContract.DELEGATION),
-                "StakeGovernor",
-                chain.address(IncentiveContract.GOVERNOR),
-                "OperatorRegistry",
-                chain.address(IncentiveContract.REGISTRY),
-                "PerformanceManager",
-                chain.address(IncentiveContract.PERFORMANCE_MANAGER),
-                "NodePerformanceRewards",
-                chain.address(IncentiveContract.REWARDS),
-                "StakeWeight",
-                chain.address(IncentiveContract.STAKE_WEIGHT),
-                "StakingRewardDistributor",
-                chain.address(IncentiveContract.DISTRIBUTOR)));
     Set<String> accepted = new TreeSet<>();
 
-    for (Map.Entry<String, OperatorId> contract : contracts.entrySet()) {
-      for (JsonNode entry :
-          new ObjectMapper()
-              .readTree(Path.of("contracts/artifacts", contract.getKey() + ".json").toFile())
-              .path("abi")) {
-        if (entry.has("name")
-            && entry.path("stateMutability").asText().endsWith("payable")
-            && callAgainstVictim(
-                contract.getValue(),
-                Function.parse(entry.path("name").asText() + types(entry.path("inputs"))))) {
-          accepted.add(entry.path("name").asText());
-        }
+    for (ContractFunction function : ContractFunction.allOf(open)) {
+      boolean isOurs = !Set.of("TestToken", "TimelockController").contains(function.contract());
+      if (isOurs && !function.isView() && callAgainstVictim(function.address(), function.abi())) {
+        accepted.add(function.name());
       }
     }
 
@@ -214,13 +274,6 @@ class StrangersIT {
             "setMaintenance",
             "setRecipient",
             "triggerUnlock");
-  }
-
-  private static String types(JsonNode inputs) {
-    return inputs
-        .valueStream()
-        .map(input -> input.path("type").asText().replace("tuple", types(input.path("components"))))
-        .collect(Collectors.joining(",", "(", ")"));
   }
 
   private static List<Object> stateOfVictim() {
@@ -239,11 +292,7 @@ class StrangersIT {
       for (OperatorId victim : List.of(operator(0), owner(0))) {
         Bytes call =
             Bytes.wrap(function.encodeCall((Tuple) argument(function.getInputs(), victim)).array());
-        try {
-          isAccepted |= chain.attempt(sender, contract, call).isEmpty();
-        } catch (RevertException _) {
-          // Refused with an error that no command of ours can cause.
-        }
+        isAccepted |= chain.isAccepted(sender, contract, call);
       }
     }
     return isAccepted;
@@ -274,6 +323,10 @@ class StrangersIT {
     chain.moveTo(Epoch.at(chain.now()).plus(epochs).start());
     open.report(id -> id <= members ? 0 : Epoch.UNITS, _ -> 0);
     open.skip(Duration.ofDays(1));
+    review();
+  }
+
+  private static void review() {
     open.network
         .roster()
         .dueReviews()

@@ -8,10 +8,12 @@ import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.incentive.IncentiveOptions;
 import network.wcn.cli.incentive.IncentiveSession;
 import network.wcn.cli.incentive.Transactions;
+import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
 import network.wcn.domain.open.Step;
+import network.wcn.port.incentive.IncentiveRefusedException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -44,6 +46,11 @@ public final class AdvanceCommand implements Runnable {
     if (effects.isEmpty()) {
       transactions.add(new OpenCall.Advance());
       Step step = roster.nextStep(session.open().holders(roster));
+      if (step instanceof Step.Wait(var reason)
+          && reason.error() == IncentiveError.MEMBER_LACKS_STAKE) {
+        // A contract before version 5 would admit the candidate instead of refusing.
+        throw new IncentiveRefusedException(reason);
+      }
       effects.add(RosterText.step(step));
       note = "";
       if (step instanceof Step.Start(var joining, var leaving)) {

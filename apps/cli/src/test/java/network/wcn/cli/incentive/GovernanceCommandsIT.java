@@ -153,9 +153,11 @@ class GovernanceCommandsIT {
   }
 
   @Test
-  void anOpenNetworkOfVersion4WorksOn() throws IOException {
+  void anOpenNetworkOfVersion4WorksOnAndIsUpgradedByOneProposal() throws IOException {
     try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_5_0), keys)) {
       openAndUse(network, RELEASE_0_5_0);
+
+      upgradeByVote(network);
     }
   }
 

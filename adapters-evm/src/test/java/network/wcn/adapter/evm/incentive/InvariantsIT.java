@@ -1,0 +1,65 @@
+package network.wcn.adapter.evm.incentive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import network.wcn.adapter.evm.ContractArtifact;
+import network.wcn.harness.Extended;
+import network.wcn.harness.Seeds;
+import network.wcn.tck.process.TestTier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Tests each {@link Invariant} with random sequences of calls to every function. */
+@Extended
+class InvariantsIT {
+  @Test
+  void noSequenceOfCallsBreaksAPromise() {
+    long first = Seeds.first(1);
+    int count =
+        Integer.getInteger("wcn.histories", TestTier.size(1, 3 * RandomSequence.THEME_COUNT));
+    try (OpenChain open = RandomSequence.newNetwork(ContractArtifact::creationCode)) {
+      for (long seed = first; seed < first + count; seed++) {
+        assertThat(run(open, seed).violations()).as("seed %d", seed).isEmpty();
+      }
+    }
+  }
+
+  /** Shows that the sequences go deep enough. Its seeds are fixed, since it depends on luck. */
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void theSequencesReachEveryPublicFunctionAndFindTheFaultsOfAnEarlierRelease() {
+    Set<Invariant> broken = EnumSet.noneOf(Invariant.class);
+    Set<Invariant> checked = EnumSet.noneOf(Invariant.class);
+    try (OpenChain open = RandomSequence.newNetwork(ReleasedCode.RELEASE_0_5_0::creationCode)) {
+      List<ContractFunction> neverAccepted = new ArrayList<>(ContractFunction.allOf(open));
+      for (long seed = 0; seed < 2L * RandomSequence.THEME_COUNT; seed++) {
+        CheckedNetwork network = run(open, seed);
+        broken.addAll(network.violations().keySet());
+        checked.addAll(network.checked());
+        neverAccepted.removeAll(network.accepted());
+      }
+
+      assertThat(neverAccepted).filteredOn(Rights::isPublic).isEmpty();
+    }
+    assertThat(checked).containsExactly(Invariant.values());
+    assertThat(broken)
+        .contains(
+            Invariant.WEIGHT_COUNTS_ONCE,
+            Invariant.GROWTH_NEEDS_STAKE,
+            Invariant.GRACE_IS_BOUNDED,
+            Invariant.GRACE_IS_USABLE,
+            Invariant.CANDIDATES_HAVE_A_WEEK,
+            Invariant.OUTCOME_CAN_BE_ANSWERED);
+  }
+
+  private static CheckedNetwork run(OpenChain open, long seed) {
+    open.chain.reset();
+    CheckedNetwork network = new RandomSequence(open, seed).run(TestTier.size(1, 2));
+    System.out.println("Seed " + seed + " breaks " + network.violations().keySet());
+    return network;
+  }
+}
