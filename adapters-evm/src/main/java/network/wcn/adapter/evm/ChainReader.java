@@ -31,7 +31,7 @@ final class ChainReader {
   private static final Logger log = LoggerFactory.getLogger(ChainReader.class);
 
   /** Chains for development make a block only for a transaction, so an old head is normal. */
-  private static final Set<Long> DEVELOPMENT_CHAIN_IDS = Set.of(1_337L, 31_337L);
+  static final Set<Long> DEVELOPMENT_CHAIN_IDS = Set.of(1_337L, 31_337L);
 
   /** After this many requests for events it is cheaper to read the view. */
   private static final int MAX_LOG_PAGES = 20;

@@ -1,10 +1,13 @@
 package network.wcn.adapter.evm;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings for an EVM chain: providers, polling and timeouts.
@@ -20,6 +23,8 @@ import java.util.OptionalLong;
  * @param maxGasPriceGwei no transaction offers more for a unit of gas
  * @param subscribedPollInterval how often the version is read while a subscription works
  * @param proxies by default those of this process's environment
+ * @param replaceNonce a stuck transaction with this nonce is replaced even if it may not be ours
+ * @param journalDirectory where pending transactions are noted for later processes
  */
 public record EvmSettings(
     List<URI> providers,
@@ -31,9 +36,14 @@ public record EvmSettings(
     int confirmations,
     int maxGasPriceGwei,
     Duration subscribedPollInterval,
-    ProxyVariables proxies) {
+    ProxyVariables proxies,
+    OptionalLong replaceNonce,
+    Optional<Path> journalDirectory) {
   /** The environment variable of {@link #maxGasPriceGwei}, for nodes and commands. */
   public static final String MAX_GAS_PRICE = "SMART_CONTRACT_MAX_GAS_PRICE_GWEI";
+
+  /** The environment variable of {@link #replaceNonce}, for commands. */
+  public static final String REPLACE_NONCE = "WCN_REPLACE_NONCE";
 
   /** Far more than a rollup costs, and little enough that a wrong price empties no account. */
   static final int DEFAULT_MAX_GAS_PRICE_GWEI = 20;
@@ -85,7 +95,9 @@ public record EvmSettings(
         confirmations,
         maxGasPriceGwei,
         pollInterval,
-        new ProxyVariables(System::getenv));
+        new ProxyVariables(System::getenv),
+        OptionalLong.empty(),
+        Optional.empty());
   }
 
   private static void checkProvider(URI provider, ProxyVariables proxies) {
@@ -124,7 +136,9 @@ public record EvmSettings(
         1,
         maxGasPriceGwei.orElse(DEFAULT_MAX_GAS_PRICE_GWEI),
         Duration.ofMinutes(15),
-        new ProxyVariables(System::getenv));
+        new ProxyVariables(System::getenv),
+        OptionalLong.empty(),
+        Optional.empty());
   }
 
   /** Returns these settings with other intervals of polling, without and with a subscription. */
@@ -139,7 +153,9 @@ public record EvmSettings(
         confirmations,
         maxGasPriceGwei,
         subscribed,
-        proxies);
+        proxies,
+        replaceNonce,
+        journalDirectory);
   }
 
   /** Returns these settings with other proxies. */
@@ -154,7 +170,49 @@ public record EvmSettings(
         confirmations,
         maxGasPriceGwei,
         subscribedPollInterval,
-        others);
+        others,
+        replaceNonce,
+        journalDirectory);
+  }
+
+  /** Returns these settings with a {@link #replaceNonce}. */
+  public EvmSettings replacing(long nonce) {
+    return new EvmSettings(
+        providers,
+        chainId,
+        pollInterval,
+        requestTimeout,
+        transactionTimeout,
+        feeBumpAfter,
+        confirmations,
+        maxGasPriceGwei,
+        subscribedPollInterval,
+        proxies,
+        OptionalLong.of(nonce),
+        journalDirectory);
+  }
+
+  /** Returns these settings with a journal in the user's state directory, if there is one. */
+  public EvmSettings withJournal(Function<String, @Nullable String> environment) {
+    Function<String, Optional<Path>> directory =
+        name -> Optional.ofNullable(environment.apply(name)).map(Path::of).filter(Path::isAbsolute);
+    Optional<Path> state =
+        directory
+            .apply("XDG_STATE_HOME")
+            .or(() -> directory.apply("HOME").map(home -> home.resolve(".local/state")));
+    return new EvmSettings(
+        providers,
+        chainId,
+        pollInterval,
+        requestTimeout,
+        transactionTimeout,
+        feeBumpAfter,
+        confirmations,
+        maxGasPriceGwei,
+        subscribedPollInterval,
+        proxies,
+        replaceNonce,
+        state.map(path -> path.resolve("wcn/transactions")));
   }
 
   /** Returns how long a provider is believed before its newest block is checked again. */

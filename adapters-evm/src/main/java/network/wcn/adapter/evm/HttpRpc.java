@@ -59,7 +59,7 @@ final class HttpRpc implements JsonRpc {
       // A request's own timeout does not limit the time for the body.
       return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new ChainException(url.route() + " does not answer " + method, e);
+      throw RpcErrors.noAnswer(url, method, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ChainException("interrupted while " + url + " was asked for " + method, e);

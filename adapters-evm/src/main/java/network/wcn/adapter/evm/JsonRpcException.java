@@ -4,19 +4,38 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
 
 /**
  * Thrown when a provider answers with an error. Providers agree on few error codes, so most kinds
- * are told apart by their words.
+ * are told apart by their words, ignoring case and spaces. {@code ProviderErrorsTest} has examples
+ * from each client.
  */
 final class JsonRpcException extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  private static final int EXECUTION_REVERTED = 3;
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final Pattern SEPARATORS = Pattern.compile("[ _-]");
 
-  private static final List<String> NONCE_IN_USE =
-      List.of("already known", "already imported", "known transaction", "nonce", "underpriced");
+  private static final List<String> REPLACEMENT_REFUSED =
+      List.of("replacement", "could not replace");
+  private static final List<String> POOL_CONFLICT =
+      List.of(
+          "already known",
+          "already imported",
+          "already in mempool",
+          "already exists",
+          "known transaction",
+          "with same hash",
+          "nonce too",
+          "nonce is too",
+          "nonce has already",
+          "old nonce",
+          "nonce gap",
+          "gapped nonce",
+          "invalid nonce",
+          "underpriced",
+          "fee too low");
   private static final List<String> INVALID_TRANSACTION =
       List.of(
           "insufficient funds",
@@ -26,20 +45,45 @@ final class JsonRpcException extends RuntimeException {
           "gas limit",
           "gas required exceeds",
           "oversized data",
+          "configured cap",
+          "initcode",
+          "gas price below minimum",
+          "below minimum required",
+          "floor data gas",
           "invalid sender",
           "invalid chain id");
   private static final List<String> RATE_LIMIT =
-      List.of("rate limit", "too many requests", "request count", "request rate", "compute units");
+      List.of(
+          "rate limit",
+          "too many requests",
+          "request count",
+          "request rate",
+          "compute units",
+          "request limit",
+          "requests limited",
+          "capacity limit",
+          "concurrent requests");
   private static final List<String> UNKNOWN_BLOCK =
       List.of(
           "header not found",
           "unknown block",
           "block not found",
-          "blockoutofrange",
+          "block out of range",
           "block is out of range",
-          "beyond current head");
+          "beyond current head",
+          "header range not found",
+          "could not find block",
+          "greater than latest");
   private static final List<String> RANGE_TOO_LARGE =
-      List.of("range", "more than", "too large", "too many", "response size", "max results");
+      List.of(
+          "range",
+          "more than",
+          "too large",
+          "too many",
+          "response size",
+          "max results",
+          "limit the query",
+          "logs is limited");
 
   private final int code;
   private final transient Optional<Bytes> data;
@@ -49,13 +93,10 @@ final class JsonRpcException extends RuntimeException {
    * Holds a provider's error.
    *
    * @param code by the provider's own choice, mostly negative
-   * @param data the revert data, if the error has such a part
+   * @param data the revert data, perhaps of no bytes; empty unless the contract has reverted
+   * @param retryAfter zero if the provider asks for no pause
    */
-  JsonRpcException(int code, String message, Optional<Bytes> data) {
-    this(code, message + " (code " + code + ")", data, Duration.ZERO);
-  }
-
-  private JsonRpcException(int code, String message, Optional<Bytes> data, Duration retryAfter) {
+  JsonRpcException(int code, String message, Optional<Bytes> data, Duration retryAfter) {
     super(message);
     this.code = code;
     this.data = data;
@@ -69,12 +110,22 @@ final class JsonRpcException extends RuntimeException {
 
   /** Returns whether it is the contract, and not the provider, that refuses. */
   boolean isRevert() {
-    return code == EXECUTION_REVERTED || data.isPresent() || saysAny(List.of("execution reverted"));
+    return data.isPresent();
   }
 
-  /** Returns whether this transaction, or another one of the account, has the nonce already. */
-  boolean isNonceInUse() {
-    return saysAny(NONCE_IN_USE);
+  /** Returns whether the nonce is taken or the fee too low, so that the sender should carry on. */
+  boolean isPoolConflict() {
+    return saysAny(POOL_CONFLICT) || isReplacementRefused();
+  }
+
+  /** Returns whether the pool keeps another transaction with the same nonce. */
+  boolean isReplacementRefused() {
+    return saysAny(REPLACEMENT_REFUSED);
+  }
+
+  /** While geth builds its index, it gives this answer for every transaction without a receipt. */
+  boolean isIndexing() {
+    return saysAny(List.of("transaction indexing is in progress"));
   }
 
   /** Returns whether the transaction is at fault, so that every provider would refuse it. */
@@ -107,7 +158,11 @@ final class JsonRpcException extends RuntimeException {
   }
 
   private boolean saysAny(List<String> words) {
-    String message = String.valueOf(getMessage()).toLowerCase(Locale.ROOT);
-    return words.stream().anyMatch(message::contains);
+    String message = letters(String.valueOf(getMessage()));
+    return words.stream().map(JsonRpcException::letters).anyMatch(message::contains);
+  }
+
+  private static String letters(String text) {
+    return SEPARATORS.matcher(text.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 }

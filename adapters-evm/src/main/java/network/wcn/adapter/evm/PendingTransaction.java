@@ -36,12 +36,13 @@ import org.web3j.utils.Convert;
 final class PendingTransaction {
   private static final Logger log = LoggerFactory.getLogger(PendingTransaction.class);
   private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(10), MAX_PAUSE);
+  static final Backoff PAUSES = new Backoff(Duration.ofMillis(10), MAX_PAUSE);
 
   private final Providers providers;
   private final ChainSigner signer;
   private final EvmSettings settings;
   private final NonceSearch nonce;
+  private final TransactionJournal journal;
   private final Metrics.Counter bumps;
 
   /** The signed versions by hash, the latest last. */
@@ -50,6 +51,14 @@ final class PendingTransaction {
   private UnsignedTransaction transaction;
   private long bumpAtNanos;
   private int sendCount;
+
+  /** The fees of a stuck transaction with the same nonce, which this one may outbid. */
+  private final Optional<UnsignedTransaction.Fees> replaced;
+
+  /** Whether an unknown transaction has the nonce in the pool. A higher fee would replace it. */
+  private boolean isBlocked;
+
+  private boolean wasAccepted;
 
   /** How many rounds in a row have found the nonce used, and no receipt. */
   private int roundsWithoutReceipt;
@@ -64,12 +73,16 @@ final class PendingTransaction {
       ChainSigner signer,
       EvmSettings settings,
       UnsignedTransaction transaction,
+      Optional<UnsignedTransaction.Fees> replaced,
+      TransactionJournal journal,
       Metrics.Counter bumps) {
     this.providers = providers;
     this.signer = signer;
     this.settings = settings;
     this.transaction = transaction;
     this.nonce = new NonceSearch(providers, signer.account(), transaction.nonce());
+    this.replaced = replaced;
+    this.journal = journal;
     this.bumps = bumps;
   }
 
@@ -102,6 +115,10 @@ final class PendingTransaction {
         lastFailure = Optional.of(fault);
       }
     }
+    if (isBlocked && own().isEmpty()) {
+      throw new ChainException(
+          NonceChoice.obstacle(signer.account(), transaction.nonce(), Optional.empty()));
+    }
     return Optional.of(lastResort());
   }
 
@@ -115,7 +132,11 @@ final class PendingTransaction {
                     settings.maxGasPriceGwei(),
                     EvmSettings.MAX_GAS_PRICE));
       }
-      sign(transaction);
+      sign(
+          replaced
+              .map(old -> transaction.withFees(old.bumped().atLeast(transaction.fees())))
+              .filter(offer -> !isTooExpensive(offer))
+              .orElse(transaction));
     } catch (ChainException fault) {
       throw CallNotSentException.before(fault);
     }
@@ -123,7 +144,7 @@ final class PendingTransaction {
       sendLatest();
     } catch (JsonRpcException refused) {
       // Suppressed are the failures of providers asked before, which may have accepted it.
-      if (!refused.isNonceInUse() && refused.getSuppressed().length == 0) {
+      if (!refused.isPoolConflict() && refused.getSuppressed().length == 0) {
         throw CallNotSentException.before(
             new ChainException(
                 "the chain rejected a transaction from %s: %s"
@@ -139,13 +160,28 @@ final class PendingTransaction {
 
   /** Begins with another provider each time, because one may accept it and not pass it on. */
   private void sendLatest() {
-    providers.askOnce(sendCount++, Queries.send(versions.lastEntry().getValue()));
+    if (!isBlocked) {
+      journal.record(transaction);
+    }
+    try {
+      providers.askOnce(sendCount++, Queries.send(versions.lastEntry().getValue()));
+      wasAccepted = true;
+      isBlocked = false;
+    } catch (JsonRpcException refused) {
+      // What the pool has at this nonce may be an earlier version, or the one to replace.
+      boolean mayBeOurs = wasAccepted || versions.size() > 1 || replaced.isPresent();
+      isBlocked |= refused.isReplacementRefused() && !mayBeOurs;
+      if (!mayBeOurs && (isBlocked || refused.isInvalidTransaction())) {
+        journal.clear();
+      }
+      throw refused;
+    }
   }
 
   private void onPending(Supplier<UnsignedTransaction.Fees> fees, boolean isResendDue) {
     roundsWithoutReceipt = 0;
     inclusion = Optional.empty();
-    boolean isBumpDue = System.nanoTime() - bumpAtNanos >= 0;
+    boolean isBumpDue = !isBlocked && System.nanoTime() - bumpAtNanos >= 0;
     if (isBumpDue) {
       raiseFee(fees.get());
     }
@@ -186,9 +222,13 @@ final class PendingTransaction {
   /** Asks another provider in each round without a receipt: the first one may lag. */
   private Optional<Outcome> outcome() {
     for (String hash : versions.keySet()) {
-      Optional<Outcome> outcome = providers.askFrom(roundsWithoutReceipt, Queries.outcome(hash));
-      if (outcome.isPresent()) {
-        return outcome;
+      try {
+        Optional<Outcome> outcome = providers.askFrom(roundsWithoutReceipt, Queries.outcome(hash));
+        if (outcome.isPresent()) {
+          return outcome;
+        }
+      } catch (JsonRpcException indexing) {
+        lastFailure = Optional.of(indexing);
       }
     }
     return Optional.empty();
@@ -239,12 +279,12 @@ final class PendingTransaction {
     throw late;
   }
 
-  private static void sleep(Duration pause) {
+  static void sleep(Duration pause) {
     try {
       Thread.sleep(pause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ChainException("interrupted while waiting for a receipt", e);
+      throw new ChainException("interrupted while waiting for a transaction", e);
     }
   }
 }

@@ -3,11 +3,15 @@ package network.wcn.adapter.evm;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.MalformedMessageException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One server that gives access to the blockchain (a provider), and whether it is healthy.
@@ -20,6 +24,7 @@ final class Provider implements AutoCloseable {
   /** Placeholder for a chain ID that is not known yet. */
   static final long UNKNOWN_CHAIN = -1;
 
+  private static final Logger log = LoggerFactory.getLogger(Provider.class);
   private static final int FAILURES_TO_OPEN = 3;
   private static final CircuitBreakerConfig BREAKER =
       CircuitBreakerConfig.custom()
@@ -95,9 +100,7 @@ final class Provider implements AutoCloseable {
           name + " is rate limiting requests for " + (pause.toSeconds() + 1) + " s", pause);
     }
     try {
-      if (!isVerified) {
-        verifyChain();
-      }
+      verifyChain();
       T answer = request(query);
       succeeded();
       return answer;
@@ -114,6 +117,22 @@ final class Provider implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the answer to the first of these queries that it supports. Providers refuse optional
+   * methods in many ways, so no failure counts against its health.
+   */
+  <T> Optional<T> probe(List<Query<Optional<T>>> alternatives) {
+    for (Query<Optional<T>> query : alternatives) {
+      try {
+        verifyChain();
+        return request(query);
+      } catch (JsonRpcException | ChainException refused) {
+        log.debug("{} does not serve {}: {}", name, query.method(), refused.getMessage());
+      }
+    }
+    return Optional.empty();
+  }
+
   private <T> T request(Query<T> query) {
     requests.increment();
     try {
@@ -125,6 +144,9 @@ final class Provider implements AutoCloseable {
   }
 
   private void verifyChain() {
+    if (isVerified) {
+      return;
+    }
     long served = request(Queries.chainId());
     chainId.compareAndSet(UNKNOWN_CHAIN, served);
     if (chainId.get() != served) {

@@ -157,10 +157,23 @@ final class Providers implements AutoCloseable {
     }
   }
 
-  private <T> T firstAnswer(int offset, Query<T> query) {
+  /** Returns the first thing that up to {@code maxProviders} find; see {@link Provider#probe}. */
+  <T> Optional<T> probe(List<Query<Optional<T>>> alternatives, int maxProviders) {
+    return rotated(0).stream()
+        .filter(Provider::isAvailable)
+        .limit(maxProviders)
+        .flatMap(provider -> provider.probe(alternatives).stream())
+        .findFirst();
+  }
+
+  private List<Provider> rotated(int offset) {
     List<Provider> rotated = new ArrayList<>(providers);
     Collections.rotate(rotated, -(heads.preferred() + offset));
-    Queue<Provider> untried = new ArrayDeque<>(rotated);
+    return rotated;
+  }
+
+  private <T> T firstAnswer(int offset, Query<T> query) {
+    Queue<Provider> untried = new ArrayDeque<>(rotated(offset));
     List<RuntimeException> failures = new ArrayList<>();
     for (int turn = 0; !untried.isEmpty(); turn++) {
       Provider provider = untried.remove();

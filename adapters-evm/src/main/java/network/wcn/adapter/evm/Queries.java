@@ -128,6 +128,15 @@ final class Queries {
         EthGetTransactionCount::getTransactionCount);
   }
 
+  /** Returns the ways to ask for a transaction in the pool. Neither is a standard. */
+  static List<Query<Optional<PooledTransaction>>> pooled(OperatorId from, BigInteger nonce) {
+    return List.of(
+        Query.ofJson("txpool_contentFrom", List.of(from.toString()))
+            .map(pool -> PooledTransaction.read(pool.findPath(nonce.toString()))),
+        Query.ofJson("eth_getTransactionBySenderAndNonce", List.of(from.toString(), Hex.of(nonce)))
+            .map(PooledTransaction::read));
+  }
+
   /** Runs a call on the state after a block; by default the newest. A revert is its answer. */
   static Query<Bytes> call(Call call, OptionalLong block) {
     return Query.of(ETH.ethCall(call.request(), at(block)), answer -> Hex.bytes(answer.getValue()))
@@ -149,18 +158,28 @@ final class Queries {
     return Query.of(
             ETH.ethSendRawTransaction(Hex.of(signed)),
             answer -> Hex.bytes(answer.getTransactionHash()))
-        .answeredBy(error -> error.isNonceInUse() || error.isInvalidTransaction());
+        .answeredBy(error -> error.isPoolConflict() || error.isInvalidTransaction());
   }
 
-  /** Answers empty while the provider knows no block with the transaction. */
+  /**
+   * Answers empty while the provider knows no block with the transaction. That it is still indexing
+   * is an answer too.
+   */
   static Query<Optional<Outcome>> outcome(String hash) {
     return Query.of(
-        ETH.ethGetTransactionReceipt(hash),
-        answer ->
-            answer
-                .getTransactionReceipt()
-                .filter(receipt -> receipt.getBlockNumberRaw() != null)
-                .map(Queries::outcome));
+            ETH.ethGetTransactionReceipt(hash),
+            answer ->
+                answer.getTransactionReceipt().filter(Queries::isInBlock).map(Queries::outcome))
+        .answeredBy(JsonRpcException::isIndexing);
+  }
+
+  /**
+   * With Flashblocks, a receipt comes before its block, and has a block hash of zeros until then.
+   */
+  private static boolean isInBlock(TransactionReceipt receipt) {
+    return receipt.getBlockNumberRaw() != null
+        && receipt.getBlockHash() != null
+        && !receipt.getBlockHash().matches("0x0*");
   }
 
   /** Answers the same from the receipts of a whole block. */

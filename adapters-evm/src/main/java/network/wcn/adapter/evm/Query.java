@@ -1,6 +1,7 @@
 package network.wcn.adapter.evm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import network.wcn.wire.MalformedMessageException;
@@ -22,6 +23,12 @@ record Query<T>(
         request,
         answer -> read.apply(RpcMessages.decode(answer, request.getResponseType())),
         _ -> false);
+  }
+
+  /** Returns the same for a method that web3j has no type for. */
+  static Query<JsonNode> ofJson(String method, List<?> parameters) {
+    return new Query<>(
+        RpcMessages.request(method, parameters), answer -> answer.path("result"), _ -> false);
   }
 
   /** Returns this query with the errors that count as its answer. */

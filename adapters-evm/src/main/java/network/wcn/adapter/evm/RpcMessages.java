@@ -4,10 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import network.wcn.domain.Bytes;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.wire.MalformedMessageException;
 import org.web3j.protocol.ObjectMapperFactory;
@@ -18,7 +14,6 @@ import org.web3j.protocol.core.methods.response.VoidResponse;
 /** Converts between web3j's requests and responses and the JSON that servers exchange. */
 final class RpcMessages {
   private static final ObjectMapper JSON = ObjectMapperFactory.getObjectMapper();
-  private static final Pattern HEX = Pattern.compile("0x((?:[0-9a-fA-F]{2})*+)");
   private static final int MAX_PRINTED_LENGTH = 200;
 
   private RpcMessages() {}
@@ -64,10 +59,7 @@ final class RpcMessages {
   static JsonNode checked(JsonNode answer, ProviderUrl from) {
     JsonNode error = answer.path("error");
     if (error.isObject()) {
-      throw new JsonRpcException(
-          error.path("code").asInt(),
-          printable(error.path("message").asText("error without a message"), from),
-          errorData(error.path("data")));
+      throw RpcErrors.read(error, from);
     }
     if (!answer.has("result")) {
       throw new ChainException(
@@ -89,15 +81,6 @@ final class RpcMessages {
       // The cause would quote the answer, which may repeat a secret.
       throw new MalformedMessageException("the result is not of type " + type.getSimpleName());
     }
-  }
-
-  /** Providers put revert data into a string, behind words in a string, or into an object. */
-  private static Optional<Bytes> errorData(JsonNode data) {
-    if (data.isObject()) {
-      return errorData(data.has("data") ? data.path("data") : data.path("originalError"));
-    }
-    Matcher hex = HEX.matcher(data.asText(""));
-    return hex.find() ? Optional.of(Bytes.fromHex(hex.group(1))) : Optional.empty();
   }
 
   /** Returns a provider's words, shortened and without the secrets of its URL. */

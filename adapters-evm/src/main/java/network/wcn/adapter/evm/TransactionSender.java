@@ -1,9 +1,6 @@
 package network.wcn.adapter.evm;
 
-import io.github.resilience4j.retry.Retry;
-import io.github.resilience4j.retry.RetryConfig;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,9 +17,9 @@ import network.wcn.port.metrics.Metrics;
  * Sends the transactions of one account, one after another, and waits until each is on chain.
  *
  * <p>A provider first simulates the call ({@code eth_estimateGas}), which finds most refusals
- * before anything is sent. Then the call is sent with the account's next nonce. The chain takes one
- * transaction per nonce: if that is one of another process, the call is simulated again and sent
- * with a new nonce. So no call is made twice.
+ * before anything is sent. Then the call is sent with a nonce from {@link NonceChoice}. The chain
+ * takes one transaction per nonce: if that is one of another process, the call is simulated again
+ * and sent with a new nonce. So no call is made twice.
  */
 final class TransactionSender {
   /** The most gas that one transaction may have (EIP-7825). */
@@ -45,6 +42,8 @@ final class TransactionSender {
   private final Providers providers;
   private final ChainSigner signer;
   private final EvmSettings settings;
+  private final TransactionJournal journal;
+  private final NonceChoice nonces;
   private final Metrics.Counter accepted;
   private final Metrics.Counter refused;
   private final Metrics.Counter failed;
@@ -59,6 +58,11 @@ final class TransactionSender {
     this.providers = providers;
     this.signer = signer;
     this.settings = settings;
+    this.journal =
+        new TransactionJournal(
+            () -> TransactionJournal.file(settings, providers.chainId(), signer.account()));
+    this.nonces =
+        new NonceChoice(providers, signer.account(), settings, this::newestBlock, journal);
     this.accepted = metrics.counter("wcn_chain_transactions", "outcome", "accepted");
     this.refused = metrics.counter("wcn_chain_transactions", "outcome", "refused");
     this.failed = metrics.counter("wcn_chain_transactions", "outcome", "failed");
@@ -76,29 +80,16 @@ final class TransactionSender {
   }
 
   /**
-   * Returns the account's next nonce, once none of its transactions waits for a block.
+   * Returns the nonce that the next call will have, once earlier transactions are mined or stuck.
    *
-   * @throws ChainException if one still waits after the timeout of a transaction
+   * @throws ChainException if one that is not ours blocks the account
    */
   BigInteger settledNonce() {
-    RetryConfig everySecond =
-        RetryConfig.<Optional<BigInteger>>custom()
-            .maxAttempts(
-                Math.clamp(settings.transactionTimeout().toSeconds(), 1, Integer.MAX_VALUE))
-            .waitDuration(Duration.ofSeconds(1))
-            .retryOnResult(Optional::isEmpty)
-            .retryOnException(_ -> false)
-            .build();
-    return Retry.of("nonce", everySecond)
-        .executeSupplier(this::nonceIfSettled)
-        .orElseThrow(() ->
-            new ChainException("an earlier transaction of " + account() + " is still pending"));
+    return nonces.next(call(Optional.empty(), Bytes.empty())).nonce();
   }
 
-  private Optional<BigInteger> nonceIfSettled() {
-    BigInteger pending = providers.ask(Queries.pendingNonce(account()));
-    return Optional.of(providers.ask(Queries.nonce(account(), OptionalLong.empty())))
-        .filter(next -> next.compareTo(pending) >= 0);
+  private long newestBlock() {
+    return Math.max(receiptBlock, providers.ask(Queries.blockNumber()));
   }
 
   /**
@@ -108,8 +99,7 @@ final class TransactionSender {
    * @throws RevertException if the contract reverts
    */
   BigInteger gas(Optional<OperatorId> to, Bytes data) {
-    long block = Math.max(receiptBlock, providers.ask(Queries.blockNumber()));
-    return gas(providers, call(to, data), block);
+    return gas(providers, call(to, data), newestBlock());
   }
 
   /** Returns the same for any sender, on the state after a block. */
@@ -150,9 +140,8 @@ final class TransactionSender {
     queue.lock();
     try {
       for (int i = 0; i < MAX_NONCES; i++) {
-        Optional<Outcome> outcome =
-            new PendingTransaction(providers, signer, settings, prepare(to, data), bumps)
-                .send(this::fees);
+        Optional<Outcome> outcome = prepare(to, data).send(this::fees);
+        journal.clear();
         if (outcome.isPresent()) {
           return checked(outcome.get(), call(to, data));
         }
@@ -175,9 +164,14 @@ final class TransactionSender {
     }
   }
 
-  private UnsignedTransaction prepare(Optional<OperatorId> to, Bytes data) {
+  private PendingTransaction prepare(Optional<OperatorId> to, Bytes data) {
     try {
-      return draft(to, data, gasLimit(gas(to, data)));
+      NonceChoice.Choice choice = nonces.next(call(to, data));
+      var transaction =
+          new UnsignedTransaction(
+              providers.chainId(), choice.nonce(), gasLimit(gas(to, data)), to, data, fees());
+      return new PendingTransaction(
+          providers, signer, settings, transaction, choice.replaced(), journal, bumps);
     } catch (ChainException fault) {
       throw CallNotSentException.before(fault);
     }
@@ -189,7 +183,8 @@ final class TransactionSender {
           "the call takes " + estimate + " gas, and a transaction may have " + MAX_GAS);
     }
     long gas = estimate.longValue();
-    return BigInteger.valueOf(Math.min(MAX_GAS, gas + gas * MARGIN_PERCENT / 100 + MARGIN_GAS));
+    long limit = Math.min(MAX_GAS, gas + gas * MARGIN_PERCENT / 100 + MARGIN_GAS);
+    return BigInteger.valueOf(Math.max(gas, PooledTransaction.marked(limit)));
   }
 
   /** Returns the transaction that would be sent next, at the fees of the moment. */

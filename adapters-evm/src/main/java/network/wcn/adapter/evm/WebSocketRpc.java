@@ -68,8 +68,7 @@ final class WebSocketRpc implements JsonRpc {
       if (e.getCause() instanceof WebSocketHandshakeException refused) {
         throw HttpStatus.failure(refused.getResponse(), url, method);
       }
-      String why = e.getCause() instanceof ChainException said ? ": " + said.getMessage() : "";
-      throw new ChainException(url.route() + " does not answer " + method + why, e);
+      throw RpcErrors.noAnswer(url, method, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ChainException("interrupted while " + url + " was asked for " + method, e);

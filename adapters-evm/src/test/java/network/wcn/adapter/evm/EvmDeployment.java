@@ -19,23 +19,35 @@ import network.wcn.tck.cluster.TestAccount;
  * alone.
  */
 final class EvmDeployment implements Deployment {
-  private final DevelopmentChain chain;
+  private final int port;
+  private final long chainId;
   private final String scheme;
   private final OperatorId contract;
   private final List<AutoCloseable> open = new ArrayList<>();
 
   EvmDeployment(DevelopmentChain chain, String scheme, Genesis genesis) {
-    this.chain = chain;
+    this(chain.port(), DevelopmentChain.CHAIN_ID, scheme, genesis);
+  }
+
+  EvmDeployment(int port, long chainId, String scheme, Genesis genesis) {
+    this.port = port;
+    this.chainId = chainId;
     this.scheme = scheme;
     this.contract =
         EvmContractDeployment.deploy(
-            settings(List.of(chain.httpUrl())), signer(TestAccount.OWNER), genesis);
+            settings(List.of(URI.create("http://127.0.0.1:" + port)), chainId),
+            signer(TestAccount.OWNER),
+            genesis);
   }
 
   static EvmSettings settings(List<URI> providers) {
+    return settings(providers, DevelopmentChain.CHAIN_ID);
+  }
+
+  private static EvmSettings settings(List<URI> providers, long chainId) {
     return new EvmSettings(
         providers,
-        OptionalLong.of(DevelopmentChain.CHAIN_ID),
+        OptionalLong.of(chainId),
         Duration.ofMillis(300),
         Duration.ofSeconds(5),
         Duration.ofSeconds(60),
@@ -54,10 +66,10 @@ final class EvmDeployment implements Deployment {
 
   @Override
   public Connection connect(Optional<TestAccount> signer) {
-    FaultyLink link = new FaultyLink(chain.port());
+    FaultyLink link = new FaultyLink(port);
     EvmClusterContract adapter =
         new EvmClusterContract(
-            settings(List.of(link.url(scheme))),
+            settings(List.of(link.url(scheme)), chainId),
             contract,
             signer.map(EvmDeployment::signer),
             Metrics.none());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigInteger;
 import java.net.URI;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -80,6 +83,43 @@ class HostedProvidersIT extends EvmFaultFixture {
     assertEquals(BigInteger.TWO, owner.version());
     assertEquals("0x1", chain.receipt(receipt.transaction()).path("status").asText());
     assertEquals(0, metrics.count("wcn_chain_nonce_conflicts"));
+  }
+
+  @Test
+  void aReceiptFromBeforeItsBlockIsSealedDoesNotCount() {
+    AtomicInteger shown = new AtomicInteger();
+    provider.change(
+        RECEIPT,
+        found ->
+            found instanceof ObjectNode receipt && shown.incrementAndGet() == 1
+                ? receipt.put("blockHash", word(0))
+                : found);
+
+    owner(contract, provider.url()).submit(update(1));
+
+    assertThat(shown).hasValueGreaterThan(1);
+  }
+
+  @Test
+  void aFeeIsRaisedWhileTheProviderIsIndexing() throws Exception {
+    provider.refuse(RECEIPT, "transaction indexing is in progress");
+    chain.rpc("evm_setAutomine", false);
+    EvmClusterContract owner =
+        opened(
+            new EvmClusterContract(
+                settings(Duration.ofMillis(100), 1, provider.url()),
+                contract,
+                Optional.of(EvmDeployment.signer(TestAccount.OWNER)),
+                metrics));
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<?> call = threads.submit(() -> owner.submit(update(1)));
+      await().until(() -> call.isDone() || metrics.count("wcn_chain_fee_bumps") > 0);
+      provider.behave();
+      chain.rpc("evm_setAutomine", true);
+      chain.rpc("evm_mine");
+      call.get();
+    }
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import network.wcn.domain.identity.OperatorId;
@@ -74,11 +74,12 @@ class TransactionFaultsIT extends EvmFaultFixture {
     OperatorId contract = deploy(chain);
     FaultyProvider forgetful = opened(new FaultyProvider(chain.httpUrl()));
     EvmClusterContract owner = owner(contract, forgetful.url());
-    AtomicBoolean isForgetful = new AtomicBoolean(true);
+    // The sender asks for the pending nonce and for the mined one.
+    AtomicInteger staleAnswers = new AtomicInteger(2);
     forgetful.change(
         "eth_getTransactionCount",
         nonce ->
-            isForgetful.getAndSet(false)
+            staleAnswers.getAndDecrement() > 0
                 ? JsonNodeFactory.instance.textNode(
                     Hex.of(TestChain.number(nonce).subtract(BigInteger.ONE)))
                 : nonce);

@@ -113,6 +113,7 @@ final class NodeModule {
     try {
       return EvmSettings.of(chain.providers(), chain.chainId(), chain.maxGasPriceGwei())
           .withPollIntervals(chain.pollInterval(), subscribed)
+          .withJournal(GivenVariables::lookUp)
           .withProxies(new ProxyVariables(GivenVariables::lookUp));
     } catch (IllegalArgumentException e) {
       throw new StartException("Failed to read the settings of the chain", e);

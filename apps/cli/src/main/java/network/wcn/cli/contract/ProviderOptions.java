@@ -61,12 +61,24 @@ final class ProviderOptions {
             .find(EvmSettings.MAX_GAS_PRICE)
             .map(text -> sources.read(text, SettingType.GAS_PRICE_GWEI, EvmSettings.MAX_GAS_PRICE));
     SystemTrust.install();
+    EvmSettings settings =
+        sources
+            .output()
+            .checked(() ->
+                EvmSettings.of(
+                        providers,
+                        id.map(OptionalLong::of).orElseGet(OptionalLong::empty),
+                        maxGasPrice)
+                    .withJournal(sources.variables().environment())
+                    .withProxies(new ProxyVariables(sources.variables().environment())));
     return sources
-        .output()
-        .checked(() ->
-            EvmSettings.of(
-                    providers, id.map(OptionalLong::of).orElseGet(OptionalLong::empty), maxGasPrice)
-                .withProxies(new ProxyVariables(sources.variables().environment())));
+        .variables()
+        .find(EvmSettings.REPLACE_NONCE)
+        .map(text ->
+            sources.read(
+                text, SettingType.integer(0, Integer.MAX_VALUE), EvmSettings.REPLACE_NONCE))
+        .map(settings::replacing)
+        .orElse(settings);
   }
 
   /**

@@ -59,6 +59,7 @@ public final class OracleAdapters {
     SystemTrust.install();
 
     return EvmSettings.of(settings.providers(), settings.chainId(), settings.maxGasPriceGwei())
+        .withJournal(GivenVariables::lookUp)
         .withProxies(new ProxyVariables(GivenVariables::lookUp));
   }
 }
