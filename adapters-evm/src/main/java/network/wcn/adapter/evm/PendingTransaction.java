@@ -145,6 +145,8 @@ final class PendingTransaction {
     } catch (JsonRpcException refused) {
       // Suppressed are the failures of providers asked before, which may have accepted it.
       if (!refused.isPoolConflict() && refused.getSuppressed().length == 0) {
+        // Otherwise each retry would outbid an offer that no pool has.
+        replaced.map(transaction::withFees).ifPresent(journal::record);
         throw CallNotSentException.before(
             new ChainException(
                 "the chain rejected a transaction from %s: %s"

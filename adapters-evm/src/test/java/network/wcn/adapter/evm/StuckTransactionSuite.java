@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -99,11 +101,7 @@ abstract class StuckTransactionSuite extends EvmFaultFixture {
         .hasMessageContainingAll("no provider shows", "WCN_REPLACE_NONCE=0");
 
     assertThat(metrics.count("wcn_chain_fee_bumps")).isZero();
-    assertThat(
-            TransactionJournal.file(
-                    settings(PATIENT), TestChain.small(rpc.call("eth_chainId")), signer.account())
-                .orElseThrow())
-        .doesNotExist();
+    assertThat(journal()).doesNotExist();
     assertThat(errorsOf(provider.url())).isZero();
     assertReplaces(hash, settings(PATIENT).replacing(0));
   }
@@ -133,6 +131,21 @@ abstract class StuckTransactionSuite extends EvmFaultFixture {
   }
 
   @Test
+  void aRejectedReplacementDoesNotRaiseTheNextOffer() throws IOException {
+    EvmConnection connection = connect(settings(IMPATIENT));
+    hidePool();
+    assertThatThrownBy(() -> connection.send(TARGET, OLD_CALL))
+        .hasMessageContaining("has not been mined");
+    String noted = Files.readString(journal());
+    provider.refuse("eth_sendRawTransaction", "insufficient funds");
+
+    assertThatThrownBy(() -> connection.send(TARGET, NEW_CALL))
+        .isInstanceOf(CallNotSentException.class);
+
+    assertThat(journal()).hasContent(noted);
+  }
+
+  @Test
   void theNonceOfADroppedTransactionIsUsedAgain() {
     AtomicBoolean isPending = new AtomicBoolean(true);
     provider.change(
@@ -155,6 +168,11 @@ abstract class StuckTransactionSuite extends EvmFaultFixture {
               rpc.call("eth_getTransactionByHash", call.get().transaction()).path("nonce").asText())
           .isEqualTo("0x0");
     }
+  }
+
+  private Path journal() {
+    long chainId = TestChain.small(rpc.call("eth_chainId"));
+    return TransactionJournal.file(settings(PATIENT), chainId, signer.account()).orElseThrow();
   }
 
   private JsonNode pool() {
