@@ -115,8 +115,7 @@
     <resilience4j.version>2.4.0</resilience4j.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- The last that uses Jackson 2, as we do; later ones would add Jackson 3 beside it. -->
-    <web3j.version>5.0.2</web3j.version>
+    <web3j.version>6.1.0</web3j.version>
   </properties>
 
   <dependencyManagement>
@@ -524,6 +523,11 @@
         <artifactId>core</artifactId>
         <version>${web3j.version}</version>
         <exclusions>
+          <!-- Declared, but unused. -->
+          <exclusion>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcutil-jdk18on</artifactId>
+          </exclusion>
           <!-- Only its requests and responses are used: no transports, name service, blobs or signers. -->
           <exclusion>
             <groupId>com.github.jnr</groupId>
@@ -556,6 +560,11 @@
         <artifactId>crypto</artifactId>
         <version>${web3j.version}</version>
         <exclusions>
+          <!-- Declared, but unused. -->
+          <exclusion>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcutil-jdk18on</artifactId>
+          </exclusion>
           <!-- Blob transactions: 30 jars, unused. -->
           <exclusion>
             <groupId>io.consensys.protocols</groupId>

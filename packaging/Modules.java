@@ -70,4 +70,5 @@ static boolean isOptional(String module, String user) {
 static final Map<String, List<String>> OPTIONAL =
     Map.of(
         // Jackson looks whether java.beans is there.
-        "java.desktop", List.of("com/fasterxml/jackson/databind/ext/"));
+        "java.desktop",
+        List.of("com/fasterxml/jackson/databind/ext/", "tools/jackson/databind/ext/beans/"));

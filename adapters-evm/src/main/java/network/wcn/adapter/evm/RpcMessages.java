@@ -13,7 +13,7 @@ import org.web3j.protocol.core.methods.response.VoidResponse;
 
 /** Converts between web3j's requests and responses and the JSON that servers exchange. */
 final class RpcMessages {
-  private static final ObjectMapper JSON = ObjectMapperFactory.getObjectMapper();
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_PRINTED_LENGTH = 200;
 
   private RpcMessages() {}
@@ -76,8 +76,9 @@ final class RpcMessages {
    */
   static <R extends Response<?>> R decode(JsonNode answer, Class<R> type) {
     try {
-      return JSON.treeToValue(answer, type);
-    } catch (JsonProcessingException _) {
+      // web3j's types need its own mapper, whose Jackson has another major version than ours.
+      return ObjectMapperFactory.getObjectMapper().readValue(answer.toString(), type);
+    } catch (Exception _) {
       // The cause would quote the answer, which may repeat a secret.
       throw new MalformedMessageException("the result is not of type " + type.getSimpleName());
     }
