@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>One platform thread writes all waiting records (up to 512 or 8 MiB) as one batch and answers
  * their callers. So batches grow with the load, and a single write does not wait. If too much is
  * waiting, a write is refused at once, while a bulk transfer waits. Bulk transfers use at most half
- * of the queue.
+ * of the queue, and no more than one batch, so that writes do not time out behind them.
  */
 final class GroupCommitter implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GroupCommitter.class);
@@ -207,7 +207,9 @@ final class GroupCommitter implements AutoCloseable {
 
   private synchronized boolean addWhenThereIsRoom(Pending pending) {
     try {
-      while (!isClosed && bulkBytes > 0 && bulkBytes + pending.bytes > bounds.bytes / 2) {
+      while (!isClosed
+          && bulkBytes > 0
+          && bulkBytes + pending.bytes > Math.min(bounds.bytes / 2, BATCH_BYTES)) {
         wait();
       }
     } catch (InterruptedException _) {

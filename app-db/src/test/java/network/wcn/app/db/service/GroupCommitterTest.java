@@ -369,4 +369,21 @@ class GroupCommitterTest {
       assertMerged(deleted);
     }
   }
+
+  @Test
+  void aWriteWaitsBehindAtMostOneBatchOfCopiedRecords() throws Exception {
+    GroupCommitter committer = committer(100, MUCH);
+    holdTheGate(committer);
+    List<Merge> large = List.of(Samples.write("bulk", "x".repeat(5 << 20)));
+    var _ = committer.submitAll(large);
+    Thread transfer = Thread.ofPlatform().start(() -> committer.submitAll(large).join());
+    await().until(() -> transfer.getState() == WAITING);
+
+    var write = submit(committer, Samples.write("k", "v"));
+    store.openGate();
+
+    assertMerged(write);
+    transfer.join();
+    assertEquals(List.of(1, 2, 1), store.batchSizes());
+  }
 }

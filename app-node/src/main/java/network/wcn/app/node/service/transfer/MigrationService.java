@@ -73,6 +73,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   private final Ticker ticker;
   private final WorkerThreads threads = new WorkerThreads();
   private final Thread thread;
+  private final DatabaseFailures databaseFailures;
   private Optional<ShardCopier> copier = Optional.empty();
   private Optional<String> databaseProblem = Optional.empty();
   private Optional<PeerId> otherDriver = Optional.empty();
@@ -114,6 +115,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             ticker);
     NodeInspector inspector = new NodeInspector(parts.transport, adapters.addresses(), ticker);
     this.gate = gate;
+    this.databaseFailures = new DatabaseFailures(ticker);
     this.firstWrites = new FirstWrites(ShardSet.ALL, gate::on);
     this.prober =
         new Prober(
@@ -340,9 +342,13 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         "migration-step",
         () -> {
           try {
-            return step.call();
+            Runnable report = step.call();
+            return () -> {
+              databaseFailures.answered();
+              report.run();
+            };
           } catch (LinkException e) {
-            return failed("the operator's database does not answer: " + e.getMessage());
+            return () -> unanswered(e);
           } catch (TransferException | MalformedMessageException e) {
             return failed(String.valueOf(e.getMessage()));
           } catch (ChainException e) {
@@ -352,6 +358,15 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             return failed("interrupted");
           }
         });
+  }
+
+  private void unanswered(LinkException fault) {
+    if (databaseFailures.isDownAfterFailure()) {
+      failed("the operator's database does not answer: " + fault.getMessage()).run();
+    } else {
+      log.atDebug().setCause(fault).log("The database is busy or starting; retrying");
+      driver.failed("waiting for the operator's database, which is busy or starting", now());
+    }
   }
 
   private Runnable failed(String why) {
