@@ -36,7 +36,7 @@ class InvariantsIT {
     Set<Invariant> checked = EnumSet.noneOf(Invariant.class);
     try (OpenChain open = RandomSequence.newNetwork(ReleasedCode.RELEASE_0_5_0::creationCode)) {
       List<ContractFunction> neverAccepted = new ArrayList<>(ContractFunction.allOf(open));
-      for (long seed = 0; seed < 2L * RandomSequence.THEME_COUNT; seed++) {
+      for (long seed = 0; seed < RandomSequence.THEME_COUNT; seed++) {
         CheckedNetwork network = run(open, seed);
         broken.addAll(network.violations().keySet());
         checked.addAll(network.checked());

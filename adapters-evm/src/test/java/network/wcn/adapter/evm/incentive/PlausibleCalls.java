@@ -42,7 +42,7 @@ final class PlausibleCalls {
     if (function.contract().equals("StakeGovernor") && !function.name().equals("propose")) {
       return proposals.isEmpty()
           ? arguments.call(function)
-          : about(arguments.oneOf(proposals), function);
+          : about(choose(proposals, function), function);
     }
     return switch (function.name()) {
       case "applyFor" -> encode(application(roster));
@@ -100,6 +100,13 @@ final class PlausibleCalls {
         Duration.ofDays(random.nextInt(1, 4)),
         random.nextInt(1, 4),
         OpenChain.RULES.minScoreBps());
+  }
+
+  /** Few proposals get as far as the timelock, so {@code execute} prefers those. */
+  private Proposal choose(List<Proposal> proposals, ContractFunction function) {
+    List<Proposal> queued = proposals.stream().filter(each -> each.executableAt() != 0).toList();
+    boolean prefersQueued = function.name().equals("execute") && !queued.isEmpty();
+    return arguments.oneOf(prefersQueued ? queued : proposals);
   }
 
   private Bytes about(Proposal proposal, ContractFunction function) {

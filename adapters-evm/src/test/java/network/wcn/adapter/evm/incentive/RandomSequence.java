@@ -33,7 +33,7 @@ final class RandomSequence {
       List.of(
           "transferOperator transferOperator applyFor applyFor wait wait keep keep resume",
           "back back back transferOperator applyFor wait wait wait keep keep review claimAsBacker resume",
-          "propose castVote castVote castVoteWithReason castVoteBySig castVoteWithReasonAndParams castVoteWithReasonAndParamsBySig deadline deadline queue execute cancel",
+          "propose castVote castVote castVoteWithReason castVoteBySig castVoteWithReasonAndParams castVoteWithReasonAndParamsBySig deadline deadline queue queue execute execute",
           "applyFor applyFor pause resume resume wait wait review review advance",
           "applyFor applyFor wait wait keep keep keep suspend contest claim claimMany setMaintenance leave resume",
           "createLock createPermanentLock triggerUnlock convertToPermanent updateLock increaseUnlockTime increaseLockAmount withdrawAll wait keep resume");
@@ -156,6 +156,7 @@ final class RandomSequence {
           IncentiveChain.ORACLE,
           open.chain.address(IncentiveContract.PERFORMANCE_MANAGER),
           calls.report(random.nextInt(4) != 0));
+      contest(open.chain.performance.nextEpoch().plus(-1));
     }
     for (Standing candidate : network.roster().candidates()) {
       network.attempt(
@@ -171,6 +172,15 @@ final class RandomSequence {
             open.cluster,
             Abi.call("completeMigration(uint64)", Abi.big(view.migration().id())));
       }
+    }
+  }
+
+  private void contest(Epoch epoch) {
+    for (Standing member : network.roster().members()) {
+      network.attempt(
+          member.owner(),
+          open.chain.address(IncentiveContract.PERFORMANCE_MANAGER),
+          Abi.call("contest(uint64,uint64,string)", epoch, Abi.big(member.id()), "why"));
     }
   }
 
