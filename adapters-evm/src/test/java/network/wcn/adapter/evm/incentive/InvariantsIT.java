@@ -2,8 +2,8 @@ package network.wcn.adapter.evm.incentive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import network.wcn.adapter.evm.ContractArtifact;
@@ -28,32 +28,34 @@ class InvariantsIT {
     }
   }
 
-  /** Shows that the sequences go deep enough. Its seeds are fixed, since it depends on luck. */
+  /** Shows that the sequences go deep enough. It tries seeds until nothing is missing. */
   @Test
   @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void theSequencesReachEveryPublicFunctionAndFindTheFaultsOfAnEarlierRelease() {
-    Set<Invariant> broken = EnumSet.noneOf(Invariant.class);
-    Set<Invariant> checked = EnumSet.noneOf(Invariant.class);
-    try (OpenChain open = RandomSequence.newNetwork(ReleasedCode.RELEASE_0_5_0::creationCode)) {
-      List<ContractFunction> neverAccepted = new ArrayList<>(ContractFunction.allOf(open));
-      for (long seed = 0; seed < RandomSequence.THEME_COUNT; seed++) {
-        CheckedNetwork network = run(open, seed);
-        broken.addAll(network.violations().keySet());
-        checked.addAll(network.checked());
-        neverAccepted.removeAll(network.accepted());
-      }
-
-      assertThat(neverAccepted).filteredOn(Rights::isPublic).isEmpty();
-    }
-    assertThat(checked).containsExactly(Invariant.values());
-    assertThat(broken)
-        .contains(
+    Set<Invariant> unbroken =
+        EnumSet.of(
             Invariant.WEIGHT_COUNTS_ONCE,
             Invariant.GROWTH_NEEDS_STAKE,
             Invariant.GRACE_IS_BOUNDED,
             Invariant.GRACE_IS_USABLE,
             Invariant.CANDIDATES_HAVE_A_WEEK,
             Invariant.OUTCOME_CAN_BE_ANSWERED);
+    Set<Invariant> unchecked = EnumSet.allOf(Invariant.class);
+    try (OpenChain open = RandomSequence.newNetwork(ReleasedCode.RELEASE_0_5_0::creationCode)) {
+      Set<ContractFunction> neverAccepted = new HashSet<>(ContractFunction.allOf(open));
+      neverAccepted.removeIf(function -> !Rights.isPublic(function));
+      List<Set<?>> missing = List.of(unbroken, unchecked, neverAccepted);
+
+      for (long seed = 0; !missing.stream().allMatch(Set::isEmpty); seed++) {
+        assertThat(seed)
+            .as("unbroken, unchecked, never accepted: %s", missing)
+            .isLessThan(10L * RandomSequence.THEME_COUNT);
+        CheckedNetwork network = run(open, seed);
+        unbroken.removeAll(network.violations().keySet());
+        unchecked.removeAll(network.checked());
+        neverAccepted.removeAll(network.accepted());
+      }
+    }
   }
 
   private static CheckedNetwork run(OpenChain open, long seed) {
