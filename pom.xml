@@ -77,6 +77,8 @@
     <wcn.it.alone>none</wcn.it.alone>
     <!-- True in modules with few but long tests, which then start before the others. -->
     <wcn.test.first>false</wcn.test.first>
+    <!-- False in the modules that become packages. An SBOM hashes every library, which is slow. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
 
     <!-- Off: InvalidBlockTag repeats what -Xdoclint checks; ImmutableEnumChecker cannot see List.of; the scripts in packaging have no package. -->
     <wcn.error-prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:InvalidBlockTag:OFF -Xep:ImmutableEnumChecker:OFF -Xep:DefaultPackage:OFF -XepOpt:NullAway:AnnotatedPackages=network.wcn,com.example -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</wcn.error-prone>

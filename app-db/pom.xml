@@ -15,6 +15,7 @@
   <description>The database server.</description>
 
   <properties>
+    <cyclonedx.skip>false</cyclonedx.skip>
     <!-- Keys out of passphrases take long. -->
     <wcn.test.compiler>4</wcn.test.compiler>
   </properties>

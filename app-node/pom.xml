@@ -15,6 +15,7 @@
   <description>The node server.</description>
 
   <properties>
+    <cyclonedx.skip>false</cyclonedx.skip>
     <wcn.test.jar.phase>package</wcn.test.jar.phase>
     <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
   </properties>

@@ -16,6 +16,7 @@
   <description>Servers that are clients of the network: the relay and the gateway.</description>
 
   <properties>
+    <cyclonedx.skip>false</cyclonedx.skip>
     <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
   </properties>
 

@@ -16,6 +16,7 @@
   <description>A machine of a private network in one process, and the commands that make and mend such a network.</description>
 
   <properties>
+    <cyclonedx.skip>false</cyclonedx.skip>
     <wcn.it.forks>${wcn.it.forks.waiting}</wcn.it.forks>
   </properties>
 

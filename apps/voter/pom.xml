@@ -15,6 +15,10 @@
   <name>apps/voter</name>
   <description>A voter of a Raft group, for a network without a chain.</description>
 
+  <properties>
+    <cyclonedx.skip>false</cyclonedx.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>

@@ -15,6 +15,10 @@
   <name>testing/devnet</name>
   <description>A whole network on this machine.</description>
 
+  <properties>
+    <cyclonedx.skip>false</cyclonedx.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
