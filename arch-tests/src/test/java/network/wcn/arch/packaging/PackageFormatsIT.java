@@ -86,13 +86,14 @@ class PackageFormatsIT {
    */
   @ParameterizedTest
   @ValueSource(strings = {".", "usr"})
-  void anImageHasShellAndLoaderWhereProgramsLookForThem(String prefix) throws Exception {
+  void anImageHasShellLoaderAndCasWhereProgramsLookForThem(String prefix) throws Exception {
     assumeTrue(shell.tried("command -v dpkg").status() == 0, "needs Debian or Ubuntu");
 
     String found =
         shell.run(
             """
-            mkdir -p libc/{DEBIAN,%1$s/bin,%1$s/lib64}
+            mkdir -p libc/{DEBIAN,%1$s/bin,%1$s/lib64,usr/share/ca-certificates/mozilla}
+            echo root >libc/usr/share/ca-certificates/mozilla/root.crt
             echo shell >libc/%1$s/bin/busybox
             echo loader >libc/%1$s/lib64/ld.so
             printf 'Package: libc\\nVersion: 1\\nArchitecture: all\\n' >libc/DEBIAN/control
@@ -100,12 +101,12 @@ class PackageFormatsIT {
             work=$PWD/work
             source "$project/packaging/images"
             image_base libc.deb
-            cat work/base/{bin/sh,lib64/ld.so}
+            cat work/base/{bin/sh,lib64/ld.so,etc/ssl/certs/ca-certificates.crt}
             stat -c %%a work/data/{data,wcn/rocksdb,wcn/dump}
             """
                 .formatted(prefix));
 
-    assertEquals("shell\nloader\n1777\n1777\n1777", found);
+    assertEquals("shell\nloader\nroot\n1777\n1777\n1777", found);
   }
 
   @Test
