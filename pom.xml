@@ -16,25 +16,29 @@
     <module>core-domain</module>
     <module>ports</module>
     <module>testing/anvil</module>
-    <module>testing/tck</module>
     <module>wire-format</module>
+    <module>adapters-extra/engine-kit</module>
+    <module>testing/tck</module>
     <module>adapters-quic</module>
     <module>adapters-extra/memory</module>
     <module>adapters-rocksdb</module>
     <module>adapters-extra/lmdb</module>
     <module>adapters-evm</module>
     <module>adapters-extra/raft</module>
-    <module>apps/base</module>
+    <module>libs/base</module>
     <module>client</module>
     <module>client/bundle</module>
-    <module>apps/rewards</module>
+    <module>libs/rewards</module>
     <module>app-db</module>
+    <module>app-node/oracle</module>
     <module>app-node</module>
     <module>apps/voter</module>
-    <module>apps/oracle</module>
     <module>apps/cli</module>
+    <module>libs/client-base</module>
+    <module>apps/gateway</module>
+    <module>apps/relay</module>
     <module>apps/server</module>
-    <module>apps/relay-gateway</module>
+    <module>packaging/client-apps</module>
     <module>testing/devnet</module>
     <module>testing/simulator</module>
     <module>arch-tests</module>
@@ -106,10 +110,12 @@
     <!-- 0.10.9 needs agent15 3.2, which does not resolve. -->
     <kwik.version>0.10.8</kwik.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
+    <luaj.version>3.0.1</luaj.version>
     <micrometer.version>1.18.1</micrometer.version>
     <logback.version>1.6.10</logback.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -147,6 +153,13 @@
         <groupId>io.github.resilience4j</groupId>
         <artifactId>resilience4j-bom</artifactId>
         <version>${resilience4j.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -267,7 +280,22 @@
       </dependency>
       <dependency>
         <groupId>network.wcn</groupId>
-        <artifactId>wcn-client-apps</artifactId>
+        <artifactId>wcn-app-client-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-app-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-app-relay</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-engine-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -41,6 +41,12 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-adapters-lmdb</artifactId>
     </dependency>
+    <!-- For engines on WCN_CLASS_PATH. -->
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-engine-kit</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

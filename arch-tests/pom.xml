@@ -97,7 +97,11 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-client-apps</artifactId>
+      <artifactId>wcn-app-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-relay</artifactId>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
@@ -111,10 +115,23 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-app-rewards</artifactId>
     </dependency>
-    <!-- Optional for the client, but one of its public types shows it. -->
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-client-base</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-engine-kit</artifactId>
+    </dependency>
+    <!-- Optional for the client, but its public types show them. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

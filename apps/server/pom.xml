@@ -43,7 +43,11 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-client-apps</artifactId>
+      <artifactId>wcn-app-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-relay</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.crypto.tink</groupId>

@@ -78,7 +78,11 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-client-apps</artifactId>
+      <artifactId>wcn-app-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-relay</artifactId>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>

@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-engine-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-anvil</artifactId>
     </dependency>
     <!-- Optional: only CommandRun and RecordedValues need these two, and their users have them. -->

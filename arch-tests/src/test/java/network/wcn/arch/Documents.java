@@ -40,7 +40,7 @@ final class Documents {
       Pattern.compile("(?s)(?m)^ *@Tag\\(\"([^\"]+)\"\\)(?=.*?\\s(?:class|void) (\\w+))");
 
   private static final Pattern SERVER_SOURCE =
-      Pattern.compile("(apps/base|app-db|app-node|adapters-[\\w/]+)/src/main/.*\\.java");
+      Pattern.compile("(libs/base|app-db|app-node|adapters-[\\w/]+)/src/main/.*\\.java");
 
   private final Path root;
 

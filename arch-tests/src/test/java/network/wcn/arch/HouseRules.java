@@ -121,8 +121,13 @@ final class HouseRules {
   }
 
   /** No package under {@code root} depends on itself through others. */
-  static ArchRule hasNoCycles(String root) {
-    return slices().matching(root + ".(**)").should().beFreeOfCycles();
+  static ArchRule hasNoCycles(String root, Class<?>... ignoredTargets) {
+    return slices()
+        .matching(root + ".(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(
+            DescribedPredicate.alwaysTrue(), JavaClass.Predicates.belongToAnyOf(ignoredTargets));
   }
 
   /** Public methods and constructors of {@code packages} speak the JDK's and our own types only. */

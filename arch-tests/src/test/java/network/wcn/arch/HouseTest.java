@@ -8,6 +8,13 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import network.wcn.app.base.lifecycle.EntryPoint;
+import network.wcn.client.AttemptObserver;
+import network.wcn.client.ClientNode;
+import network.wcn.client.KeyPage;
+import network.wcn.client.NodeFailure;
+import network.wcn.client.OperationException;
+import network.wcn.client.RouteCounts;
+import network.wcn.client.Updated;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -113,7 +120,7 @@ class HouseTest {
         .check(HOUSE);
   }
 
-  /** The client library and apps/base show values of the domain, keys, metrics and clocks. */
+  /** The client library and libs/base show values of the domain, keys, metrics and clocks. */
   @Test
   void relayAndGatewayKnowTheClientLibraryAndWhatServersShare() {
     for (String part : List.of("relay", "gateway", "clientapp")) {
@@ -152,8 +159,8 @@ class HouseTest {
   @Test
   void theReaderOfRewardsKnowsNoServerAndNoAdapter() {
     HouseRules.knowsOnly(
-            "network.wcn.app.oracle.rewards..",
-            "network.wcn.app.oracle.rewards..",
+            "network.wcn.app.rewards..",
+            "network.wcn.app.rewards..",
             "network.wcn.app.base..",
             "network.wcn.port..",
             "network.wcn.wire..",
@@ -198,9 +205,27 @@ class HouseTest {
     }
   }
 
+  /**
+   * The client's internals use its public value types, whose released names share the facade's
+   * package.
+   */
   @Test
   void packagesFormNoCycle() {
-    HouseRules.hasNoCycles("network.wcn").check(HOUSE);
+    HouseRules.hasNoCycles(
+            "network.wcn",
+            AttemptObserver.class,
+            ClientNode.class,
+            KeyPage.class,
+            NodeFailure.class,
+            OperationException.class,
+            RouteCounts.class,
+            Updated.class)
+        .check(HOUSE);
+  }
+
+  @Test
+  void onlyTheClientUsesItsInternals() {
+    HouseRules.isUsedOnlyBy("network.wcn.client.internal..", "network.wcn.client..").check(HOUSE);
   }
 
   @Test

@@ -2,11 +2,12 @@ package network.wcn.client;
 
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import network.wcn.domain.api.Api;
+import network.wcn.client.internal.Addresses;
+import network.wcn.client.internal.NodeFailures;
+import network.wcn.client.internal.Nodes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.identity.StrayKeys;
-import network.wcn.port.rpc.LinkTarget;
 
 /**
  * A node that a client can connect to, either configured by the application or discovered in the
@@ -58,30 +59,9 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
     return new ClientNode(Optional.empty(), peer, Addresses.parse(host, port)).resolveOrThrow();
   }
 
-  /** Returns this node with the first address of its host, unless the name is unknown; blocks. */
-  Optional<ClientNode> resolve() {
-    return Addresses.lookUp(this).stream()
-        .findFirst()
-        .map(found ->
-            new ClientNode(operator, peer, new InetSocketAddress(found, address.getPort())));
-  }
-
   private ClientNode resolveOrThrow() {
-    return resolve()
-        .orElseThrow(() -> new IllegalArgumentException(NodeFailure.unknownHost(this).toString()));
-  }
-
-  /** Returns who runs this node: one of an unknown operator counts as an operator of its own. */
-  Object owner() {
-    return operator.isPresent() ? operator.get() : peer;
-  }
-
-  LinkTarget direct() {
-    return new LinkTarget(peer, address, Api.DIRECT);
-  }
-
-  LinkTarget coordinator() {
-    return new LinkTarget(peer, address, Api.COORDINATOR);
+    return Nodes.resolve(this)
+        .orElseThrow(() -> new IllegalArgumentException(NodeFailures.unknownHost(this).toString()));
   }
 
   @Override

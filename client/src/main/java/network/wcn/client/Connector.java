@@ -12,6 +12,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import network.wcn.client.internal.Addresses;
+import network.wcn.client.internal.ClientSettings;
+import network.wcn.client.internal.Failures;
+import network.wcn.client.internal.NodeFailures;
+import network.wcn.client.internal.Nodes;
+import network.wcn.client.internal.cluster.NodeSelection;
+import network.wcn.client.internal.cluster.ViewFollower;
+import network.wcn.client.internal.cluster.ViewPoll;
+import network.wcn.client.internal.direct.DirectCalls;
+import network.wcn.client.internal.routing.Dispatcher;
+import network.wcn.client.internal.time.ClockSync;
+import network.wcn.client.internal.verified.VerifiedNamespaces;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.port.rpc.LinkPool;
@@ -78,7 +90,7 @@ final class Connector implements AutoCloseable {
     if (known.isEmpty()) {
       throw notConnected(
           "could not resolve the address of any bootstrap node",
-          bootstrap.stream().map(NodeFailure::unknownHost).toList());
+          bootstrap.stream().map(NodeFailures::unknownHost).toList());
     }
     verified.bootstrap(known, addressesOf(known));
     dispatcher.start();
@@ -183,7 +195,7 @@ final class Connector implements AutoCloseable {
   private void install(List<ClientNode> nodes) {
     Map<Object, List<ClientNode>> byOperator = new LinkedHashMap<>();
     for (ClientNode node : nodes) {
-      byOperator.computeIfAbsent(node.owner(), _ -> new ArrayList<>()).add(node);
+      byOperator.computeIfAbsent(Nodes.owner(node), _ -> new ArrayList<>()).add(node);
     }
     links.keep(nodes);
     dispatcher.install(List.copyOf(byOperator.values()));
@@ -210,14 +222,15 @@ final class Connector implements AutoCloseable {
   }
 
   private boolean allRefused(List<NodeFailure> failures) {
-    return failures.stream().anyMatch(NodeFailure::isRefusal)
-        && failures.stream().allMatch(failure -> failure.isRefusal() || isUnknown(failure.node()));
+    return failures.stream().anyMatch(NodeFailures::isRefusal)
+        && failures.stream()
+            .allMatch(failure -> NodeFailures.isRefusal(failure) || isUnknown(failure.node()));
   }
 
   private static OperationException notConnected(String summary, List<NodeFailure> failures) {
     return Thread.currentThread().isInterrupted()
-        ? OperationException.noNode("interrupted while connecting", 0, List.of())
-        : OperationException.noNode(summary, 0, failures);
+        ? Failures.noNode("interrupted while connecting", 0, List.of())
+        : Failures.noNode(summary, 0, failures);
   }
 
   /** Stops following the cluster view. */

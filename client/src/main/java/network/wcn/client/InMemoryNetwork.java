@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import network.wcn.client.internal.Addresses;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;

@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import network.wcn.client.OperationException.Kind;
+import network.wcn.client.internal.Failures;
+import network.wcn.client.internal.listener.ClientListener;
+import network.wcn.client.internal.routing.Dispatcher;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
@@ -111,7 +114,7 @@ public final class MicrometerMetrics implements MeterBinder {
           .description("Requests to single nodes, retries included")
           .tags(tags)
           .tag("node", node.address().getHostString() + ":" + node.address().getPort())
-          .tag("outcome", failure.map(OperationException::kindOf).map(Kind::label).orElse(SUCCESS))
+          .tag("outcome", failure.map(Failures::kindOf).map(Kind::label).orElse(SUCCESS))
           .register(registry)
           .record(took);
     }

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.client.internal.Addresses;
+import network.wcn.client.internal.NodeFailures;
+import network.wcn.client.internal.cluster.ClusterReader;
 import network.wcn.client.wiring.QuicTransports;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
@@ -96,7 +99,7 @@ public final class NodeProbe implements AutoCloseable {
 
         throw new LinkException(
             LinkException.Kind.CONNECT,
-            NodeFailure.of(node, link.lastFailure(), Optional.empty()).message());
+            NodeFailures.of(node, link.lastFailure(), Optional.empty()).message());
       }
       return question.ask(new ClusterReader(link), deadline);
     } catch (LinkException e) {

@@ -1,9 +1,6 @@
 package network.wcn.client;
 
 import java.util.List;
-import java.util.stream.Collectors;
-import network.wcn.domain.client.AttemptFailure;
-import network.wcn.domain.operation.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,55 +71,10 @@ public abstract sealed class OperationException extends RuntimeException permits
     this.nodeFailures = List.copyOf(nodeFailures);
   }
 
-  /** Returns the failure of an operation that the client itself refused or ended. */
-  static OperationException of(Kind kind, String message) {
-    return new OperationFailed(kind, message, 0, List.of());
-  }
-
-  static OperationException of(AttemptFailure last, int attempts) {
-    String message = last + (attempts > 1 ? ", after " + attempts + " attempts" : "");
-    return new OperationFailed(kindOf(last), message, attempts, List.of());
-  }
-
-  static OperationException unknownOutcome(String cause, int attempts) {
-    return new OperationFailed(
-        Kind.UNKNOWN_OUTCOME,
-        "it is unknown whether the write was applied: " + cause,
-        attempts,
-        List.of());
-  }
-
-  static OperationException noNode(String summary, int attempts, List<NodeFailure> failures) {
-    String causes = failures.stream().map(NodeFailure::toString).collect(Collectors.joining("; "));
-    String message = failures.isEmpty() ? summary : summary + ": " + causes;
-    return new OperationFailed(Kind.NO_NODE, message, attempts, failures);
-  }
-
-  static Kind kindOf(AttemptFailure failure) {
-    return switch (failure) {
-      case AttemptFailure.Refused(Refusal refusal) -> kindOf(refusal);
-      case AttemptFailure.Broken _, AttemptFailure.Unreadable _ -> Kind.CONNECTION;
-      case AttemptFailure.Throttled _ -> Kind.THROTTLED;
-      case AttemptFailure.Unanswered _ -> Kind.TIMEOUT;
-      case AttemptFailure.NobodyReachable _ -> Kind.NO_NODE;
-    };
-  }
-
-  private static Kind kindOf(Refusal refusal) {
-    if (refusal.isInvalid()) {
-      return Kind.INVALID;
-    }
-    if (refusal.isThrottled()) {
-      return Kind.THROTTLED;
-    }
-    if (refusal.isNetwork()) {
-      return Kind.NETWORK;
-    }
-    return switch (refusal.code()) {
-      case INTERNAL -> Kind.INTERNAL;
-      case UNAUTHORIZED -> Kind.UNAUTHORIZED;
-      case KEYSPACE_VERSION_MISMATCH -> Kind.KEYSPACE_VERSION_MISMATCH;
-    };
+  /** Creates an exception, for example to test how an application handles it. */
+  public static OperationException of(
+      Kind kind, String message, int attempts, List<NodeFailure> nodeFailures) {
+    return new OperationFailed(kind, message, attempts, nodeFailures);
   }
 
   /** Returns why the last attempt failed. */

@@ -10,6 +10,12 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import network.wcn.client.internal.CallbackFuture;
+import network.wcn.client.internal.Failures;
+import network.wcn.client.internal.Futures;
+import network.wcn.client.internal.operation.NamespaceOperations;
+import network.wcn.client.internal.operation.UpdateQueues;
+import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.LiveRecord;
@@ -85,8 +91,7 @@ public final class RecordHandle {
 
   private Updated writeIf(Optional<RecordVersion> expected, Change change) {
     if (expected.filter(RecordVersion::isNone).isPresent()) {
-      throw OperationException.of(
-          OperationException.Kind.INVALID, "no stored record has the version 0");
+      throw Failures.of(OperationException.Kind.INVALID, "no stored record has the version 0");
     }
     UnaryOperator<Optional<LiveRecord>> rule =
         stored -> stored.map(LiveRecord::version).equals(expected) ? apply(change, stored) : stored;
@@ -101,7 +106,7 @@ public final class RecordHandle {
       if (!Thread.currentThread().isInterrupted()) {
         throw e; // Thrown by the program's function.
       }
-      throw OperationException.unknownOutcome("interrupted while waiting", 0);
+      throw Failures.unknownOutcome("interrupted while waiting", 0);
     }
   }
 

@@ -4,6 +4,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import network.wcn.client.internal.Addresses;
+import network.wcn.client.internal.ClientSettings;
+import network.wcn.client.internal.Nodes;
+import network.wcn.client.internal.auth.PrivateNamespaces;
+import network.wcn.client.internal.cluster.ViewPoll;
+import network.wcn.client.internal.direct.DirectCalls;
+import network.wcn.client.internal.direct.DirectNetwork;
+import network.wcn.client.internal.direct.DirectTokens;
+import network.wcn.client.internal.listener.ObserverQueue;
+import network.wcn.client.internal.operation.NamespaceOperations;
+import network.wcn.client.internal.routing.Dispatcher;
+import network.wcn.client.internal.time.ClockSync;
+import network.wcn.client.internal.time.WriteClock;
+import network.wcn.client.internal.verified.VerifiedNamespaces;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
@@ -57,7 +71,7 @@ public final class WcnClient implements AutoCloseable {
     this.settings = settings;
     this.transport = Addresses.resolving(given);
     this.isInMemory = given instanceof InMemoryNetwork.Transport;
-    this.links = new LinkPool<>(transport, settings.linkSettings(), ClientNode::coordinator);
+    this.links = new LinkPool<>(transport, settings.linkSettings(), Nodes::coordinator);
     this.time = new ClockSync(links, wallClock, ticker);
     this.clock = new WriteClock(time);
     this.privateNamespaces = new PrivateNamespaces(settings, transport, ticker);
@@ -76,7 +90,7 @@ public final class WcnClient implements AutoCloseable {
         settings.identity().orElseThrow(),
         reader,
         new DirectTokens(privateNamespaces, () -> dispatcher().anyOpenNode(), ticker),
-        node -> transport.dial(node.direct(), DirectCalls.LINK_SETTINGS),
+        node -> transport.dial(Nodes.direct(node), DirectCalls.LINK_SETTINGS),
         ticker);
   }
 
@@ -213,7 +227,7 @@ public final class WcnClient implements AutoCloseable {
     // An in-memory network has no replicas that could lie.
     return isInMemory
         ? records(Namespace.verifiedOfKey(key.publicKey()), Optional.empty(), Optional.of(cipher))
-        : verified.open(key, cipher);
+        : new Records(verified.open(key, cipher));
   }
 
   private Records records(SecretKey key, Optional<RecordCipher> cipher) {

@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.wcn.client.internal.ClientSettings;
+import network.wcn.client.internal.Encryption;
 import network.wcn.client.wiring.QuicTransports;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.RetryPolicy;

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.wcn.client.internal.Addresses;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.client.NodeFailure.Reason;
 import network.wcn.client.OperationException.Kind;
+import network.wcn.client.internal.NodeFailures;
+import network.wcn.client.internal.Nodes;
 import network.wcn.client.wiring.QuicTransports;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
@@ -102,11 +104,11 @@ class ConnectingTest {
         new LinkSettings(
             Duration.ofMinutes(1), Duration.ofMillis(100), 1, Duration.ofMinutes(1), Priority.HIGH);
     try (RpcTransport transport = QuicTransports.open(SecretKey.random());
-        RpcLink link = transport.dial(dead.coordinator(), settings)) {
+        RpcLink link = transport.dial(Nodes.coordinator(dead), settings)) {
       await().until(() -> link.lastFailure().isPresent());
       assertEquals(
           new NodeFailure(dead, Reason.UNREACHABLE, "nothing listens at that UDP port"),
-          NodeFailure.of(dead, link.lastFailure(), Optional.empty()));
+          NodeFailures.of(dead, link.lastFailure(), Optional.empty()));
     }
   }
 
@@ -117,7 +119,7 @@ class ConnectingTest {
       assertEquals(1, client.openLinkCount());
       assertTrue(client.dispatcher().openNodes().getFirst().address().isUnresolved());
       assertEquals(
-          List.of(NodeFailure.unknownHost(ClientNode.parseUnresolved(UNKNOWN))),
+          List.of(NodeFailures.unknownHost(ClientNode.parseUnresolved(UNKNOWN))),
           client.dispatcher().nodeFailures());
     }
     assertEquals(ClientNode.parse(node.address()), ClientNode.parse(named));

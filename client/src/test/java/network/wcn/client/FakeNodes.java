@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Simulates a network in memory for tests. Its nodes share one store; each can be dead, stay silent
  * or refuse requests.
  */
-final class FakeNodes implements RpcTransport {
+public final class FakeNodes implements RpcTransport {
   final Set<InetSocketAddress> dead = ConcurrentHashMap.newKeySet();
   final Set<InetSocketAddress> mute = ConcurrentHashMap.newKeySet();
   final Map<InetSocketAddress, Refusal> refusing = new ConcurrentHashMap<>();

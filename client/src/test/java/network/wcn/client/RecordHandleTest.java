@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import network.wcn.client.OperationException.Kind;
+import network.wcn.client.internal.Futures;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;

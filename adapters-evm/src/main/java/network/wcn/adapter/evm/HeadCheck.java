@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import network.wcn.domain.membership.ChainHead;
+import network.wcn.domain.membership.tracking.ChainHead;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.metrics.Metrics;
 import org.slf4j.Logger;

@@ -14,7 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.membership.ChainHead;
+import network.wcn.domain.membership.tracking.ChainHead;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.metrics.Metrics;
 

@@ -92,11 +92,12 @@ class TestsScriptTest {
                 """
                 root=$project
                 source "$project/packaging/tests"
-                projects_of 'client,apps/cli,app-cli,!adapter-tck,bench,testing/bench'
+                projects_of 'client,apps/cli,app-cli,!adapter-tck,bench,testing/bench,!apps/base,apps/relay-gateway'
                 """);
 
     assertEquals(
-        "client,apps/cli,:wcn-app-cli,!:wcn-adapter-tck,:wcn-bench,:wcn-end-to-end,testing/bench",
+        "client,apps/cli,:wcn-app-cli,!:wcn-adapter-tck,:wcn-bench,:wcn-end-to-end,testing/bench"
+            + ",!:wcn-app-base,libs/client-base,apps/gateway,apps/relay",
         projects);
   }
 }

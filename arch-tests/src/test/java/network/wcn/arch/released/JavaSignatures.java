@@ -46,6 +46,7 @@ final class JavaSignatures {
       try (Stream<Path> files = Files.walk(sources)) {
         files
             .map(file -> sources.relativize(file).toString())
+            .filter(file -> !file.contains("/internal/"))
             .filter(file -> file.endsWith(".java") && !file.endsWith("-info.java"))
             .map(file -> file.substring(0, file.lastIndexOf('.')).replace('/', '.'))
             .forEach(name -> collect(load(name).orElseThrow(), types));

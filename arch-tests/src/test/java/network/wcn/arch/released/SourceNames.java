@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 /** Finds the public names that exist only as string literals in the sources. */
 final class SourceNames {
   private static final Path ROOT = Path.of("..");
-  private static final String SERVERS = "(?:app-|apps/(?!cli)|adapters-).+|ports|client";
-  private static final String PROGRAMS = "app.+|testing/devnet";
+  private static final String SERVERS = "(?:app-|libs/|apps/(?!cli)|adapters-).+|ports|client";
+  private static final String PROGRAMS = "app.+|libs/.+|testing/devnet";
   private static final String WITH_VARIABLES =
-      "app.+|adapters-(?:evm|quic)|client|testing/(?:anvil|devnet|bench)";
+      "app.+|libs/.+|adapters-(?:evm|quic)|client|testing/(?:anvil|devnet|bench)";
 
   private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
   private static final Pattern METRIC =

@@ -1,5 +1,7 @@
 package network.wcn.domain.membership;
 
+import network.wcn.domain.membership.tracking.NewestVersion;
+import network.wcn.domain.membership.tracking.ChainHead;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Optional;

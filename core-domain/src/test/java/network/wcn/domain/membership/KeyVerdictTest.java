@@ -13,9 +13,11 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.membership.ClusterKeyCheck.Verdict;
-import network.wcn.domain.membership.KeyEvidence.Database;
-import network.wcn.domain.membership.KeyEvidence.Standing;
+import network.wcn.domain.membership.key.ClusterKeyCheck;
+import network.wcn.domain.membership.key.ClusterKeyCheck.Verdict;
+import network.wcn.domain.membership.key.KeyEvidence;
+import network.wcn.domain.membership.key.KeyEvidence.Database;
+import network.wcn.domain.membership.key.KeyEvidence.Standing;
 import org.junit.jupiter.api.Test;
 
 class KeyVerdictTest {

@@ -9,6 +9,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.peers.RegionMembers;
 import org.junit.jupiter.api.Test;
 
 class PlacedViewTest {

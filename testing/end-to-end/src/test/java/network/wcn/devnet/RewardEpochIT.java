@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.node.shell.NodeCommand;
-import network.wcn.app.oracle.rewards.OracleClient;
+import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.harness.Extended;

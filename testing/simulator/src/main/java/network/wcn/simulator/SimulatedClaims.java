@@ -15,11 +15,11 @@ import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.instance.HeartbeatRequest;
 import network.wcn.domain.instance.HeartbeatResponse;
 import network.wcn.domain.instance.HeartbeatWitness;
-import network.wcn.domain.membership.Affiliation;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.NodeOwners;
+import network.wcn.domain.membership.peers.Affiliation;
+import network.wcn.domain.membership.peers.NodeOwners;
 import network.wcn.domain.replica.ReplicaEvent;
 
 /**

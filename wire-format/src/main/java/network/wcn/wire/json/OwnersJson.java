@@ -13,7 +13,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.NodeOwners;
+import network.wcn.domain.membership.peers.NodeOwners;
 
 /**
  * Reads a node's answer to {@link MetricsJson#OWNERS}: its operator, and who listed other nodes

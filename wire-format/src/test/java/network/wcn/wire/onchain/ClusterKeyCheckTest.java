@@ -16,8 +16,6 @@ import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Labels;
-import network.wcn.domain.membership.ClusterKeyCheck;
-import network.wcn.domain.membership.ClusterKeyCheck.Verdict;
 import network.wcn.domain.membership.ContractMigration;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ipv4Address;
@@ -27,6 +25,8 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.membership.key.ClusterKeyCheck;
+import network.wcn.domain.membership.key.ClusterKeyCheck.Verdict;
 import org.junit.jupiter.api.Test;
 
 /** Checks with real encryption how right and wrong cluster keys are told apart. Nothing is sent. */

@@ -21,7 +21,7 @@ import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;

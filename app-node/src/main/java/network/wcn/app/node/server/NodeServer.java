@@ -22,7 +22,7 @@ import network.wcn.app.node.service.status.HttpPages;
 import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.settings.NodeSettings;
-import network.wcn.domain.membership.NodeOwners;
+import network.wcn.domain.membership.peers.NodeOwners;
 import network.wcn.port.rpc.RpcTransport;
 
 /** Starts a node: its view of the cluster, its links, its two RPC ports and its HTTP port. */

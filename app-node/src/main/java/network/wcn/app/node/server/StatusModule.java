@@ -32,7 +32,7 @@ import network.wcn.app.node.service.usage.UsageService;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.membership.Isolation;
+import network.wcn.domain.membership.peers.Isolation;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;

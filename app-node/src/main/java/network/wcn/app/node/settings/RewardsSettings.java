@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
-import network.wcn.app.oracle.rewards.OracleClient;
+import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.identity.OperatorId;
 
 /**

@@ -1,7 +1,7 @@
 package network.wcn.cli.incentive;
 
 import java.util.Optional;
-import network.wcn.app.oracle.rewards.PenaltyJson;
+import network.wcn.app.rewards.PenaltyJson;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;

@@ -3,7 +3,7 @@ package network.wcn.cli.incentive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import network.wcn.app.oracle.rewards.DelegationSummary;
+import network.wcn.app.rewards.DelegationSummary;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.Scores;
 import network.wcn.domain.incentive.Tokens;

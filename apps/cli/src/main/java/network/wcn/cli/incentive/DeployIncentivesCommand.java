@@ -15,7 +15,7 @@ import network.wcn.adapter.evm.PlannedTransaction;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
-import network.wcn.app.oracle.rewards.RulesText;
+import network.wcn.app.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.FeeCheck;
 import network.wcn.cli.wiring.ChainAccess;

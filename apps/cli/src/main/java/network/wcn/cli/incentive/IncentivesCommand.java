@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.JsonObject;
-import network.wcn.app.oracle.rewards.RulesText;
+import network.wcn.app.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.NamedAddress;

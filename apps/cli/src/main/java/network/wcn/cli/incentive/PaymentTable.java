@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
-import network.wcn.app.oracle.rewards.Payout;
+import network.wcn.app.rewards.Payout;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;

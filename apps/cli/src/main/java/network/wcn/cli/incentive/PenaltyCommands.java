@@ -2,8 +2,8 @@ package network.wcn.cli.incentive;
 
 import java.util.Objects;
 import network.wcn.app.base.command.JsonObject;
-import network.wcn.app.oracle.rewards.PenaltyJson;
-import network.wcn.app.oracle.rewards.RulesText;
+import network.wcn.app.rewards.PenaltyJson;
+import network.wcn.app.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.NamedAddress;
 import network.wcn.domain.identity.OperatorId;

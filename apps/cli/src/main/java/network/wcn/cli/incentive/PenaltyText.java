@@ -3,7 +3,7 @@ package network.wcn.cli.incentive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import network.wcn.app.oracle.rewards.RewardSummary;
+import network.wcn.app.rewards.RewardSummary;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.audit.FailedAudit;
 import network.wcn.domain.incentive.Penalty;

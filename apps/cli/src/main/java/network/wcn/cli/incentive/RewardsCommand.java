@@ -2,8 +2,8 @@ package network.wcn.cli.incentive;
 
 import java.math.BigInteger;
 import java.util.Optional;
-import network.wcn.app.oracle.rewards.OracleClient;
-import network.wcn.app.oracle.rewards.RewardSummary;
+import network.wcn.app.rewards.OracleClient;
+import network.wcn.app.rewards.RewardSummary;
 import network.wcn.cli.contract.ContractOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

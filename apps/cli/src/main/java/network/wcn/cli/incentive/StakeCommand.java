@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.JsonObject;
-import network.wcn.app.oracle.rewards.RewardSummary;
+import network.wcn.app.rewards.RewardSummary;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.TokenAmount;
 import network.wcn.domain.incentive.Epoch;

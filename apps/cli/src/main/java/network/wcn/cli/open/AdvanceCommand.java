@@ -3,7 +3,7 @@ package network.wcn.cli.open;
 import java.util.ArrayList;
 import java.util.List;
 import network.wcn.app.base.command.JsonObject;
-import network.wcn.app.oracle.rewards.RosterText;
+import network.wcn.app.rewards.RosterText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.incentive.IncentiveOptions;
 import network.wcn.cli.incentive.IncentiveSession;

@@ -10,7 +10,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.input.SecretFiles;
-import network.wcn.app.oracle.rewards.RosterText;
+import network.wcn.app.rewards.RosterText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.cli.contract.ContractText;

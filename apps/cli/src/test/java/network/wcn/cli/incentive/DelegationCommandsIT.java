@@ -27,7 +27,7 @@ import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.HttpReply;
-import network.wcn.app.oracle.rewards.OpenNetworkSummary;
+import network.wcn.app.rewards.OpenNetworkSummary;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.relay.rules.Content;
 
 /**
  * Keeps backups in a folder. It is never created: a missing one may be a disk that is not mounted.

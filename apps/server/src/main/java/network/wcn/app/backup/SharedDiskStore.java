@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import network.wcn.port.metrics.Metrics;
-import network.wcn.relay.rules.Content;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

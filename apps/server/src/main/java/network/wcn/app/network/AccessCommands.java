@@ -11,6 +11,11 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.plan.Client;
+import network.wcn.app.network.plan.Findings;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.client.ClientConfig;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.AuthorizedClient;
@@ -57,7 +62,7 @@ final class AccessCommands {
 
     @Override
     public Integer call() throws IOException {
-      String _ = options.checked(() -> NetworkDirectory.clientName(name));
+      String _ = options.checked(() -> Client.checkedName(name));
       NetworkDirectory directory = options.directory();
       try (Closeable _ = directory.lock();
           RunningNetwork network = options.connect()) {
@@ -89,7 +94,7 @@ final class AccessCommands {
       Optional<SecretKey> own = namespaceOf(plan, name);
       Optional<SecretKey> shared =
           partner.map(other ->
-              namespaceOf(plan, options.checked(() -> NetworkDirectory.clientName(other)))
+              namespaceOf(plan, options.checked(() -> Client.checkedName(other)))
                   .orElseThrow(() ->
                       new CommandException(
                           "there is no "

@@ -2,6 +2,8 @@ package network.wcn.app.network;
 
 import java.nio.file.Path;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.running.RunningNetwork;
 import picocli.CommandLine.Option;
 
 /** The options of all commands for a network that exists: its directory, and {@code --json}. */

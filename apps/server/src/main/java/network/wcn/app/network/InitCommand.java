@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.plan.ContractContent;
+import network.wcn.app.network.plan.NetworkPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -8,6 +8,12 @@ import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.network.folder.Instructions;
+import network.wcn.app.network.folder.Kubectl;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.network.plan.Pods;
 import network.wcn.domain.keyspace.Keyspace;
 import picocli.CommandLine.Option;
 
@@ -100,9 +106,7 @@ final class NewNetworkOptions extends Output {
     NetworkPlan plan =
         checked(() ->
             NetworkPlan.of(
-                pods.isEmpty()
-                    ? hosts
-                    : Kubernetes.hosts(namespace.orElse(DEFAULT_NAMESPACE), count),
+                pods.isEmpty() ? hosts : Pods.hosts(namespace.orElse(DEFAULT_NAMESPACE), count),
                 basePort));
     directory().requireRoomFor(plan);
     return plan.withSharedNamespace(pods.isPresent() && sharesNamespace());

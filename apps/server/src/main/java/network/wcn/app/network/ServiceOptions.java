@@ -2,6 +2,10 @@ package network.wcn.app.network;
 
 import java.util.List;
 import java.util.stream.Stream;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.plan.Client;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.network.plan.Service;
 import network.wcn.wire.identity.SecretKey;
 import picocli.CommandLine.Option;
 

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.network.health.PageReader;
+import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.node.service.usage.UsageTable;
 import network.wcn.domain.identity.Namespace;
 import picocli.CommandLine.Command;

@@ -10,12 +10,12 @@ import java.io.StringWriter;
 import network.wcn.cli.Main;
 
 /** Runs {@code wcn} in this JVM. */
-final class Commands {
+public final class Commands {
   private Commands() {}
 
-  record Result(int status, String out, String err) {
+  public record Result(int status, String out, String err) {
     /** Returns the output of a command that has to succeed. */
-    String done() {
+    public String done() {
       assertEquals(0, status, out + err);
       return out;
     }
@@ -27,7 +27,7 @@ final class Commands {
 
   /** Runs a line whose words have no spaces, formatted with {@code values}. */
   @SuppressWarnings("AnnotateFormatMethod")
-  static Result wcn(String line, Object... values) {
+  public static Result wcn(String line, Object... values) {
     String[] words = line.formatted(values).split(" ", -1);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import network.wcn.app.network.health.PageReader;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.harness.Extended;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import network.wcn.app.network.folder.Kubectl;
 import network.wcn.cli.setup.NewSecrets;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import network.wcn.adapter.evm.ChainSigner;
 import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.node.settings.NodeSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;

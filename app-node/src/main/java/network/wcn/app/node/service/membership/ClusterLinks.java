@@ -17,7 +17,7 @@ import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.domain.routing.ReplicaCall;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.LinkSettings;

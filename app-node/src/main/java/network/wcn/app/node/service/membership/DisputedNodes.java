@@ -14,7 +14,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.NodeOwners;
+import network.wcn.domain.membership.peers.NodeOwners;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;

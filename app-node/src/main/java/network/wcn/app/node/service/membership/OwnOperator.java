@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.membership.Affiliation;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.peers.Affiliation;
 
 /**
  * Finds the operator that this node belongs to, by its {@link Affiliation}. Safe for use by several

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.JsonObject;
-import network.wcn.app.oracle.rewards.OpenNetworkSummary;
+import network.wcn.app.rewards.OpenNetworkSummary;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractDataReader;

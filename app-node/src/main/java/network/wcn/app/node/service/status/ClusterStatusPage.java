@@ -24,7 +24,7 @@ import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.membership.RegionMembers;
+import network.wcn.domain.membership.peers.RegionMembers;
 import network.wcn.port.time.Deadline;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.MetricsJson;

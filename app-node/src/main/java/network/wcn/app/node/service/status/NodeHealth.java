@@ -13,7 +13,7 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.membership.Isolation;
+import network.wcn.domain.membership.peers.Isolation;
 import network.wcn.domain.transfer.MigrationStatus;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;

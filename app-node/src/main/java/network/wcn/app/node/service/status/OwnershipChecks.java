@@ -17,7 +17,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.NodeOwners;
+import network.wcn.domain.membership.peers.NodeOwners;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;

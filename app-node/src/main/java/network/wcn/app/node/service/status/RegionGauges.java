@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.membership.RegionMembers;
+import network.wcn.domain.membership.peers.RegionMembers;
 import network.wcn.port.metrics.Metrics;
 
 /** Keeps the metrics that say, region by region, how many operators a node reaches. */

@@ -28,7 +28,7 @@ import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replica.ShardChange;

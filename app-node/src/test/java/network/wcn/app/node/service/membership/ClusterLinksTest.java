@@ -20,7 +20,7 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.TestNetwork;
-import network.wcn.app.oracle.rewards.OpenNetworkSummary;
+import network.wcn.app.rewards.OpenNetworkSummary;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.Epoch;

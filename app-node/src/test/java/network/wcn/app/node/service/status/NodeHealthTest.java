@@ -21,7 +21,7 @@ import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.membership.Isolation;
+import network.wcn.domain.membership.peers.Isolation;
 import network.wcn.domain.transfer.MigrationStatus;
 import network.wcn.domain.transfer.MigrationStatus.Phase;
 import network.wcn.port.metrics.Metrics;

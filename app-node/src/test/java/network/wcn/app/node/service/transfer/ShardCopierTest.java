@@ -25,7 +25,7 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.membership.PeerConnectionPolicy;
+import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;

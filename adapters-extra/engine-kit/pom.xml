@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>network.wcn</groupId>
+    <artifactId>wcn-parent</artifactId>
+    <version>0.6.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>wcn-engine-kit</artifactId>
+  <name>adapters-extra/engine-kit</name>
+  <description>Turns an ordered key-value store into a storage engine.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-ports</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-wire-format</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

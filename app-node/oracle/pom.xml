@@ -1,0 +1,59 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>network.wcn</groupId>
+    <artifactId>wcn-parent</artifactId>
+    <version>0.6.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>wcn-app-oracle</artifactId>
+  <name>app-node/oracle</name>
+  <description>The oracle, which measures operators and reports their rewards.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-base</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-rewards</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-adapters-evm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-adapter-tck</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

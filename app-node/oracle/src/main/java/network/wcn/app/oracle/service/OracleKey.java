@@ -1,0 +1,63 @@
+package network.wcn.app.oracle.service;
+
+import java.util.Map;
+import java.util.Set;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.key.KeyEvidence;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells whether the oracle may dial the addresses that its cluster key decrypts, by {@link
+ * KeyEvidence}. Nobody calls an oracle, so it does not wait for callers. Safe for use by many
+ * threads.
+ */
+final class OracleKey {
+  private static final Logger log = LoggerFactory.getLogger(OracleKey.class);
+
+  private final KeyEvidence evidence;
+  private final ContractDataReader reader;
+  private volatile boolean mayDial;
+
+  /**
+   * @param own the addresses of this machine
+   */
+  OracleKey(PeerId self, Set<Ipv4Address> own, ContractDataReader reader) {
+    this.evidence =
+        new KeyEvidence(
+            self, own, /* expectsListing= */ false, Map.of(), KeyEvidence.Database.OF_NO_NETWORK);
+    this.reader = reader;
+  }
+
+  /**
+   * Checks the key when the oracle starts.
+   *
+   * @throws StartException if it is wrong
+   */
+  void check(ClusterView view) {
+    if (evidence.standing(view, reader) == KeyEvidence.Standing.WRONG) {
+      throw new StartException(
+          "The cluster key is wrong: ask the network's owner for SMART_CONTRACT_ENCRYPTION_KEY");
+    }
+    if (!mayDial(view)) {
+      log.warn(
+          "The cluster key is not confirmed, so no node is probed and all operators count"
+              + " as up. If the key is right, confirm it by updating any operator's data with --skip-key-check");
+    }
+  }
+
+  /** Once true, it stays so. */
+  boolean mayDial(ClusterView view) {
+    if (!mayDial) {
+      KeyEvidence.Standing standing = evidence.standing(view, reader);
+      if (standing == KeyEvidence.Standing.CONFIRMED || standing == KeyEvidence.Standing.PRESUMED) {
+        mayDial = true;
+      }
+    }
+    return mayDial;
+  }
+}

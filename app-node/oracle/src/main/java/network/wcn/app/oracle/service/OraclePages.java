@@ -1,0 +1,83 @@
+package network.wcn.app.oracle.service;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.rewards.OracleClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.wire.incentive.SamplesCodec;
+
+/** Publishes an oracle's samples by HTTP, so that anybody can compute its reports again. */
+final class OraclePages {
+  private static final String FORMAT = "(" + OracleClient.FORMAT_2 + ")?";
+  private static final String HASH = "(?:0x)?(\\p{XDigit}{64})";
+  private static final Pattern SAMPLES =
+      Pattern.compile(FORMAT + OracleClient.SAMPLES + "(\\d{1,9})");
+  private static final Pattern REPORT = Pattern.compile(FORMAT + OracleClient.REPORTS + HASH);
+  private static final Pattern SIGNATURE = Pattern.compile(OracleClient.SIGNATURES + HASH);
+
+  private final SampleStore store;
+  private final Function<Epoch, EpochSamples> signedSamples;
+  private final BooleanSupplier isDiskStalled;
+
+  OraclePages(
+      SampleStore store,
+      Function<Epoch, EpochSamples> signedSamples,
+      BooleanSupplier isDiskStalled) {
+    this.store = store;
+    this.signedSamples = signedSamples;
+    this.isDiskStalled = isDiskStalled;
+  }
+
+  /** Returns the page at {@code path}, if it is one of these. */
+  Optional<Supplier<HttpReply>> route(String path) {
+    // Each visitor would leave one more thread waiting for the disk.
+    Supplier<HttpReply> refusal = () -> HttpReply.text(503, "this oracle's disk does not answer\n");
+    return pageAt(path).map(page -> isDiskStalled.getAsBoolean() ? refusal : page);
+  }
+
+  private Optional<Supplier<HttpReply>> pageAt(String path) {
+    Matcher samples = SAMPLES.matcher(path);
+    if (samples.matches()) {
+      Epoch epoch = new Epoch(Long.parseLong(samples.group(2)));
+      return Optional.of(() -> HttpReply.text(200, encoded(epoch, samples.group(1) != null)));
+    }
+    Matcher report = REPORT.matcher(path);
+    if (report.matches()) {
+      return Optional.of(
+          () -> ofReport(evidence(Bytes.fromHex(report.group(2)), report.group(1) != null)));
+    }
+    Matcher signature = SIGNATURE.matcher(path);
+    if (signature.matches()) {
+      return Optional.of(() -> ofReport(store.signature(Bytes.fromHex(signature.group(1)))));
+    }
+    return Optional.empty();
+  }
+
+  private static HttpReply ofReport(Optional<String> text) {
+    return text.map(found -> HttpReply.text(200, found))
+        .orElseGet(() -> HttpReply.text(404, "this oracle did not compute that report\n"));
+  }
+
+  private synchronized Optional<String> evidence(Bytes reportHash, boolean isFormatTwo) {
+    return store
+        .evidence(reportHash)
+        .map(text -> isFormatTwo ? text : SamplesCodec.toFormatOne(text));
+  }
+
+  /**
+   * One at a time, so that visitors take at most one core and one epoch's memory from the probes.
+   */
+  private synchronized String encoded(Epoch epoch, boolean isFormatTwo) {
+    return isFormatTwo
+        ? SamplesCodec.encode(List.of(signedSamples.apply(epoch)))
+        : SamplesCodec.toFormatOne(SamplesCodec.encode(List.of(store.samples(epoch))));
+  }
+}

@@ -1,0 +1,393 @@
+package network.wcn.app.oracle.service;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import network.wcn.app.base.disk.DiskWatchdog;
+import network.wcn.app.base.http.HealthRoutes;
+import network.wcn.app.base.http.HttpPort;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.input.KnownAddresses;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.StartException;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.oracle.settings.OracleSettings;
+import network.wcn.app.oracle.settings.ProbeSettings;
+import network.wcn.app.oracle.wiring.OracleAdapters;
+import network.wcn.app.rewards.OracleClient;
+import network.wcn.domain.Backoff;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ClusterViewReader;
+import network.wcn.domain.membership.ViewUpdate;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.OpenNetworkReader;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.storage.engine.ProcessLock;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.wire.incentive.SamplesCodec;
+import network.wcn.wire.onchain.OnChainData;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs an oracle. Each loop has its own thread, so that a slow chain delays no probe. */
+public final class OracleServer {
+  private static final Duration READ_INTERVAL = Duration.ofSeconds(Epoch.UNIT_SECONDS);
+
+  /** A test chain costs nothing to ask, and somebody waits for its next epoch. */
+  private static final Duration TEST_CHAIN_READ_INTERVAL = Duration.ofSeconds(2);
+
+  private static final Duration USAGE_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
+  private static final Backoff REPORT_RETRIES =
+      new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+  private static final long UNIT_MICROS = TimeUnit.SECONDS.toMicros(Epoch.UNIT_SECONDS);
+  private static final Duration MAX_SAMPLER_SILENCE = Duration.ofMinutes(1);
+  private static final Logger log = LoggerFactory.getLogger(OracleServer.class);
+
+  private final OracleSettings settings;
+  private final ProbeSettings probeSettings;
+  private final Ticker ticker = Ticker.system();
+  private final WallClock systemClock = WallClock.system();
+  private final PrometheusMetrics metrics = new PrometheusMetrics(ticker);
+  private final Metrics.Counter submitFailures =
+      metrics.counter("wcn_oracle_submit_failures_total");
+  private final AtomicReference<Optional<Sampler.Targets>> targets =
+      new AtomicReference<>(Optional.empty());
+  private final AtomicLong clockOffsetSeconds = new AtomicLong();
+  private volatile long nextEpoch;
+  private volatile long sampledNanos = ticker.nanos();
+  private int failuresInARow;
+
+  /** One turn of a loop; returns the pause before the next. */
+  @FunctionalInterface
+  private interface Step {
+    Duration run() throws InterruptedException;
+  }
+
+  public OracleServer(OracleSettings settings, ProbeSettings probeSettings) {
+    this.settings = settings;
+    this.probeSettings = probeSettings;
+  }
+
+  /**
+   * Starts the oracle and returns.
+   *
+   * @throws StartException if the directory, the port or the contracts cannot be had
+   */
+  public void start(Lifecycle lifecycle, Readiness readiness) {
+    lifecycle.onClose("directory", lockDirectory());
+    DiskWatchdog disk = new DiskWatchdog(readiness, metrics, ticker);
+    lifecycle.onClose("disk watchdog", disk);
+    disk.start(settings.directory());
+    SampleStore store = new SampleStore(settings.directory(), disk);
+    IncentiveContracts contracts;
+    ClusterContract cluster = OracleAdapters.cluster(settings, probeSettings);
+    lifecycle.onClose("cluster", cluster);
+    try {
+      contracts = OracleAdapters.incentives(settings, metrics);
+      lifecycle.onClose("contracts", contracts);
+      store.bind(contracts.chainId(), settings.rewards());
+      readChain(contracts, cluster);
+    } catch (ChainException e) {
+      throw new StartException("Failed to read the contracts", e);
+    } catch (UncheckedIOException e) {
+      throw new StartException("Failed to open ORACLE_DIR " + settings.directory(), e);
+    }
+    OracleKey key =
+        new OracleKey(
+            probeSettings.secretKey().peerId(),
+            KnownAddresses.ofMachineAnd(probeSettings.publicAddress().stream()),
+            new OnChainData(probeSettings.encryptionKey()));
+    key.check(view());
+    RpcTransport transport = OracleAdapters.transport(probeSettings);
+    lifecycle.onClose("transport", transport);
+    ListedNodes nodes = new ListedNodes(transport, probeSettings.publicAddress(), ticker);
+    if (key.mayDial(view())) {
+      nodes.settleDisputes(view());
+    }
+    OperatorProbe probe =
+        new OperatorProbe(transport, nodes, probeSettings.timeout(), systemClock, ticker);
+    lifecycle.onClose("probe", probe);
+    Auditor auditor = new Auditor(transport, nodes, probeSettings, systemClock, ticker);
+    lifecycle.onClose("auditor", auditor);
+    lifecycle.onClose("http", openHttp(store, disk, readiness));
+
+    // Parts close in reverse order. So the sampler ends before its links, whose end would look like
+    // downtime.
+    Sampler sampler =
+        new Sampler(
+            (view, now) -> round(auditor, probe, view, now),
+            probeSettings.timeout(),
+            store,
+            ticker,
+            metrics);
+    repeat(lifecycle, "chain", () -> readChain(contracts, cluster));
+    repeat(
+        lifecycle,
+        "disputes",
+        dialling(
+            key,
+            () -> {
+              nodes.settleDisputes(view());
+              return READ_INTERVAL;
+            }));
+    repeat(lifecycle, "sampler", () -> sample(sampler, key));
+    UsageSampler usage = new UsageSampler(nodes::askUsage, store, metrics);
+    repeat(
+        lifecycle,
+        "usage",
+        dialling(
+            key,
+            () -> {
+              usage.sample(targets.get().orElseThrow(), this::now);
+              return probeSettings.followsChainClock() ? READ_INTERVAL : USAGE_INTERVAL;
+            }));
+    if (settings.canSign()) {
+      Reporter reporter =
+          new Reporter(
+              contracts,
+              store,
+              settings.peers().stream().map(OracleClient::new).toList(),
+              new Reporter.Keys(
+                  Optional.of(probeSettings.secretKey()),
+                  OracleAdapters.reportSigner(settings),
+                  settings.peerIds()));
+      repeat(lifecycle, "reporter", () -> report(reporter));
+      Suspender suspender = new Suspender(contracts);
+      repeat(
+          lifecycle,
+          "suspender",
+          () -> {
+            suspender.suspendDue();
+            return readInterval();
+          });
+      keepOpenNetwork(lifecycle, contracts, nodes, key);
+    }
+    log.atInfo()
+        .addKeyValue("peer_id", probeSettings.secretKey().peerId())
+        .addKeyValue("audits", canAudit(view()))
+        .addKeyValue("sends_reports", settings.canSign())
+        .addKeyValue("next_epoch", nextEpoch)
+        .log("The oracle is running");
+  }
+
+  /** Both loops idle until the network is opened. */
+  private void keepOpenNetwork(
+      Lifecycle lifecycle, IncentiveContracts contracts, ListedNodes nodes, OracleKey key) {
+    Keeper keeper = new Keeper(contracts, metrics);
+    repeat(
+        lifecycle,
+        "keeper",
+        () -> {
+          contracts.open().ifPresent(keeper::keep);
+          return readInterval();
+        });
+    Examiner examiner =
+        new Examiner(
+            contracts::submit,
+            new OnChainData(probeSettings.encryptionKey()),
+            node -> nodes.clusterOwner(node, probeSettings.timeout()),
+            metrics);
+    repeat(
+        lifecycle,
+        "examiner",
+        dialling(
+            key,
+            () -> {
+              contracts
+                  .open()
+                  .map(OpenNetworkReader::roster)
+                  .ifPresent(roster ->
+                      examiner.examine(roster, contracts.performance().orElseThrow().registry()));
+              return untilNextUnit();
+            }));
+  }
+
+  /** Returns a step that is left out while listed addresses must not be dialled. */
+  private Step dialling(OracleKey key, Step step) {
+    return () -> key.mayDial(view()) ? step.run() : READ_INTERVAL;
+  }
+
+  private boolean canAudit(ClusterView view) {
+    return Auditor.canAudit(probeSettings.secretKey().peerId(), view);
+  }
+
+  private Sampler.Round round(Auditor auditor, OperatorProbe probe, ClusterView view, long now)
+      throws InterruptedException {
+    if (canAudit(view)) {
+      return auditor.round(view, now);
+    }
+    return Sampler.Round.withoutAudits(
+        view.isNode(probeSettings.secretKey().peerId()) ? probe.round(view) : Map.of());
+  }
+
+  private EpochSamples signedSamples(SampleStore store, Epoch epoch) {
+    // A round may still be running, so the samples are complete only up to the unit before.
+    long time = now() - Epoch.UNIT_SECONDS;
+    return SamplesCodec.sign(
+        store.samples(epoch), probeSettings.secretKey(), settings.rewards(), time);
+  }
+
+  private ClusterView view() {
+    return targets.get().orElseThrow().view();
+  }
+
+  private ProcessLock lockDirectory() {
+    try {
+      new SampleStore(settings.directory()).create();
+      return ProcessLock.take(settings.directory(), "LOCK")
+          .orElseThrow(() -> new IOException("another oracle is using it"));
+    } catch (IOException e) {
+      throw new StartException("Failed to open ORACLE_DIR " + settings.directory(), e);
+    }
+  }
+
+  private HttpPort openHttp(SampleStore store, DiskWatchdog disk, Readiness readiness) {
+    metrics.gauge("wcn_oracle_auditing", () -> canAudit(view()) ? 1 : 0);
+    metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpoch - 1);
+    metrics.gauge(
+        "wcn_oracle_report_overdue_seconds", () -> Math.max(0, now() - new Epoch(nextEpoch).end()));
+    var health =
+        HealthRoutes.of(
+            metrics,
+            readiness,
+            () -> disk.isLive() && ticker.nanos() - sampledNanos < MAX_SAMPLER_SILENCE.toNanos());
+    try {
+      return HttpPort.open(
+          probeSettings.httpPort(),
+          health,
+          Set.of(),
+          new OraclePages(store, epoch -> signedSamples(store, epoch), disk::isStalled)::route);
+    } catch (IOException e) {
+      throw new StartException("Failed to bind METRICS_SERVER_PORT", e);
+    }
+  }
+
+  private long now() {
+    return systemClock.unixSeconds() + clockOffsetSeconds.get();
+  }
+
+  @CanIgnoreReturnValue
+  private Duration readChain(IncentiveContracts contracts, ClusterContract cluster) {
+    long chainTime = contracts.now();
+    if (probeSettings.followsChainClock()) {
+      clockOffsetSeconds.accumulateAndGet(chainTime - systemClock.unixSeconds(), Math::max);
+    }
+    PerformanceReader performance = contracts.performance().orElseThrow();
+    nextEpoch = performance.nextEpoch().number();
+    Optional<ClusterView> known =
+        targets
+            .get()
+            .map(Sampler.Targets::view)
+            .filter(view -> view.version().equals(cluster.version()));
+    targets.set(
+        Optional.of(
+            new Sampler.Targets(
+                known.orElseGet(() -> readView(cluster)),
+                performance.registry().active(),
+                now(),
+                probeSettings.followsChainClock() ? now() : chainTime)));
+    return readInterval();
+  }
+
+  private Duration readInterval() {
+    return probeSettings.followsChainClock() ? TEST_CHAIN_READ_INTERVAL : READ_INTERVAL;
+  }
+
+  private ClusterView readView(ClusterContract cluster) {
+    return switch (new ClusterViewReader(new OnChainData(probeSettings.encryptionKey()))
+        .read(cluster.view())) {
+      case ViewUpdate.Accepted(ClusterView view) -> view;
+      case ViewUpdate.Rejected(String reason) ->
+          throw new ChainException("the cluster's view is not valid: " + reason);
+    };
+  }
+
+  private Duration sample(Sampler sampler, OracleKey key) throws InterruptedException {
+    sampledNanos = ticker.nanos();
+    if (key.mayDial(view())) {
+      sampler.sample(targets.get().orElseThrow(), now());
+    } else {
+      sampler.skip("the cluster key is not confirmed");
+    }
+    return untilNextUnit();
+  }
+
+  private Duration untilNextUnit() {
+    long nowMicros = systemClock.unixMicros() + TimeUnit.SECONDS.toMicros(clockOffsetSeconds.get());
+    return Duration.of(UNIT_MICROS - nowMicros % UNIT_MICROS, ChronoUnit.MICROS);
+  }
+
+  private Duration report(Reporter reporter) {
+    long endedBy = now() - settings.submitDelay().toSeconds();
+    try {
+      if (new Epoch(nextEpoch).end() <= endedBy) {
+        List<Epoch> _ = reporter.submitEndedBy(endedBy);
+        nextEpoch = Epoch.at(endedBy).number();
+      }
+      failuresInARow = 0;
+      return REPORT_INTERVAL;
+    } catch (ChainException | IncentiveRefusedException | UncheckedIOException e) {
+      submitFailures.increment();
+      log.atWarn()
+          .addKeyValue("reason", Reporter.explain(e))
+          .log("A report was not accepted and will be tried again");
+      return REPORT_RETRIES.after(++failuresInARow);
+    }
+  }
+
+  private static void repeat(Lifecycle lifecycle, String name, Step step) {
+    Thread loop =
+        Thread.ofVirtual()
+            .name("oracle-" + name)
+            .start(() -> {
+              try {
+                while (true) {
+                  Thread.sleep(turn(name, step));
+                }
+              } catch (InterruptedException _) {
+                // The oracle shuts down.
+              }
+            });
+    lifecycle.onClose(
+        name,
+        () -> {
+          loop.interrupt();
+          boolean _ = loop.join(STOP_TIMEOUT);
+        });
+  }
+
+  private static Duration turn(String name, Step step) throws InterruptedException {
+    try {
+      return step.run();
+    } catch (RuntimeException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      log.atWarn()
+          .addKeyValue("loop", name)
+          .addKeyValue("reason", e.toString())
+          .log("A step of the oracle failed and will be retried");
+      return RETRY_INTERVAL;
+    }
+  }
+}

@@ -1,0 +1,286 @@
+package network.wcn.app.oracle.service;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import network.wcn.app.rewards.OracleClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.AuditedReport;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.PenaltyRules;
+import network.wcn.domain.incentive.ReportRules;
+import network.wcn.domain.incentive.UtcTime;
+import network.wcn.port.cluster.AccountSigner;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.PenaltyReader;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.incentive.SamplesCodec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes reports and sends them, each once and in order.
+ *
+ * <p>It remembers nothing: the chain says which epoch is next. If the oracle dies between sending
+ * and the receipt, the next attempt finds the report accepted, or sends it again, and the contract
+ * takes only one first revision. The samples behind a report are on disk before it is sent, so they
+ * are there for whichever attempt wins.
+ *
+ * <p>If the contract asks for several oracles, each computes the report from the same samples and
+ * publishes its signature. The first that finds enough signatures sends the report.
+ */
+public final class Reporter {
+  /** So long after an epoch's end a report waits for other oracles; half the day is left then. */
+  private static final long PEER_WAIT_SECONDS = Epoch.FINALIZATION_SECONDS / 2;
+
+  private static final Logger log = LoggerFactory.getLogger(Reporter.class);
+
+  private final IncentiveContracts contracts;
+  private final PerformanceReader chain;
+  private final SampleStore store;
+  private final List<OracleClient> peers;
+  private final Keys keys;
+
+  /**
+   * What an oracle signs with, and whose signatures it takes.
+   *
+   * @param ofSamples empty for a command without the server's settings
+   * @param ofReports empty if the oracle's account can only send transactions
+   * @param peerIds one of which must have signed a peer's samples, unless there are none
+   */
+  public record Keys(
+      Optional<SecretKey> ofSamples, Optional<AccountSigner> ofReports, List<PeerId> peerIds) {
+    public static final Keys NONE = new Keys(Optional.empty(), Optional.empty(), List.of());
+  }
+
+  public Reporter(
+      IncentiveContracts contracts, SampleStore store, List<OracleClient> peers, Keys keys) {
+    this.keys = keys;
+    this.contracts = contracts;
+    this.chain = contracts.performance().orElseThrow();
+    this.store = store;
+    this.peers = List.copyOf(peers);
+  }
+
+  /**
+   * Returns the report that follows from these samples and from the chain's registry and
+   * parameters.
+   */
+  public AuditedReport compute(Epoch epoch, List<EpochSamples> oracles) {
+    PenaltyRules rules =
+        chain.penalties().map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF);
+    return AuditedReport.of(
+        epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch), rules);
+  }
+
+  /** Does the same, but by the rule of earlier releases if the chain's report follows from that. */
+  public AuditedReport recompute(Epoch epoch, List<EpochSamples> oracles) {
+    AuditedReport report = compute(epoch, oracles);
+    var earlier =
+        new AuditedReport(
+            OperatorUptime.earlierReport(
+                epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch)),
+            report.failedAuditsBps(),
+            report.accounts());
+    Optional<Bytes> accepted = chain.accepted(epoch).map(AcceptedReport::hash);
+    return accepted.equals(Optional.of(hash(earlier))) ? earlier : report;
+  }
+
+  /** Returns the hash that the chain keeps of a report. */
+  public Bytes hash(AuditedReport report) {
+    return chain
+        .penalties()
+        .map(reader -> reader.hash(report))
+        .orElseGet(() -> chain.hash(report.uptime()));
+  }
+
+  /**
+   * Returns this oracle's samples and those of its peers.
+   *
+   * @throws UncheckedIOException if a peer does not answer and there is still time to wait for it
+   */
+  private List<EpochSamples> collect(Epoch epoch) {
+    EpochSamples own = store.samples(epoch);
+    List<EpochSamples> oracles = new ArrayList<>();
+    oracles.add(
+        keys.ofSamples
+            .map(key -> SamplesCodec.sign(own, key, rewards(), contracts.now()))
+            .orElse(own));
+    Set<PeerId> expected = new HashSet<>(keys.peerIds);
+    keys.ofSamples.ifPresent(key -> expected.remove(key.peerId()));
+    for (OracleClient peer : peers) {
+      try {
+        EpochSamples samples = peer.samples(epoch);
+        if (oracles.stream().anyMatch(samples::repeats)) {
+          log.atWarn()
+              .log(
+                  "ORACLE_PEER_URLS lists this oracle itself, or the same oracle twice; each oracle is counted once");
+        } else {
+          oracles.add(checked(samples, expected));
+        }
+      } catch (IOException e) {
+        if (contracts.now() < epoch.end() + PEER_WAIT_SECONDS) {
+          throw new UncheckedIOException(
+              e.getMessage()
+                  + "; waiting for it until "
+                  + UtcTime.text(epoch.end() + PEER_WAIT_SECONDS),
+              e);
+        }
+        log.atWarn()
+            .addKeyValue("reason", e.getMessage())
+            .log("Computing the report without the samples of an unavailable oracle");
+      }
+    }
+    return oracles;
+  }
+
+  /** Takes the signer out of {@code expected}, so that no oracle votes twice. */
+  private EpochSamples checked(EpochSamples samples, Set<PeerId> expected) throws IOException {
+    Optional<PeerId> signer = samples.signature().map(EpochSamples.Signature::oracle);
+    if (signer.isPresent() && !samples.isSignedAsFinal(rewards())) {
+      throw new IOException(
+          "the samples of the oracle "
+              + signer.get()
+              + " are of another network, or were signed before the epoch's end");
+    }
+    if (!keys.peerIds.isEmpty() && (signer.isEmpty() || !expected.remove(signer.get()))) {
+      throw new IOException(
+          "a peer's samples are signed by "
+              + signer.map(PeerId::toString).orElse("nobody")
+              + ", which has voted already or is not in ORACLE_PEER_IDS");
+    }
+    return samples;
+  }
+
+  private OperatorId rewards() {
+    return Objects.requireNonNull(contracts.addresses().get(IncentiveContract.REWARDS));
+  }
+
+  /**
+   * Sends the reports of all epochs that ended by {@code time} and have none, oldest first.
+   *
+   * @return the epochs that have a report now and had none
+   * @throws IncentiveRefusedException if a rule refuses one
+   * @throws ChainException if the chain fails; a later call finds out what became of the report
+   */
+  public List<Epoch> submitEndedBy(long time) {
+    List<Epoch> sent = new ArrayList<>();
+    for (Epoch epoch = chain.nextEpoch(); epoch.end() <= time; epoch = epoch.plus(1)) {
+      try {
+        submit(epoch, 1);
+      } catch (IncentiveRefusedException refused) {
+        // An earlier attempt, or another oracle, may have been faster.
+        if (chain.accepted(epoch).isEmpty()) {
+          throw refused;
+        }
+      }
+      sent.add(epoch);
+    }
+    return sent;
+  }
+
+  /**
+   * Replaces the newest report by what the samples say now, and returns its epoch.
+   *
+   * @throws IncentiveRefusedException if there is none, or it is final
+   */
+  public Epoch replaceNewest() {
+    return replace(chain.nextEpoch().plus(-1));
+  }
+
+  /**
+   * Does the same for the newest report or a voided one. That never happens by itself: the same
+   * samples would give the report that a guardian has just voided.
+   */
+  public Epoch replace(Epoch epoch) {
+    AcceptedReport old =
+        chain
+            .accepted(epoch)
+            .orElseThrow(() -> new IncentiveRefusedException(IncentiveError.NO_REPORT.with(epoch)));
+    submit(epoch, old.revision() + 1);
+    return epoch;
+  }
+
+  private void submit(Epoch epoch, long revision) {
+    List<EpochSamples> oracles = collect(epoch);
+    AuditedReport audited = compute(epoch, oracles);
+    EpochReport report = audited.uptime();
+    Epoch next = revision == 1 ? epoch : chain.nextEpoch();
+    var rules =
+        new ReportRules(
+            next, revision - 1, chain.parameters(epoch), chain.registry().eligible(epoch));
+    Optional<IncentiveRefusal> refusal =
+        revision > 1 && chain.isVoided(epoch)
+            ? rules.refusalAfterVoid(report, revision, revision - 1)
+            : rules.refusal(report, revision, contracts.now());
+    if (refusal.isPresent()) {
+      throw new IncentiveRefusedException(refusal.get());
+    }
+    Bytes hash = hash(audited);
+    store.keepEvidence(hash, oracles);
+    // Other samples can give the same report with other accounts, and would replace that file.
+    chain
+        .penalties()
+        .ifPresent(reader -> store.keepEvidence(reader.accountsHash(audited), oracles));
+    CallReceipt receipt =
+        contracts.submit(
+            chain
+                .penalties()
+                .map(reader -> withSignatures(reader, audited, revision))
+                .orElseGet(() -> new IncentiveCall.SubmitReport(report, revision)));
+    log.atInfo()
+        .addKeyValue("epoch", epoch.number())
+        .addKeyValue("revision", revision)
+        .addKeyValue("hash", hash.toHex())
+        .addKeyValue("oracles", oracles.size())
+        .addKeyValue("transaction", receipt.transaction())
+        .log("A report was accepted");
+  }
+
+  /** Publishes this oracle's signature, and gets those of its peers, if the contract needs them. */
+  private IncentiveCall withSignatures(PenaltyReader reader, AuditedReport report, long revision) {
+    if (reader.quorum().equals(OracleQuorum.ONE)) {
+      return new IncentiveCall.SubmitAuditedReport(report, revision, List.of());
+    }
+    Bytes digest = reader.digest(report, revision);
+    keys.ofReports.ifPresent(signer -> store.keepSignature(digest, signer.signDigest(digest)));
+    return new IncentiveCall.SubmitAuditedReport(
+        report, revision, peers.stream().flatMap(peer -> peer.signature(digest).stream()).toList());
+  }
+
+  /** Returns why an attempt failed, with what to do if it will not pass by itself. */
+  public static String explain(RuntimeException failure) {
+    if (!(failure instanceof IncentiveRefusedException refused)) {
+      return String.valueOf(failure.getMessage());
+    }
+    return switch (refused.refusal().error()) {
+      case EMPTY_REPORT ->
+          "no operator was registered for all of the next epoch to report; the owner must"
+              + " skip it with wcn admin incentives close-epoch";
+      case TOO_FEW_ORACLES ->
+          failure.getMessage()
+              + "; the oracles in ORACLE_PEER_URLS have to compute the same report, and the last of them sends it";
+      default -> String.valueOf(failure.getMessage());
+    };
+  }
+}

@@ -1,0 +1,271 @@
+package network.wcn.app.oracle.shell;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.CommandGroup;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.command.SettingsOutput;
+import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.command.VariableSource;
+import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.SettingType;
+import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.lifecycle.ServerProcess;
+import network.wcn.app.oracle.service.OracleServer;
+import network.wcn.app.oracle.service.Reporter;
+import network.wcn.app.oracle.service.SampleStore;
+import network.wcn.app.oracle.settings.OracleSettings;
+import network.wcn.app.oracle.settings.ProbeSettings;
+import network.wcn.app.oracle.wiring.OracleAdapters;
+import network.wcn.app.rewards.OracleClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.incentive.AcceptedReport;
+import network.wcn.domain.incentive.AuditedReport;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.identity.SecretKey;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code wcn oracle}: runs an oracle, and computes, checks and sends reports by hand. */
+@Command(
+    name = "oracle",
+    description = "Measures and audits the operators, and reports to the chain what they earn.",
+    footer = {"", "Settings come from environment variables; wcn oracle config lists them."})
+public class OracleCommand extends CommandGroup implements TopLevelCommand {
+  @ParentCommand private @Nullable Object parent;
+
+  public static int execute(String... arguments) {
+    return CommandShell.of(new OracleCommand()).setCommandName("wcn oracle").execute(arguments);
+  }
+
+  /** Returns the variables from which settings are read: as {@code wcn node oracle}, the node's. */
+  protected Map<String, String> variables() {
+    return parent instanceof VariableSource source ? source.variables() : ProcessText.environment();
+  }
+
+  @Command(
+      name = "run",
+      description = "Probes every operator every 15 seconds, and sends each week's report.")
+  void serve() {
+    ServerProcess.run((lifecycle, readiness) -> {
+      Environment in = new Environment(variables());
+      in.finish(new OracleServer(OracleSettings.read(in), ProbeSettings.read(in)))
+          .start(lifecycle, readiness);
+    });
+  }
+
+  @Command(
+      name = "config",
+      description = "Shows and checks the oracle's settings, without secrets.")
+  int config(@Mixin SettingsOutput output) {
+    Environment in = new Environment(variables());
+    OracleSettings _ = OracleSettings.read(in);
+    ProbeSettings _ = ProbeSettings.read(in);
+    return output.show(in);
+  }
+
+  @Command(
+      name = "status",
+      description = "Shows which report is next, and what was observed this week.")
+  void status(@Mixin Output output) {
+    OracleSettings settings = settings();
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      PerformanceReader chain = contracts.performance().orElseThrow();
+      Epoch running = Epoch.at(contracts.now());
+      Epoch next = chain.nextEpoch();
+      List<EpochSamples> samples = List.of(store(settings, contracts).samples(running));
+      List<JsonObject> operators = new ArrayList<>();
+      for (RegisteredOperator operator : chain.registry().active()) {
+        OperatorUptime uptime = new OperatorUptime(running, operator.id(), samples);
+        operators.add(
+            new JsonObject()
+                .put("id", operator.id())
+                .put("cluster_address", operator.clusterAddress())
+                .put("seconds_observed", uptime.unitsObserved() * Epoch.UNIT_SECONDS)
+                .put("seconds_missed", uptime.unitsDown() * Epoch.UNIT_SECONDS)
+                .put("audits", samples.getFirst().auditsOf(operator.id()).answered())
+                .put("failed_audits", samples.getFirst().auditsOf(operator.id()).failed()));
+      }
+      output.answer(
+          new JsonObject()
+              .put("epoch", running.number())
+              .put("next_report_epoch", next.number())
+              .put("reports_due", Math.max(0, running.number() - next.number()))
+              .put("reports_paused", chain.isPaused(IncentiveContract.PERFORMANCE_MANAGER))
+              .put("sends_reports", settings.canSign())
+              .put("operators", operators));
+    }
+  }
+
+  @Command(
+      name = "report",
+      description = {
+        "Computes an epoch's report from samples, and compares its hash with the chain's.",
+        "Exits with status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL"
+            + " and REWARDS_CONTRACT_ADDRESS."
+      })
+  int report(@Mixin Output output, @Mixin SampleOptions source) {
+    source.check(output);
+    OracleSettings settings = settings();
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      Epoch epoch = source.epoch(output, contracts.now());
+      PerformanceReader chain = contracts.performance().orElseThrow();
+      Optional<AcceptedReport> accepted = chain.accepted(epoch);
+      if (accepted.filter(AcceptedReport::isClosed).isPresent()) {
+        throw new CommandException(
+            "epoch " + epoch + " was closed without a report; nobody is paid for it");
+      }
+      List<EpochSamples> samples =
+          source.samples(
+              epoch, accepted.map(AcceptedReport::hash), () -> usedStore(settings, contracts));
+      Reporter reporter = reporter(settings, contracts, Reporter.Keys.NONE);
+      AuditedReport report = reporter.recompute(epoch, samples);
+      return new ReportOutput(
+              report, reporter.hash(report), samples, accepted, chain.isVoided(epoch))
+          .print(output);
+    }
+  }
+
+  @Command(
+      name = "accounts",
+      description = {
+        "Computes what each operator served and stored in an epoch, and compares the hash with the chain's.",
+        "Exits with status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL"
+            + " and REWARDS_CONTRACT_ADDRESS."
+      })
+  int accounts(@Mixin Output output, @Mixin SampleOptions source) {
+    source.check(output);
+    OracleSettings settings = settings();
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      PerformanceReader chain = contracts.performance().orElseThrow();
+      Epoch epoch = source.epoch(output, contracts.now());
+      Optional<Bytes> reportHash = chain.accepted(epoch).map(AcceptedReport::hash);
+      Optional<Bytes> chainHash =
+          chain.penalties().flatMap(reader -> reader.acceptedAccountsHash(epoch));
+      List<EpochSamples> samples =
+          source.samples(
+              epoch, chainHash.or(() -> reportHash), () -> usedStore(settings, contracts));
+      AuditedReport report =
+          reporter(settings, contracts, Reporter.Keys.NONE).compute(epoch, samples);
+      Optional<Bytes> hash = chain.penalties().map(reader -> reader.accountsHash(report));
+      boolean isVoided = reportHash.isPresent() && chain.isVoided(epoch);
+      return new AccountsOutput(epoch, report.accounts(), samples, hash, chainHash, isVoided)
+          .print(output);
+    }
+  }
+
+  private static SampleStore usedStore(OracleSettings settings, IncentiveContracts contracts) {
+    requireDirectory(settings);
+    return store(settings, contracts);
+  }
+
+  /** A wrong directory must not pass for a week without samples, which pays everybody in full. */
+  private static void requireDirectory(OracleSettings settings) {
+    if (!Files.isDirectory(settings.directory())) {
+      throw new CommandException("no oracle has run in ORACLE_DIR " + settings.directory());
+    }
+  }
+
+  @Command(
+      name = "submit",
+      description = "Sends the reports that are due now; safe while the oracle runs.")
+  void submit(
+      @Mixin Output output,
+      @Option(
+              names = "--replace",
+              description =
+                  "Recompute and replace the latest report. Possible until one day after its epoch ends.")
+          boolean isReplacement,
+      @Option(
+              names = "--epoch",
+              paramLabel = "N",
+              description = "With --replace: the epoch whose voided report to replace.")
+          @Nullable Integer number) {
+    if (number != null && !isReplacement) {
+      throw output.wrongUsage("--epoch needs --replace");
+    }
+    Optional<Epoch> voided = output.checked(() -> Optional.ofNullable(number).map(Epoch::new));
+    OracleSettings settings = settings();
+    if (!settings.canSign()) {
+      throw output.wrongUsage("no account: set ORACLE_SIGNER_PRIVATE_KEY or ORACLE_SIGNER_URL");
+    }
+    requireDirectory(settings);
+    try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
+      SampleStore _ = store(settings, contracts);
+      Reporter reporter = reporter(settings, contracts, keys(settings));
+      List<Epoch> sent =
+          output.during(
+              "Sending",
+              () ->
+                  isReplacement
+                      ? List.of(voided.map(reporter::replace).orElseGet(reporter::replaceNewest))
+                      : reporter.submitEndedBy(contracts.now()));
+      output.answer(
+          sent.isEmpty()
+              ? "No report is due."
+              : "Accepted: the reports of the epochs " + sent + ".",
+          new JsonObject().put("epochs", sent.stream().map(Epoch::number).toList()));
+    }
+  }
+
+  private OracleSettings settings() {
+    Environment in = new Environment(variables());
+    return in.finish(OracleSettings.read(in));
+  }
+
+  private static SampleStore store(OracleSettings settings, IncentiveContracts contracts) {
+    SampleStore store = new SampleStore(settings.directory());
+    store.requireOf(contracts.chainId(), settings.rewards());
+    return store;
+  }
+
+  private Reporter.Keys keys(OracleSettings settings) {
+    Environment in = new Environment(variables());
+    Optional<SecretKey> key =
+        in.finish(in.optional("SECRET_KEY", SettingType.SECRET_KEY, "key that signs the samples"));
+    return new Reporter.Keys(key, OracleAdapters.reportSigner(settings), settings.peerIds());
+  }
+
+  private static Reporter reporter(
+      OracleSettings settings, IncentiveContracts contracts, Reporter.Keys keys) {
+    return new Reporter(
+        contracts,
+        new SampleStore(settings.directory()),
+        settings.peers().stream().map(OracleClient::new).toList(),
+        keys);
+  }
+
+  @Override
+  protected Optional<CommandException> explain(Exception failure) {
+    return switch (failure) {
+      case IncentiveRefusedException e ->
+          Optional.of(
+              new CommandException(
+                  ExitStatus.FAILED, e.refusal().error().solidityName(), Reporter.explain(e), e));
+      case ChainException _, UncheckedIOException _, MalformedMessageException _ ->
+          Optional.of(new CommandException(String.valueOf(failure.getMessage()), failure));
+      default -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,221 @@
+package network.wcn.app.network.folder;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.base.input.TextFile;
+import network.wcn.app.network.plan.Client;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.network.plan.Service;
+import network.wcn.cli.setup.SecretFolder;
+import network.wcn.cli.setup.SettingsText;
+import network.wcn.domain.Bytes;
+import network.wcn.wire.identity.SecretKey;
+
+/**
+ * Writes the folder that {@code wcn server --dir} runs. It holds the secrets of one machine only.
+ */
+public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
+  /** Where the package's unit and the image expect the folder. */
+  static final String INSTALLED = "/var/lib/wcn-server";
+
+  private static final String DATABASE = "db.env";
+  private static final String NODE = "node.env";
+  private static final String VOTER = "voter.env";
+  private static final String GENESIS = "genesis";
+  private static final String DATA = "data";
+  private static final String BACKUPS = DATA + "/backups";
+
+  /** What {@code wcn network restore} gives a machine to load. */
+  public static final String RECORDS = "records";
+
+  /** Keeps a machine from starting without those records. */
+  public static final String AWAITS_RECORDS = "awaits-records";
+
+  private static final int PASSWORD_BYTES = 16;
+
+  public static boolean isFolder(Path path) {
+    return Files.exists(path.resolve(NODE));
+  }
+
+  public static boolean isFolderOf(Path path, Machine machine) {
+    return isFolder(path)
+        && TextFile.read(path.resolve(NODE)).text().contains(machine.account().privateKey());
+  }
+
+  /**
+   * Writes the files that are missing. In the others it changes only what the plan has changed, so
+   * the owner's own settings stay.
+   *
+   * @param genesis only for a new network: a folder that is copied later must never found one
+   * @param before the machine for which the folder was last written
+   */
+  public void write(Optional<ViewBackup> genesis, Optional<Machine> before) throws IOException {
+    SecretFolder.create(path.resolve(BACKUPS));
+    write(DATABASE, FolderWriter::database, before, new SettingsText());
+    write(NODE, FolderWriter::node, before, providers());
+    for (Service service : plan.services()) {
+      write(
+          service.text() + ".env",
+          writer -> writer.settingsOf(service),
+          before,
+          new SettingsText());
+      SecretFolder.write(
+          path.resolve(service.text() + ".json"),
+          Bytes.utf8(plan.configOf(service.text()).orElseThrow().secretText()));
+    }
+    boolean founds = machine.isVoter() && genesis.isPresent();
+    if (machine.isVoter()) {
+      write(
+          VOTER,
+          FolderWriter::voter,
+          before,
+          new SettingsText()
+              .put("RAFT_OWNER", plan.owner().id())
+              .put("RAFT_VOTERS", list(plan.voters()))
+              .put("RAFT_GENESIS", founds ? GENESIS : ""));
+    } else {
+      Files.deleteIfExists(path.resolve(VOTER));
+    }
+    if (founds) {
+      SecretFolder.write(path.resolve(GENESIS), genesis.orElseThrow().encode());
+    } else {
+      Files.deleteIfExists(path.resolve(GENESIS));
+    }
+    if (Files.notExists(path.resolve(RECORDS))) {
+      Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
+    }
+  }
+
+  CustomFiles customFiles() {
+    Map<String, SettingsText> generated = new HashMap<>(Map.of(DATABASE, database(), NODE, node()));
+    plan.services().forEach(service -> generated.put(service.text() + ".env", settingsOf(service)));
+    if (machine.isVoter()) {
+      generated.put(VOTER, voter());
+    }
+    return new CustomFiles(path, generated);
+  }
+
+  /** Removes what only the network's first start needs, and returns whether there was any. */
+  boolean endBootstrap() throws IOException {
+    boolean awaitedRecords = Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
+    Path file = path.resolve(VOTER);
+    String old = Files.exists(file) ? TextFile.read(file).text() : "";
+    String text = new SettingsText().put("RAFT_GENESIS", "").appliedTo(old);
+    boolean hadGenesis = text.length() < old.length();
+    if (hadGenesis) {
+      SecretFolder.write(file, Bytes.utf8(text));
+    }
+    return hadGenesis || awaitedRecords;
+  }
+
+  private void write(
+      String name,
+      Function<FolderWriter, SettingsText> ofMachine,
+      Optional<Machine> before,
+      SettingsText current)
+      throws IOException {
+    Path file = path.resolve(name);
+    Optional<String> old =
+        Files.exists(file) ? Optional.of(TextFile.read(file).text()) : Optional.empty();
+    SettingsText all = ofMachine.apply(this);
+    SettingsText changed =
+        before
+            .map(former -> all.without(ofMachine.apply(new FolderWriter(path, plan, former))))
+            .orElse(all);
+    String text = current.appliedTo(old.map(changed::appliedTo).orElseGet(all::secretText));
+    if (!old.equals(Optional.of(text))) {
+      SecretFolder.write(file, Bytes.utf8(text));
+    }
+  }
+
+  private SettingsText database() {
+    return SettingsText.database(
+            machine.keys().database(), machine.databasePorts(), machine.node().peerId())
+        .put("RPC_SERVER_BIND_ADDRESS", "127.0.0.1")
+        .put("ADMIN_PASSWORD", passwordOf(machine.keys().database()))
+        .put("ADMIN_SERVER_PORT", machine.adminPort())
+        .put("ROCKSDB_DIR", DATA + "/db")
+        .put("DUMP_DIR", BACKUPS);
+  }
+
+  private SettingsText node() {
+    return SettingsText.node(
+            machine.keys().node(),
+            machine.site().dialled(),
+            machine.keys().database().peerId(),
+            machine.databasePorts())
+        .ports(machine.nodePorts())
+        .put("RPC_SERVER_BIND_ADDRESS", boundAddress())
+        .network(plan.address(), plan.clusterKey())
+        .account(machine.account().privateKey())
+        .put("REGION", machine.labels().region());
+  }
+
+  /** A node asks the voter on its own machine first. */
+  private SettingsText providers() {
+    List<VoterAddress> voters =
+        plan.voters().stream()
+            .sorted(Comparator.comparing(voter -> !voter.equals(machine.voter())))
+            .toList();
+    return new SettingsText()
+        .put("RPC_PROVIDER_URL", voters.getFirst())
+        .put("RPC_PROVIDER_URL_FALLBACKS", list(voters.subList(1, voters.size())));
+  }
+
+  private SettingsText voter() {
+    return new SettingsText()
+        .put("SECRET_KEY", machine.keys().voter().secretText())
+        .put(
+            "RAFT_DIR",
+            DATA
+                + "/voter"
+                + (machine.keys().generation() == 1 ? "" : "-" + machine.keys().generation()))
+        .put("RAFT_BIND_ADDRESS", boundAddress())
+        .put("METRICS_SERVER_PORT", machine.voter().peerPort() + 1);
+  }
+
+  private SettingsText settingsOf(Service service) {
+    SettingsText text =
+        new SettingsText()
+            .put("WCN_CONFIG", service.text() + ".json")
+            .put(service + "_BIND_ADDRESS", machine.isOnLoopback() ? machine.address() : "::")
+            .put(service + "_PORT", service.portAt(machine));
+    return switch (service) {
+      case RELAY ->
+          text.put("RELAY_URLS", machine.host().equals("127.0.0.1") ? "" : service.urlAt(machine));
+      case GATEWAY ->
+          text.put(
+              "GATEWAY_PASSWORD",
+              machine.isOnLoopback()
+                  ? ""
+                  : passwordOf(
+                      plan.client(service.text()).flatMap(Client::keys).orElseThrow().identity()));
+    };
+  }
+
+  /** Only who has the key can compute it, and a rebuilt folder gets the same. */
+  private static String passwordOf(SecretKey key) {
+    return key.sign(Bytes.utf8("wcn network password")).slice(0, PASSWORD_BYTES).toHex();
+  }
+
+  /** Others bind all addresses: behind NAT a machine does not have the one that it is called at. */
+  private String boundAddress() {
+    return machine.isOnLoopback() ? machine.address().toString() : "";
+  }
+
+  private static String list(List<VoterAddress> voters) {
+    return voters.stream().map(VoterAddress::toString).collect(joining(","));
+  }
+}

@@ -1,0 +1,165 @@
+package network.wcn.app.network.folder;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.network.plan.Pods;
+import network.wcn.app.network.plan.Service;
+
+/** Says what the owner has to do on the machines: what to copy where, and which ports to open. */
+public record Instructions(NetworkDirectory directory) {
+  public static final String HAND_OUT =
+      " The client configuration files have changed; distribute them to the clients when you can.";
+
+  /** Returns how to start machines from their folders. */
+  public List<String> start(NetworkPlan plan, List<Machine> machines) {
+    if (Kubernetes.runs(plan)) {
+      return new Kubernetes(directory, plan).start(machines);
+    }
+    List<String> lines = new ArrayList<>();
+    Machine first = machines.getFirst();
+    if (first.isOnLoopback()) {
+      lines.add(
+          machines.size() == 1 ? "Start the machine:" : "Start each machine in its own terminal:");
+      machines.forEach(machine -> lines.add("  wcn server --dir " + directory.folder(machine)));
+      return lines;
+    }
+    lines.add("Open these ports:");
+    lines.add(
+        "  UDP %d and %d, to the other machines and to clients"
+            .formatted(first.nodePorts().primary(), first.nodePorts().secondary()));
+    lines.add(
+        "  TCP %d and %d, to the other machines and to this one"
+            .formatted(first.voter().port(), first.voter().peerPort()));
+    lines.add(
+        "  TCP %d, to this machine and to your monitoring".formatted(first.nodePorts().metrics()));
+    for (Service service : plan.services()) {
+      lines.add(
+          "  TCP %d, to the users of the %s".formatted(service.portAt(first), service.text())
+              + (service == Service.RELAY ? ", and as UDP to the other machines" : ""));
+    }
+    lines.add("Copy each directory to its machine:");
+    machines.forEach(machine -> lines.add("  " + copy(machine)));
+    lines.add(
+        "Then install the package wcn-server there, and run: systemctl enable --now wcn-server");
+    return lines;
+  }
+
+  private String copy(Machine machine) {
+    return "scp -r %s/. root@%s:%s"
+        .formatted(directory.folder(machine), machine.host(), FolderWriter.INSTALLED);
+  }
+
+  /** Returns how to restart machines whose folders have changed. */
+  public List<String> restart(NetworkPlan plan, List<Machine> machines) {
+    if (Kubernetes.runs(plan)) {
+      return new Kubernetes(directory, plan).restart(machines);
+    }
+    return machines.stream()
+        .map(machine ->
+            "If you have not done so yet, restart "
+                + machine.host()
+                + ": "
+                + (machine.isOnLoopback() || directory.folder(machine).equals(directory.path())
+                    ? "wcn server --dir " + directory.folder(machine)
+                    : copy(machine)
+                        + " && ssh root@"
+                        + machine.host()
+                        + " systemctl restart wcn-server"))
+        .toList();
+  }
+
+  /** Returns how a new network's machines are found, and what they offer. */
+  public List<String> describe(NetworkPlan plan) {
+    List<String> lines = new ArrayList<>();
+    Machine first = plan.machines().getFirst();
+    if (plan.machines().size() == 1) {
+      lines.add(
+          "A single machine has no redundancy. Use wcn network add to grow to three machines and keep the data.");
+    }
+    if (plan.machines().stream().anyMatch(machine -> machine.site().isFoundByName())) {
+      lines.add(
+          "Machines are addressed by host name, so all machines and clients must be able"
+              + " to resolve these names.");
+    }
+    first.site().loopbackWarning().ifPresent(warning -> lines.add(warning + "."));
+    plan.machines().stream()
+        .filter(machine -> !machine.host().equals(machine.site().dialled()))
+        .forEach(machine ->
+            lines.add(
+                "%s contains an underscore, so it will not be resolved again: its address stays %s."
+                    .formatted(machine.host(), machine.address())));
+    plan.services()
+        .forEach(service ->
+            lines.add(
+                "Each machine runs a %s, such as %s. Its settings are in %s.env."
+                    .formatted(
+                        service.text(),
+                        service.urlAt(first),
+                        directory.folder(first).resolve(service.text()))));
+    return lines;
+  }
+
+  /** Returns what changes for the users of relay and gateway when machines leave loopback. */
+  public List<String> describeOpened(NetworkPlan plan) {
+    return plan.services().stream()
+        .map(service ->
+            "The %1$s will listen on all addresses, %2$s %1$s.env."
+                .formatted(
+                    service.text(),
+                    switch (service) {
+                      case RELAY -> "and needs its public URL and TLS in";
+                      case GATEWAY -> "and ask for the GATEWAY_PASSWORD of";
+                    }))
+        .toList();
+  }
+
+  /** Returns what to do on running machines that begin or cease to vote. */
+  public List<String> changeVotes(NetworkPlan before, NetworkPlan after) {
+    List<String> lines = new ArrayList<>();
+    for (Machine machine : after.staying()) {
+      if (before
+          .find(machine.host())
+          .filter(old -> old.isVoter() != machine.isVoter())
+          .isPresent()) {
+        lines.add(
+            machine.isVoter()
+                ? machine.host() + " becomes a voter: " + startVoter(machine)
+                : machine.host()
+                    + " stops being a voter, so that the number of voters stays odd. Afterwards you"
+                    + " may delete its voter.env and restart it");
+      }
+    }
+    return lines;
+  }
+
+  /** Returns how to start the voter of a machine that has run without one. */
+  public String startVoter(Machine machine) {
+    if (Pods.isPod(machine.host())) {
+      return "apply " + NetworkDirectory.KUBERNETES + ", and delete its pod";
+    }
+    return machine.isOnLoopback()
+        ? "restart its wcn server"
+        : "scp %s/voter.env root@%2$s:%3$s && ssh root@%2$s systemctl restart wcn-server"
+            .formatted(directory.folder(machine), machine.host(), FolderWriter.INSTALLED);
+  }
+
+  /** Returns the same for programs. */
+  public List<JsonObject> json(List<Machine> machines) {
+    return machines.stream().map(this::json).toList();
+  }
+
+  private JsonObject json(Machine machine) {
+    int http = machine.nodePorts().metrics();
+    return new JsonObject()
+        .put("host", machine.host())
+        .put("address", machine.address())
+        .put("folder", directory.folder(machine))
+        .put("votes", machine.isVoter())
+        .put("udp_ports", List.of(machine.nodePorts().primary(), machine.nodePorts().secondary()))
+        .put("tcp_ports", List.of(http, machine.voter().port(), machine.voter().peerPort()))
+        .put("health_url", machine.page("/health/ready"));
+  }
+}

@@ -1,0 +1,279 @@
+package network.wcn.app.network.folder;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.network.health.MachineHealth;
+import network.wcn.app.network.plan.Client;
+import network.wcn.app.network.plan.CustomSettings;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.network.plan.PlanFile;
+import network.wcn.cli.file.NetworkFile;
+import network.wcn.cli.setup.SecretFolder;
+import network.wcn.client.ClientConfig;
+import network.wcn.domain.Bytes;
+import network.wcn.port.storage.engine.FileTree;
+
+/**
+ * The directory of a network on its owner's machine: a copy of what the network keeps.
+ *
+ * <pre>
+ * owner/network.json   the plan, with all keys
+ * owner/owner.key      the owner's key alone, with which all else can be rebuilt
+ * owner/view           an export of the view after the last change
+ * HOST/                the folder of each machine, unless this directory is that itself
+ * client.json          the first client
+ * clients/NAME.json    the others
+ * compose.yaml         if the owner wants it
+ * kubernetes.yaml      likewise
+ * prometheus.yml       likewise, with prometheus-targets.yml
+ * </pre>
+ */
+public record NetworkDirectory(Path path) {
+  /** The name of the client whose file is {@code client.json}. */
+  public static final String FIRST_CLIENT = "client";
+
+  private static final String OWNER = "owner";
+  private static final String CLIENTS = "clients";
+  private static final String COMPOSE = "compose.yaml";
+  static final String KUBERNETES = "kubernetes.yaml";
+  private static final String PROMETHEUS = "prometheus.yml";
+  private static final String TARGETS = "prometheus-targets.yml";
+  private static final List<String> OWN_NAMES =
+      List.of(OWNER, CLIENTS, COMPOSE, KUBERNETES, PROMETHEUS, TARGETS, "client.json");
+
+  public Path planFile() {
+    return path.resolve(OWNER, "network.json");
+  }
+
+  public Path folder(Machine machine) {
+    return FolderWriter.isFolderOf(path, machine) ? path : path.resolve(machine.host());
+  }
+
+  /** Returns what may be deleted once a machine is removed; never the owner's keys. */
+  public Path filesOf(Machine machine) {
+    return folder(machine).equals(path) ? path.resolve("data") : folder(machine);
+  }
+
+  public Path keyFile(String name) {
+    return path.resolve(OWNER, name + ".key");
+  }
+
+  public void writeKey(String name, Machine.Account account) throws IOException {
+    write(keyFile(name), account.privateKey() + "\n");
+  }
+
+  public void saveView(ViewBackup view) throws IOException {
+    SecretFolder.write(path.resolve(OWNER, "view"), view.encode());
+  }
+
+  public Path clientFile(String name) {
+    return name.equals(FIRST_CLIENT)
+        ? path.resolve("client.json")
+        : path.resolve(CLIENTS, name + ".json");
+  }
+
+  public NetworkPlan read() {
+    if (!Files.exists(planFile())) {
+      throw new CommandException(
+          "there is no "
+              + planFile()
+              + "; set --dir to the directory created by wcn network init, or rebuild it with wcn network pull");
+    }
+    NetworkPlan plan = PlanFile.read(planFile());
+    Map<String, Client> clients = new LinkedHashMap<>(plan.clients());
+    // Release 0.4.0 kept their keys only in their files.
+    clients.replaceAll(
+        (name, client) -> client.keys().isPresent() ? client : client.withKeysOf(keysInFile(name)));
+    return plan.withClients(clients);
+  }
+
+  private Optional<Client.Keys> keysInFile(String name) {
+    return client(name)
+        .flatMap(file -> file.namespaceKey().map(key -> new Client.Keys(file.secretKey(), key)));
+  }
+
+  /**
+   * Keeps other commands from changing the network, until the result is closed or this process
+   * ends.
+   */
+  public Closeable lock() throws IOException {
+    NetworkPlan _ = read();
+    FileChannel file =
+        FileChannel.open(
+            path.resolve(OWNER, "LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (file.tryLock() == null) {
+      file.close();
+      throw new CommandException(
+          "another command is changing this network; wait for it, or stop it and repeat it later");
+    }
+    return file;
+  }
+
+  /** Refuses a directory in which a new network would replace anything. */
+  public void requireRoomFor(NetworkPlan plan) {
+    if (Files.exists(planFile())) {
+      throw new CommandException(
+          path
+              + " holds a network already, and its keys are never replaced; name another directory");
+    }
+    plan.machines().forEach(this::requireRoomFor);
+    OWN_NAMES.forEach(name -> requireAbsent(path.resolve(name)));
+  }
+
+  /** Refuses a new machine whose folder is taken. */
+  public void requireRoomFor(Machine machine) {
+    if (OWN_NAMES.contains(machine.host())) {
+      throw new CommandException(
+          "a machine's directory cannot be called " + machine.host() + "; name it by its address");
+    }
+    requireAbsent(folder(machine));
+  }
+
+  private static void requireAbsent(Path place) {
+    if (Files.exists(place)) {
+      throw new CommandException(place + " already exists; move it away");
+    }
+  }
+
+  /** Gives a machine's folder its new name, so that the owner's own settings stay. */
+  public void renameFolder(Machine machine, String host) throws IOException {
+    Path old = path.resolve(machine.host());
+    if (host.equals(machine.host()) || !Files.exists(old)) {
+      return;
+    }
+    if (Files.exists(old.resolve("data", "db")) && MachineHealth.of(machine).answers()) {
+      throw new CommandException(
+          machine.host() + " is running in " + old + ", which must be renamed; stop it first");
+    }
+    requireAbsent(path.resolve(host));
+    Files.move(old, path.resolve(host));
+  }
+
+  /** Writes a new network. */
+  public void create(NetworkPlan plan, ViewBackup genesis) throws IOException {
+    saveView(genesis);
+    writeAll(plan, Optional.of(genesis));
+  }
+
+  /** Stores the plan of a network that has been founded, and brings all other files up to date. */
+  public void save(NetworkPlan plan) throws IOException {
+    writeAll(plan, Optional.empty());
+  }
+
+  /**
+   * Makes sure that later copies of the machines' directories cannot bootstrap the network again.
+   * Call it once all machines are ready.
+   *
+   * @return whether the Kubernetes manifest has changed
+   */
+  public boolean endBootstrap() throws IOException {
+    NetworkPlan plan = read();
+    boolean hasChanged = false;
+    for (Machine machine : plan.staying()) {
+      hasChanged |= new FolderWriter(folder(machine), plan, machine).endBootstrap();
+    }
+    if (!hasChanged || !Kubernetes.runs(plan)) {
+      return false;
+    }
+    write(path.resolve(KUBERNETES), new Kubernetes(this, plan).secretText());
+    return true;
+  }
+
+  /** The plan comes last: a directory that has one is whole. */
+  private void writeAll(NetworkPlan plan, Optional<ViewBackup> genesis) throws IOException {
+    NetworkPlan before = Files.exists(planFile()) ? PlanFile.read(planFile()) : plan;
+    if (!before.owner().id().equals(plan.owner().id())) {
+      writeKey(before.owner().id().toString(), before.owner());
+    }
+    writeKey(OWNER, plan.owner());
+    for (Machine machine : plan.staying()) {
+      CustomSettings present =
+          FolderWriter.isFolder(folder(machine))
+              ? before.customSettingsOf(machine)
+              : CustomSettings.NONE;
+      FolderWriter writer = new FolderWriter(folder(machine), plan, machine);
+      writer.write(genesis, before.ofAccount(machine.account().id()));
+      writer.customFiles().write(present, plan.customSettingsOf(machine));
+    }
+    for (String name : plan.namesWithAccess()) {
+      writeClient(plan, name);
+    }
+    if (Files.exists(path.resolve(COMPOSE))) {
+      writeCompose(plan);
+    }
+    if (Files.exists(path.resolve(TARGETS))) {
+      writeTargets(plan);
+    }
+    if (Kubernetes.runs(plan)) {
+      write(path.resolve(KUBERNETES), new Kubernetes(this, plan).secretText());
+    }
+    write(planFile(), PlanFile.secretText(plan));
+  }
+
+  /** A file keeps the namespace that it has, whose key may be nowhere else. */
+  private void writeClient(NetworkPlan plan, String name) throws IOException {
+    Optional<ClientConfig> planned = plan.configOf(name);
+    Optional<ClientConfig> old = client(name);
+    Optional<ClientConfig> next =
+        old.map(file ->
+                new ClientConfig(
+                    plan.clientNodes(),
+                    planned.orElse(file).secretKey(),
+                    file.clusterKey(),
+                    file.namespace(),
+                    file.namespaceKey()))
+            .or(() -> planned);
+    if (!next.equals(old)) {
+      write(clientFile(name), next.orElseThrow().secretText());
+    }
+  }
+
+  public void writeCompose(NetworkPlan plan) throws IOException {
+    write(
+        path.resolve(COMPOSE),
+        ToolSettings.compose(plan.staying(), machine -> "./" + machine.host()));
+    for (Machine machine : plan.staying()) {
+      write(folder(machine).resolve(COMPOSE), ToolSettings.compose(List.of(machine), _ -> "."));
+    }
+  }
+
+  /** The files have no secret, and Prometheus runs as a user of its own. */
+  public void writePrometheus(NetworkPlan plan) throws IOException {
+    FileTree.replace(
+        path.toAbsolutePath().resolve(PROMETHEUS), Bytes.utf8(ToolSettings.prometheus(TARGETS)));
+    writeTargets(plan);
+  }
+
+  private void writeTargets(NetworkPlan plan) throws IOException {
+    FileTree.replace(
+        path.toAbsolutePath().resolve(TARGETS), Bytes.utf8(ToolSettings.prometheusTargets(plan)));
+  }
+
+  /** Returns a client's file, unless the owner has taken it away. */
+  public Optional<ClientConfig> client(String name) {
+    return Stream.of(clientFile(name))
+        .filter(Files::exists)
+        .findFirst()
+        .map(file ->
+            NetworkFile.read(file)
+                .clientConfig()
+                .orElseThrow(
+                    () -> new CommandException(file + " is not a client configuration file")));
+  }
+
+  private static void write(Path file, String text) throws IOException {
+    SecretFolder.write(file, Bytes.utf8(text));
+  }
+}

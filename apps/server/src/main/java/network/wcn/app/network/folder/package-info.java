@@ -1,0 +1,5 @@
+/** Writes the owner's directory and each machine's folder from the plan. */
+@NullMarked
+package network.wcn.app.network.folder;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,151 @@
+package network.wcn.app.network.health;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigInteger;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.Printable;
+import network.wcn.app.base.doctor.AwaitedReplicas;
+import network.wcn.app.base.http.Unready;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.Service;
+import network.wcn.app.node.service.repair.RepairAdvice;
+
+/**
+ * What a machine says about itself on its HTTP port.
+ *
+ * @param ready its page {@code /health/ready}; missing if it does not answer
+ * @param status its page {@code /status}, likewise
+ */
+public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
+  /** Asks all machines at once. */
+  public static List<MachineHealth> of(List<Machine> machines) {
+    return of(machines, PageReader.DEFAULT);
+  }
+
+  public static List<MachineHealth> of(List<Machine> machines, PageReader pages) {
+    List<CompletableFuture<MachineHealth>> answers =
+        machines.stream().map(machine -> ask(machine, pages)).toList();
+    return answers.stream().map(CompletableFuture::join).toList();
+  }
+
+  public static MachineHealth of(Machine machine) {
+    return of(List.of(machine)).getFirst();
+  }
+
+  private static CompletableFuture<MachineHealth> ask(Machine machine, PageReader pages) {
+    CompletableFuture<JsonNode> ready = pages.read(machine, "/health/ready");
+    return ready.thenCombine(
+        pages.readAfter(ready, machine, "/status"),
+        (first, second) -> new MachineHealth(machine, first, second));
+  }
+
+  public boolean answers() {
+    return ready.has("ready");
+  }
+
+  /** Returns whether it is loading the records of a restore. Its voter starts afterwards. */
+  public boolean isLoading() {
+    return ready.has("loading");
+  }
+
+  /** Returns whether the machine votes, is ready, and says nothing against its voter. */
+  boolean hasBackedVoter() {
+    return machine.isVoter() && ready.path("ready").asBoolean() && !ready.has("voter");
+  }
+
+  /**
+   * Returns the problems of these machines; first of the silent ones, for which others may wait.
+   */
+  public static List<String> problems(List<MachineHealth> machines) {
+    return machines.stream()
+        .sorted(
+            Comparator.comparing(MachineHealth::answers)
+                .thenComparing(health -> health.problem().isEmpty()))
+        .flatMap(health -> health.namedProblem().stream())
+        .toList();
+  }
+
+  /** Returns why one of these machines does not serve all its data from a view of that version. */
+  public static Optional<String> firstNotReady(List<MachineHealth> machines, BigInteger version) {
+    return problems(machines).stream()
+        .findFirst()
+        .or(() -> machines.stream().flatMap(health -> health.lag(version).stream()).findFirst());
+  }
+
+  private Optional<String> lag(BigInteger version) {
+    return status.path("cluster_version").bigIntegerValue().compareTo(version) >= 0
+        ? Optional.empty()
+        : Optional.of(machine.host() + ": has an outdated cluster view");
+  }
+
+  /** Returns why the machine does not serve all of its data; nothing if it does. */
+  public Optional<String> problem() {
+    if (!answers()) {
+      return Optional.of("no answer at TCP " + machine.nodePorts().metrics());
+    }
+    if (isLoading()) {
+      return Optional.of(Printable.line(ready.get("loading").asText()).toLowerCase(Locale.ROOT));
+    }
+    if (status.has("node")
+        && !status.get("node").asText().equals(machine.node().peerId().toString())) {
+      return Optional.of("is running with keys that differ from those in its directory");
+    }
+    int missing = status.path("missing_shards").asInt();
+    String lack =
+        missing == 0 ? "" : String.format(Locale.ROOT, ", %,d shards are missing", missing);
+    if (!ready.path("ready").asBoolean()) {
+      return Optional.of(
+          "not ready: "
+              + ready.path("reasons").valueStream().map(JsonNode::asText).collect(joining(", "))
+              + lack
+              + (isFull() ? "; " + Unready.DISK_FULL.advice() : "")
+              + (ready.has("repair") ? "; " + Printable.line(ready.get("repair").asText()) : ""));
+    }
+    if (status.isMissingNode()) {
+      return Optional.of("answers too slowly");
+    }
+    if (ready.has("contract") || !status.has("node")) {
+      return Optional.of("not in the network");
+    }
+    // An empty database is ready until its node has told it what it lacks.
+    boolean isEmpty =
+        ready.path("data").asText().equals("incomplete") && machine.stage() != Machine.Stage.ADDING;
+    return missing > 0 || isEmpty ? Optional.of("incomplete" + lack) : Optional.empty();
+  }
+
+  /** Returns for whom its refill waits and what to do then, or else {@link #problem}. */
+  public Optional<String> explainedProblem() {
+    return AwaitedReplicas.of(status).advice(AwaitedReplicas.RELEASE_ON_MACHINE).or(this::problem);
+  }
+
+  private boolean isFull() {
+    return ready
+        .path("reasons")
+        .valueStream()
+        .map(JsonNode::asText)
+        .anyMatch(Unready.DISK_FULL.text()::equals);
+  }
+
+  public RepairAdvice repair() {
+    return RepairAdvice.of(status);
+  }
+
+  /** Returns why the machine does not add to the redundancy, as a sentence with its name. */
+  public Optional<String> namedProblem() {
+    return explainedProblem().or(repair()::catchUp).map(problem -> machine.host() + ": " + problem);
+  }
+
+  public Stream<String> problemsOfServices() {
+    return Stream.of(Service.values())
+        .map(Service::text)
+        .filter(ready::has)
+        .map(name -> "%s: its %s is not ready; its log says why".formatted(machine.host(), name));
+  }
+}

@@ -1,0 +1,46 @@
+package network.wcn.app.network.health;
+
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.domain.membership.ContractView;
+
+/** Says in one line how far a migration is. */
+public final class MigrationProgress {
+  private MigrationProgress() {}
+
+  /** Asks the machines that still copy; returns nothing if no migration runs. */
+  public static Optional<String> of(NetworkPlan plan, ContractView view) {
+    if (!view.migration().isRunning()) {
+      return Optional.empty();
+    }
+    List<Machine> copying =
+        plan.machines().stream()
+            .filter(machine ->
+                view.slotOf(machine.account().id()).stream()
+                    .anyMatch(view.migration().pulling()::contains))
+            .toList();
+    return Optional.of(
+        "a migration is running"
+            + MachineHealth.of(copying).stream().map(MigrationProgress::part).collect(joining()));
+  }
+
+  private static String part(MachineHealth health) {
+    String host = "; " + health.machine().host();
+    JsonNode own = health.status().at("/migration/own");
+    if (!health.answers()) {
+      return host + " does not answer";
+    }
+    if (own.has("problem")) {
+      return host + ": " + own.get("problem").asText();
+    }
+    int shards = own.path("shards").asInt();
+    return shards == 0
+        ? ""
+        : host + " has copied " + 100 * own.path("shards_done").asInt() / shards + " %";
+  }
+}

@@ -1,0 +1,5 @@
+/** Reads the machines' health pages. */
+@NullMarked
+package network.wcn.app.network.health;
+
+import org.jspecify.annotations.NullMarked;

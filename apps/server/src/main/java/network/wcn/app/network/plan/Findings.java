@@ -1,0 +1,108 @@
+package network.wcn.app.network.plan;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.AuthorizedClient;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.wire.onchain.OnChainData;
+
+/**
+ * What a network is, by its view. The owner's directory only adds the names and keys of what the
+ * view lists and the sealed plan lacks, because release 0.4.0 has put it there.
+ *
+ * @param operators all that can be read, also those that are no machine of the plan
+ */
+public record Findings(ContractView view, List<NodeOperator> operators, NetworkPlan plan) {
+  public static Findings of(ContractView view, NetworkPlan local) {
+    List<NodeOperator> operators =
+        view.operatorSlots().stream()
+            .flatMap(Optional::stream)
+            .map(new OnChainData(local.clusterKey())::operator)
+            .filter(NodeOperator.class::isInstance)
+            .map(NodeOperator.class::cast)
+            .toList();
+    Findings sealed =
+        new Findings(view, operators, SealedPlan.open(view, local.owner()).orElse(local));
+    return new Findings(
+        view,
+        operators,
+        sealed
+            .plan
+            .withMachines(sealed.machinesWith(local))
+            .withClients(sealed.clientsWith(local))
+            .withSharedNamespace(sealed.plan.sharesNamespace() || local.sharesNamespace()));
+  }
+
+  private List<Machine> machinesWith(NetworkPlan local) {
+    Stream<Machine> known =
+        plan.machines().stream()
+            .flatMap(machine ->
+                machine.stage() != Machine.Stage.MEMBER || lists(machine)
+                    ? Stream.of(machine)
+                    : operator(machine).stream()
+                        .map(listed ->
+                            local.ofAccount(listed.id()).filter(this::lists).orElse(machine)));
+    Stream<Machine> added =
+        local.machines().stream()
+            .filter(machine -> plan.ofAccount(machine.account().id()).isEmpty() && lists(machine));
+    return Stream.concat(known, added).toList();
+  }
+
+  private boolean lists(Machine machine) {
+    return operator(machine).stream()
+        .flatMap(operator -> operator.nodes().stream())
+        .anyMatch(node -> node.peerId().equals(machine.node().peerId()));
+  }
+
+  private Map<String, Client> clientsWith(NetworkPlan local) {
+    Set<PeerId> listed = listedClients();
+    Map<String, Client> clients = new LinkedHashMap<>(plan.clients());
+    local
+        .clients()
+        .forEach((name, own) ->
+            clients.merge(
+                name,
+                own,
+                (sealed, _) ->
+                    !listed.contains(sealed.peer()) && listed.contains(own.peer())
+                        ? own
+                        : sealed.withKeysOf(own.keys())));
+    clients.replaceAll((_, client) -> client.withAccess(listed.contains(client.peer())));
+    return clients;
+  }
+
+  public Optional<NodeOperator> operator(Machine machine) {
+    return operators.stream()
+        .filter(operator -> operator.id().equals(machine.account().id()))
+        .findFirst();
+  }
+
+  /** Returns who has access: one operator that lists a client is enough. */
+  Set<PeerId> listedClients() {
+    return operators.stream()
+        .flatMap(operator -> operator.clients().stream())
+        .map(AuthorizedClient::peerId)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /** Returns the names of those clients, or the peer IDs of those that have none. */
+  public List<String> clientNames() {
+    Set<PeerId> unnamed = listedClients();
+    plan.clients().values().forEach(client -> unnamed.remove(client.peer()));
+    return Stream.concat(plan.namesWithAccess().stream(), unnamed.stream().map(PeerId::toString))
+        .toList();
+  }
+
+  /** Returns the operators that are no machine of the plan. */
+  public List<NodeOperator> otherOperators() {
+    return operators.stream().filter(operator -> plan.ofAccount(operator.id()).isEmpty()).toList();
+  }
+}

@@ -1,0 +1,422 @@
+package network.wcn.app.network.plan;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.network.plan.Machine.Account;
+import network.wcn.app.network.plan.Machine.Keys;
+import network.wcn.app.network.plan.Machine.Stage;
+import network.wcn.cli.setup.NewSecrets;
+import network.wcn.client.ClientConfig;
+import network.wcn.client.ClientNode;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Labels;
+
+/**
+ * What the owner wants a private network to be, with the keys of all machines. Operators, voters
+ * and clients that were added by other commands are not in it, and are left alone.
+ *
+ * @param clients by the names that the owner gave them
+ * @param formerVoters of machines that were replaced, until the group has removed them
+ * @param customSettings by the machines' accounts
+ * @param sharesNamespace whether the Kubernetes manifest leaves the namespace to its owner
+ */
+public record NetworkPlan(
+    OperatorId address,
+    Account owner,
+    ClusterKey clusterKey,
+    List<Machine> machines,
+    Map<String, Client> clients,
+    List<PeerId> formerVoters,
+    List<Service> services,
+    Map<OperatorId, CustomSettings> customSettings,
+    boolean sharesNamespace) {
+  /**
+   * The fewest machines that survive the loss of one. A network may also begin with a single one.
+   */
+  public static final int MIN_MACHINES = 3;
+
+  /** From this number of machines on there are five replicas and five voters, else three. */
+  public static final int LARGE = 5;
+
+  public NetworkPlan {
+    machines = List.copyOf(machines);
+    clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
+    formerVoters = List.copyOf(formerVoters);
+    services = List.copyOf(services);
+    Map<OperatorId, CustomSettings> ofMachines = new HashMap<>(customSettings);
+    ofMachines
+        .keySet()
+        .retainAll(machines.stream().map(machine -> machine.account().id()).toList());
+    customSettings = Map.copyOf(ofMachines);
+  }
+
+  /** Returns a network with new keys and without machines. */
+  public static NetworkPlan random() {
+    return new NetworkPlan(
+        new OperatorId(NewSecrets.bytes(OperatorId.SIZE_BYTES)),
+        Account.random(),
+        NewSecrets.clusterKey(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        Map.of(),
+        false);
+  }
+
+  /** Returns a network with new keys, of machines as {@link HostSpec} reads them. */
+  public static NetworkPlan of(List<String> hosts, int basePort) {
+    NetworkPlan plan = random();
+    for (String host : hosts) {
+      plan = plan.withNew(HostSpec.parse(host), basePort, Stage.MEMBER);
+    }
+    return plan.withVotersChosen();
+  }
+
+  public String shape(int replicas) {
+    return staying().size() == 1
+        ? "one machine"
+        : "%d machines, %d replicas and %d voters"
+            .formatted(staying().size(), replicas, voters().size());
+  }
+
+  /** Returns how many replicas, and how many voters, so many machines have by default. */
+  public static int groupSize(int machines) {
+    if (machines < MIN_MACHINES) {
+      return 1;
+    }
+    return machines >= LARGE ? LARGE : MIN_MACHINES;
+  }
+
+  public Optional<Machine> find(String host) {
+    return machines.stream()
+        .filter(machine -> machine.host().equals(host) || machine.site().dialled().equals(host))
+        .findFirst();
+  }
+
+  public Optional<Machine> ofAccount(OperatorId id) {
+    return machines.stream().filter(machine -> machine.account().id().equals(id)).findFirst();
+  }
+
+  public Machine machine(String host) {
+    return find(host)
+        .orElseThrow(() ->
+            new CommandException(
+                host + " is not a machine of this network; the machines are " + hosts(machines)));
+  }
+
+  public static String hosts(List<Machine> some) {
+    return some.stream().map(Machine::host).collect(joining(", "));
+  }
+
+  public List<Machine> staying() {
+    return machines.stream().filter(Machine::stays).toList();
+  }
+
+  public List<Machine> inStage(Stage stage) {
+    return machines.stream().filter(machine -> machine.stage() == stage).toList();
+  }
+
+  public List<VoterAddress> voters() {
+    return machines.stream().filter(Machine::isVoter).map(Machine::voter).toList();
+  }
+
+  /** Returns the machines that shall vote, and are not among these {@code members}. */
+  public List<Machine> votersOutside(List<VoterAddress> members) {
+    List<PeerId> peers = VoterAddress.peers(members);
+    return machines.stream()
+        .filter(machine -> machine.isVoter() && !peers.contains(machine.voter().peer()))
+        .toList();
+  }
+
+  /** Returns the base port of a new machine unless the owner names one. */
+  public int usualBasePort() {
+    return machines.stream().mapToInt(Machine::basePort).min().orElseThrow();
+  }
+
+  /**
+   * Adds a machine with new keys.
+   *
+   * @throws IllegalArgumentException if it does not fit the others
+   */
+  public NetworkPlan withNew(HostSpec spec, int basePort, Stage stage) {
+    Machine added = newMachine(spec, basePort, stage);
+    return withMachines(Stream.concat(machines.stream(), Stream.of(added)).toList());
+  }
+
+  /**
+   * Gives the account, region and vote of {@code lost} to a machine with new keys.
+   *
+   * @throws IllegalArgumentException if that does not fit the others
+   */
+  public NetworkPlan withReplaced(Machine lost, String host) {
+    return withChanged(
+            lost, host.equals(lost.host()) ? lost.site() : Site.of(host), lost.keys().renewed())
+        .requireFit(host);
+  }
+
+  /** Returns the plan in which a machine has to start from a new folder. */
+  public NetworkPlan withChanged(Machine old, Site site, Keys keys) {
+    Machine next =
+        new Machine(
+            site,
+            old.basePort(),
+            old.labels(),
+            old.account(),
+            keys,
+            old.isVoter(),
+            Stage.REPLACING);
+    Stream<PeerId> retired =
+        Stream.of(old.voter().peer()).filter(peer -> !peer.equals(next.voter().peer()));
+    return withEach(machine -> machine.equals(old) ? next : machine)
+        .withFormerVoters(Stream.concat(formerVoters.stream(), retired).toList());
+  }
+
+  /**
+   * Returns this plan.
+   *
+   * @throws IllegalArgumentException if the machine at {@code host} does not fit the others
+   */
+  @CanIgnoreReturnValue
+  public NetworkPlan requireFit(String host) {
+    Machine one = machine(host);
+    machines.stream().filter(other -> !other.equals(one)).forEach(other -> requirePair(one, other));
+    return this;
+  }
+
+  private Machine newMachine(HostSpec spec, int basePort, Stage stage) {
+    int port = basePort;
+    while (isTakenOnLoopback(port)) {
+      port += Machine.PORT_STEP;
+    }
+    if (port > Machine.MAX_BASE_PORT) {
+      throw new IllegalArgumentException(
+          "no ports are left for " + spec.host() + "; pass a lower --base-port");
+    }
+    Machine machine =
+        new Machine(
+            Site.of(spec.host()),
+            port,
+            new Labels(spec.region(), ""),
+            Account.random(),
+            Keys.random(),
+            false,
+            stage);
+    machines.forEach(other -> requirePair(machine, other));
+    return machine;
+  }
+
+  private boolean isTakenOnLoopback(int basePort) {
+    return machines.stream()
+        .anyMatch(other ->
+            other.isOnLoopback() && Math.abs(other.basePort() - basePort) < Machine.PORT_STEP);
+  }
+
+  private static void requirePair(Machine one, Machine other) {
+    String both = other.host() + " and " + one.host();
+    if (other.site().isAt(one.site())) {
+      throw new IllegalArgumentException(
+          "%s are the same machine, %s; to try a network locally, use 127.0.0.1, 127.0.0.2 and so on"
+              .formatted(both, one.address()));
+    }
+    if (one.isOnLoopback() != other.isOnLoopback()) {
+      throw new IllegalArgumentException(
+          "%s cannot reach each other: of %s and %s, one is a loopback address. %s"
+              .formatted(
+                  both,
+                  other.address(),
+                  one.address(),
+                  one.site()
+                      .loopbackWarning()
+                      .or(other.site()::loopbackWarning)
+                      .orElse("Use wcn network move to change a machine's address")));
+    }
+    if (one.labels().region().isEmpty() != other.labels().region().isEmpty()) {
+      throw new IllegalArgumentException(
+          "of "
+              + both
+              + " only one has a region; either all machines have one (HOST=REGION), or none");
+    }
+  }
+
+  /**
+   * Returns the plan with its number of voters among the machines that stay. As few as possible
+   * change, and they are spread over the regions.
+   */
+  public NetworkPlan withVotersChosen() {
+    List<Machine> chosen = new ArrayList<>();
+    // A machine that is being added needs no restart to become a voter.
+    Comparator<Machine> preference =
+        Comparator.<Machine, Boolean>comparing(machine -> !machine.isVoter())
+            .thenComparingLong(machine ->
+                chosen.stream().filter(voter -> voter.labels().equals(machine.labels())).count())
+            .thenComparing(machine -> machine.stage() != Stage.ADDING);
+    while (chosen.size() < groupSize(staying().size())) {
+      chosen.add(
+          staying().stream()
+              .filter(machine -> !chosen.contains(machine))
+              .min(preference)
+              .orElseThrow());
+    }
+    return withEach(machine -> machine.withVote(chosen.contains(machine)));
+  }
+
+  public NetworkPlan withStage(List<Machine> some, Stage stage) {
+    return withEach(machine -> some.contains(machine) ? machine.withStage(stage) : machine);
+  }
+
+  /** Returns the plan after the command that has put machines into {@code stage} has ended. */
+  public NetworkPlan withFinished(Stage stage) {
+    return stage == Stage.REMOVING
+        ? withMachines(staying())
+        : withStage(inStage(stage), Stage.MEMBER);
+  }
+
+  public NetworkPlan withFormerVoters(List<PeerId> next) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        next,
+        services,
+        customSettings,
+        sharesNamespace);
+  }
+
+  public NetworkPlan withOwner(Account next) {
+    return new NetworkPlan(
+        address,
+        next,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        services,
+        customSettings,
+        sharesNamespace);
+  }
+
+  public List<String> namesWithAccess() {
+    return clients.entrySet().stream()
+        .filter(named -> named.getValue().hasAccess())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  public Optional<Client> client(String name) {
+    return Optional.ofNullable(clients.get(name));
+  }
+
+  /** Returns the content of a client's file, if its keys are known. */
+  public Optional<ClientConfig> configOf(String name) {
+    return client(name)
+        .flatMap(Client::keys)
+        .map(keys ->
+            new ClientConfig(
+                clientNodes(),
+                keys.identity(),
+                Optional.of(clusterKey),
+                Optional.empty(),
+                Optional.of(keys.namespace())));
+  }
+
+  public List<ClientNode> clientNodes() {
+    return staying().stream().map(Machine::clientNode).toList();
+  }
+
+  public NetworkPlan withClient(String name, Client client) {
+    Map<String, Client> next = new LinkedHashMap<>(clients);
+    next.put(name, client);
+    return withClients(next);
+  }
+
+  public NetworkPlan withClients(Map<String, Client> next) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        next,
+        formerVoters,
+        services,
+        customSettings,
+        sharesNamespace);
+  }
+
+  public NetworkPlan withServices(List<Service> next) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        next,
+        customSettings,
+        sharesNamespace);
+  }
+
+  public CustomSettings customSettingsOf(Machine machine) {
+    return customSettings.getOrDefault(machine.account().id(), CustomSettings.NONE);
+  }
+
+  public NetworkPlan withCustomSettings(Map<OperatorId, CustomSettings> next) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        services,
+        next,
+        sharesNamespace);
+  }
+
+  public NetworkPlan withSharedNamespace(boolean shares) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        machines,
+        clients,
+        formerVoters,
+        services,
+        customSettings,
+        shares);
+  }
+
+  private NetworkPlan withEach(UnaryOperator<Machine> change) {
+    return withMachines(machines.stream().map(change).toList());
+  }
+
+  public NetworkPlan withMachines(List<Machine> next) {
+    return new NetworkPlan(
+        address,
+        owner,
+        clusterKey,
+        next,
+        clients,
+        formerVoters,
+        services,
+        customSettings,
+        sharesNamespace);
+  }
+}

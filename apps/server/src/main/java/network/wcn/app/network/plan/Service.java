@@ -1,0 +1,35 @@
+package network.wcn.app.network.plan;
+
+import java.util.Locale;
+
+/**
+ * What every machine may run for applications. Each is a client of the network, under its own name.
+ */
+public enum Service {
+  RELAY(8080, 40),
+  GATEWAY(6379, 41);
+
+  private final int usualPort;
+  private final int portOffset;
+
+  Service(int usualPort, int portOffset) {
+    this.usualPort = usualPort;
+    this.portOffset = portOffset;
+  }
+
+  /** Returns the name of its client, and of its files. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public int portAt(Machine machine) {
+    return machine.basePort() == Machine.DEFAULT_BASE_PORT
+        ? usualPort
+        : machine.basePort() + portOffset;
+  }
+
+  public String urlAt(Machine machine) {
+    String host = Pods.isPod(machine.host()) ? Pods.hostOf(this, machine.host()) : machine.host();
+    return (this == RELAY ? "ws://" : "redis://") + host + ":" + portAt(machine);
+  }
+}

@@ -1,0 +1,297 @@
+package network.wcn.app.network.running;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.wcn.adapter.raft.VoterHealth;
+import network.wcn.adapter.raft.VoterStatus;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.doctor.AwaitedReplicas;
+import network.wcn.app.network.health.BackupStatus;
+import network.wcn.app.network.health.MachineHealth;
+import network.wcn.app.network.health.PageReader;
+import network.wcn.app.network.health.VoterProblems;
+import network.wcn.app.network.plan.Findings;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.cli.contract.Amounts;
+import network.wcn.cli.contract.DiskReport;
+import network.wcn.cli.contract.NodePages;
+import network.wcn.cli.contract.VoterTable;
+import network.wcn.cli.wiring.GroupAccess;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.port.cluster.ChainException;
+
+/**
+ * How all machines of a network are, and what to do next. It needs no majority of the voters.
+ *
+ * @param found empty if no voter tells a view; {@code plan} is then that of the directory
+ * @param cluster the page {@code /status/cluster} of a machine; missing if none serves
+ */
+public record NetworkStatus(
+    NetworkPlan plan,
+    Optional<Findings> found,
+    List<MachineHealth> machines,
+    VoterTable voters,
+    JsonNode cluster,
+    BackupStatus backups) {
+  /** Asks the voters which machines there are, and then those. */
+  public static NetworkStatus ask(NetworkPlan local, PageReader pages) {
+    NetworkStatus brief = askBriefly(local, pages);
+    List<Machine> serving =
+        brief.machines.stream()
+            .filter(health -> health.status().has("operator"))
+            .map(MachineHealth::machine)
+            .toList();
+    Optional<CompletableFuture<JsonNode>> cluster =
+        serving.stream().findFirst().map(machine -> pages.read(machine, "/status/cluster"));
+    BackupStatus backups = BackupStatus.ask(serving, pages);
+    return new NetworkStatus(
+        brief.plan,
+        brief.found,
+        brief.machines,
+        brief.voters,
+        cluster.map(CompletableFuture::join).orElse(MissingNode.getInstance()),
+        backups);
+  }
+
+  /** Does the same without the figures. */
+  static NetworkStatus askBriefly(NetworkPlan local, PageReader pages) {
+    VoterTable voters = VoterTable.ask(local.voters());
+    voters.requireNetwork(local.address());
+    Optional<Findings> found = viewOf(voters).map(view -> Findings.of(view, local));
+    NetworkPlan plan = found.map(Findings::plan).orElse(local);
+    return new NetworkStatus(
+        plan,
+        found,
+        MachineHealth.of(plan.machines(), pages),
+        voters,
+        MissingNode.getInstance(),
+        BackupStatus.NONE);
+  }
+
+  /** Returns the newest view that one of these voters has. */
+  public static Optional<ContractView> viewOf(VoterTable table) {
+    try {
+      return table.voters().stream()
+          .filter(voter -> voter.status().flatMap(VoterStatus::network).isPresent())
+          .max(Comparator.comparing(voter -> voter.status().orElseThrow().version()))
+          .map(voter -> GroupAccess.exportOf(voter.address()).view());
+    } catch (ChainException _) {
+      return Optional.empty();
+    }
+  }
+
+  private List<String> clients() {
+    return found.map(Findings::clientNames).orElseGet(plan::namesWithAccess);
+  }
+
+  private List<String> otherOperators() {
+    return found.stream()
+        .flatMap(all -> all.otherOperators().stream())
+        .map(NodeOperator::name)
+        .toList();
+  }
+
+  /** Returns what keeps a machine or a voter from serving, the most urgent first. */
+  private List<String> problems() {
+    VoterProblems ofVoters = new VoterProblems(plan, voters, machines);
+    return ofVoters.lacksNetwork()
+        ? ofVoters.list()
+        : Stream.of(
+                MachineHealth.problems(machines).stream(),
+                ofVoters.list().stream(),
+                machines.stream().flatMap(MachineHealth::problemsOfServices))
+            .flatMap(Function.identity())
+            .toList();
+  }
+
+  /** Returns something to wait for until all machines and voters are ready, and up to date. */
+  public static Optional<String> pending(NetworkPlan plan) {
+    NetworkStatus status = askBriefly(plan, PageReader.DEFAULT);
+    BigInteger version = status.voters.group().map(VoterStatus::version).orElse(BigInteger.ZERO);
+    return status.problems().stream()
+        .findFirst()
+        .or(() -> MachineHealth.firstNotReady(status.machines, version));
+  }
+
+  public boolean isHealthy() {
+    return problems().isEmpty();
+  }
+
+  private List<String> next() {
+    return Stream.of(
+            problems().stream(),
+            plan.machines().stream().flatMap(machine -> unfinished(machine).stream()),
+            machines.stream()
+                .flatMap(health ->
+                    health.repair().laggards().stream()
+                        .map(advice -> health.machine().host() + ": " + advice)),
+            backups.problems(),
+            plan.machines().stream()
+                .flatMap(machine ->
+                    disk(machine).advice().stream().map(advice -> machine.host() + ": " + advice)),
+            found.stream()
+                .filter(all -> !all.view().owner().equals(plan.owner().id()))
+                .map(_ -> RunningNetwork.OTHER_OWNER))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  private static Optional<String> unfinished(Machine machine) {
+    Optional<String> command =
+        switch (machine.stage()) {
+          case MEMBER -> Optional.empty();
+          case ADDING -> Optional.of("add");
+          case REPLACING -> Optional.of("replace, move or rotate, whichever you started for");
+          case REMOVING -> Optional.of("remove");
+        };
+    return command.map(name ->
+        "if this command is no longer running, run it again: wcn network "
+            + name
+            + " "
+            + machine.host());
+  }
+
+  private Optional<String> voterState(Machine machine) {
+    if (machine.isVoter()
+        && machines.stream()
+            .anyMatch(health -> health.isLoading() && health.machine().equals(machine))) {
+      return Optional.of("starting");
+    }
+    return voters.voters().stream()
+        .filter(voter -> voter.address().peer().equals(machine.voter().peer()))
+        .map(VoterHealth::state)
+        .findFirst()
+        .or(() -> machine.isVoter() ? Optional.of("not_admitted") : Optional.empty());
+  }
+
+  private static Optional<String> replicaState(MachineHealth health) {
+    return Optional.ofNullable(health.status().path("replica_state").textValue());
+  }
+
+  private static String replicaNote(MachineHealth health) {
+    return replicaState(health)
+        .filter(state -> !state.equals("complete"))
+        .map(state -> " (replica: " + state + ")")
+        .orElse("");
+  }
+
+  private JsonNode operator(Machine machine) {
+    return NodePages.operator(cluster, machine.account().id().toString());
+  }
+
+  private DiskReport disk(Machine machine) {
+    return new DiskReport(operator(machine).path("database"));
+  }
+
+  private List<String> diskTable() {
+    Map<String, DiskReport> disks = new LinkedHashMap<>();
+    plan.machines().forEach(machine -> disks.put(machine.host(), disk(machine)));
+    return DiskReport.table(disks);
+  }
+
+  private static Optional<Long> number(JsonNode value) {
+    return value.isNumber() ? Optional.of(value.asLong()) : Optional.empty();
+  }
+
+  public List<String> lines() {
+    int width =
+        plan.machines().stream().mapToInt(machine -> machine.host().length()).max().orElseThrow();
+    String columns =
+        "%-" + Math.max(width, "machine".length()) + "s  %-8s %-12s %-8s %7s %10s %10s  %s";
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        columns.formatted(
+            "machine", "region", "voter", "version", "shards", "stored", "free", "state"));
+    for (MachineHealth health : machines) {
+      Machine machine = health.machine();
+      JsonNode operator = operator(machine);
+      lines.add(
+          columns.formatted(
+              machine.host(),
+              machine.labels().region().isEmpty() ? "-" : machine.labels().region(),
+              voterState(machine).orElse("-").replace('_', ' '),
+              operator.at("/nodes/0/version").asText("-"),
+              operator.path("shards").asText("-"),
+              number(operator.at("/database/stored_bytes")).map(Amounts::size).orElse("-"),
+              number(operator.at("/database/free_bytes")).map(Amounts::size).orElse("-"),
+              health.problem().orElse(health.repair().catchUp().isEmpty() ? "ready" : "catching up")
+                  + replicaNote(health)));
+    }
+    lines.add("");
+    lines.addAll(diskTable());
+    if (cluster.has("replicas")) {
+      lines.add(
+          "%s; %s; clients: %s"
+              .formatted(
+                  cluster.get("replicas").asInt() == 1
+                      ? "1 replica (no redundancy)"
+                      : cluster.get("replicas") + " replicas",
+                  cluster.path("migration").isObject()
+                      ? "a migration is running"
+                      : "no migration is running",
+                  String.join(", ", clients())));
+    }
+    if (!otherOperators().isEmpty()) {
+      lines.add(
+          "Operators not managed with wcn network (the owner lacks their keys): "
+              + String.join(", ", otherOperators()));
+    }
+    lines.add(
+        found.isEmpty()
+            ? "No voter returned a cluster view, so this list of machines comes from the local directory."
+            : backups.line());
+    List<String> next = next();
+    lines.add(next.isEmpty() ? "Nothing to do." : "Needs attention:");
+    next.forEach(step -> lines.add("  " + step));
+    return lines;
+  }
+
+  public JsonObject json() {
+    return new JsonObject()
+        .put("network", plan.address())
+        .put("healthy", isHealthy())
+        .put("replicas", number(cluster.path("replicas")))
+        .put("migration_runs", cluster.path("migration").isObject())
+        .put("has_majority", voters.hasMajority())
+        .put("machines", machines.stream().map(this::json).toList())
+        .put("clients", clients())
+        .put("other_operators", otherOperators())
+        .put("backup_age_seconds", backups.ageSeconds())
+        .put("next", next());
+  }
+
+  private JsonObject json(MachineHealth health) {
+    Machine machine = health.machine();
+    JsonNode operator = operator(machine);
+    return new JsonObject()
+        .put("host", machine.host())
+        .put("address", machine.address())
+        .put("region", Optional.of(machine.labels().region()).filter(region -> !region.isEmpty()))
+        .put("operator", machine.account().id())
+        .put("stage", machine.stage().name().toLowerCase(Locale.ROOT))
+        .put("ready", health.problem().isEmpty())
+        .put("caught_up", health.problem().or(health.repair()::catchUp).isEmpty())
+        .put("replica_state", replicaState(health))
+        .put("problem", health.problem())
+        .put(AwaitedReplicas.MEMBER, AwaitedReplicas.of(health.status()).names())
+        .put("voter", voterState(machine))
+        .put("version", Optional.ofNullable(operator.at("/nodes/0/version").textValue()))
+        .put("shards", number(operator.path("shards")))
+        .put("stored_bytes", number(operator.at("/database/stored_bytes")))
+        .put("free_bytes", number(operator.at("/database/free_bytes")))
+        .put("disk", disk(machine).json());
+  }
+}

@@ -1,0 +1,199 @@
+package network.wcn.app.network.running;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.backup.AccountCipher;
+import network.wcn.app.backup.BackupReader;
+import network.wcn.app.backup.BackupWriter;
+import network.wcn.app.base.disk.ScratchDirectory;
+import network.wcn.app.network.folder.FolderWriter;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.plan.ContractContent;
+import network.wcn.app.network.plan.CustomSettings;
+import network.wcn.app.network.plan.Findings;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.cli.setup.SecretFolder;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.wire.onchain.QuotaSettings;
+import network.wcn.wire.onchain.SettingsCodec;
+
+/**
+ * The network that takes the place of a lost one. It has a new address, so no old directory is
+ * taken for its own. Owner, clients and settings stay, and so do the keys of machines whose host
+ * stays.
+ */
+public final class Restoration {
+  private final Findings lost;
+  private final NetworkPlan plan;
+  private final ViewBackup genesis;
+
+  /** {@code empty} has the new machines, with new keys. */
+  public Restoration(Findings lost, NetworkPlan empty, int replicas, boolean renewsKeys) {
+    this.lost = lost;
+    NetworkPlan old = lost.plan();
+    List<Machine> machines = renewsKeys ? empty.machines() : heirs(old, empty);
+    this.plan =
+        new NetworkPlan(
+            empty.address(),
+            old.owner(),
+            old.clusterKey(),
+            machines,
+            old.clients(),
+            List.of(),
+            old.services(),
+            inheritedSettings(old, heirs(old, empty), machines),
+            empty.sharesNamespace());
+    this.genesis =
+        ContractContent.genesis(
+            plan,
+            replicas,
+            SettingsCodec.decode(lost.view().settings()).withPlacements(Map.of()),
+            QuotaSettings.in(lost.view().settings()),
+            this::operatorOf);
+  }
+
+  /**
+   * Other hosts get the accounts that are left, since an operator's namespaces are named by its
+   * account.
+   */
+  private static List<Machine> heirs(NetworkPlan old, NetworkPlan empty) {
+    Iterator<Machine> left =
+        old.machines().stream().filter(machine -> empty.find(machine.host()).isEmpty()).iterator();
+    List<Machine> heirs = new ArrayList<>();
+    for (Machine machine : empty.machines()) {
+      Optional<Machine> same =
+          old.machines().stream().filter(other -> other.host().equals(machine.host())).findFirst();
+      Machine giver = same.orElseGet(() -> left.hasNext() ? left.next() : machine);
+      heirs.add(machine.withIdentity(giver.account(), same.orElse(machine).keys()));
+    }
+    return heirs;
+  }
+
+  /** If no machine would inherit a backup schedule, the first takes over from one that had it. */
+  private static Map<OperatorId, CustomSettings> inheritedSettings(
+      NetworkPlan old, List<Machine> heirs, List<Machine> machines) {
+    Map<OperatorId, CustomSettings> settings = new HashMap<>();
+    for (int i = 0; i < machines.size(); i++) {
+      settings.put(machines.get(i).account().id(), old.customSettingsOf(heirs.get(i)));
+    }
+    if (settings.values().stream().noneMatch(CustomSettings::schedulesBackups)) {
+      old.machines().stream()
+          .map(old::customSettingsOf)
+          .filter(CustomSettings::schedulesBackups)
+          .findFirst()
+          .ifPresent(other ->
+              settings.merge(
+                  machines.getFirst().account().id(),
+                  other,
+                  (own, _) -> other.withEdits(CustomSettings.NONE, own)));
+    }
+    return settings;
+  }
+
+  private NodeOperator operatorOf(Machine machine) {
+    NodeOperator operator = ContractContent.operator(plan, machine);
+    return lost.operator(machine).map(old -> operator.withClients(old.clients())).orElse(operator);
+  }
+
+  public NetworkPlan plan() {
+    return plan;
+  }
+
+  public ViewBackup genesis() {
+    return genesis;
+  }
+
+  private Layout layout() {
+    return RunningNetwork.layout(genesis.view(), genesis.view().keyspaceInForce());
+  }
+
+  /** Returns what the owner should know before starting the machines. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    lost.operators().stream()
+        .filter(old ->
+            plan.ofAccount(old.id()).isEmpty()
+                && old.clients().stream().anyMatch(client -> client.namespaceIndexes().size() > 0))
+        .forEach(old ->
+            warnings.add(
+                "no machine has the account "
+                    + old.id()
+                    + ", so nobody may use its namespaces until it is an operator again"));
+    if (SettingsCodec.decode(lost.view().settings()).allowsVerifiedNamespaces()
+        && layout().replicas() < NetworkPlan.LARGE) {
+      warnings.add("verified namespaces cannot be used until there are five replicas");
+    }
+    if (plan.customSettings().values().stream().anyMatch(CustomSettings::schedulesBackups)) {
+      warnings.add(
+          "scheduled backups will continue to the same destination; for a rehearsal, delete backup.env from the new directories");
+    }
+    return warnings;
+  }
+
+  /**
+   * Writes each machine's records into its folder, and returns how many the backup has. The folders
+   * are created last, so a run that fails or is interrupted can be repeated.
+   */
+  public long shareOut(BackupReader backup, AccountCipher cipher, NetworkDirectory directory)
+      throws IOException {
+    SecretFolder.create(directory.path());
+    try (ScratchDirectory scratch = ScratchDirectory.in(directory.path())) {
+      long count = writeShares(backup, cipher, scratch.path());
+      for (Machine machine : plan.machines()) {
+        Path folder = directory.folder(machine);
+        SecretFolder.write(folder.resolve(FolderWriter.AWAITS_RECORDS), Bytes.utf8("\n"));
+        Files.move(scratch.path().resolve(machine.host()), folder.resolve(FolderWriter.RECORDS));
+      }
+      return count;
+    }
+  }
+
+  private long writeShares(BackupReader backup, AccountCipher cipher, Path scratch)
+      throws IOException {
+    List<OutputStream> files = new ArrayList<>();
+    try {
+      List<BackupWriter> bySlot = new ArrayList<>();
+      for (Machine machine : plan.machines()) {
+        files.add(Files.newOutputStream(scratch.resolve(machine.host())));
+        bySlot.add(
+            new BackupWriter(
+                files.getLast(), genesis, machine.account().cipher(), backup.header().begunAt()));
+      }
+      Keyspace keyspace = Keyspace.of(layout());
+      long count =
+          backup.read(
+              cipher,
+              record ->
+                  keyspace
+                      .replicas(ShardId.of(record.recordKey().key()))
+                      .slots()
+                      .forEach(slot -> bySlot.get(slot).add(record)));
+      for (BackupWriter writer : bySlot) {
+        writer.finish();
+      }
+      return count;
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    } finally {
+      for (OutputStream file : files) {
+        file.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package network.wcn.app.network.running;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import network.wcn.adapter.evm.ChainSigner;
+import network.wcn.adapter.raft.RaftClusterContract;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.network.folder.LocalEdits;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.plan.ContractContent;
+import network.wcn.app.network.plan.Findings;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.network.plan.SealedPlan;
+import network.wcn.cli.wiring.GroupAccess;
+import network.wcn.client.wiring.QuicTransports;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.KeyspaceSpec;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.transport.ResolvingTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.SettingsCodec;
+
+/**
+ * The owner's connection to the voters of a network. Every change begins with the present view, so
+ * it overwrites nothing that another administrator has done. The directory follows the network.
+ */
+public final class RunningNetwork implements AutoCloseable {
+  static final String OTHER_OWNER =
+      "the owner's key has been changed. Get the new owner.key, and run wcn network pull --key-file with it";
+
+  private final NetworkDirectory directory;
+  private final RaftClusterContract group;
+
+  /** As this command has last seen it. */
+  private NetworkPlan plan;
+
+  private RunningNetwork(NetworkDirectory directory, NetworkPlan local) {
+    this.directory = directory;
+    this.plan = local;
+    this.group = groupOf(local);
+  }
+
+  /** Returns a connection that signs with the key of the plan's owner. */
+  public static RaftClusterContract groupOf(NetworkPlan plan) {
+    return new GroupAccess(plan.voters(), Optional.of(ChainSigner.of(plan.owner().privateKey())))
+        .contract(plan.address());
+  }
+
+  /** Connects, and fails unless the voters have a majority and keep this owner's network. */
+  public static RunningNetwork connect(NetworkDirectory directory, NetworkPlan local) {
+    RunningNetwork network = new RunningNetwork(directory, local);
+    try {
+      ContractView view = network.view();
+      if (!view.owner().equals(local.owner().id())) {
+        throw new CommandException(OTHER_OWNER);
+      }
+      network.use(Findings.of(view, local).plan());
+      return network;
+    } catch (ChainException e) {
+      network.close();
+      throw new CommandException(
+          ("nothing was changed: %s. See wcn network status. If the voters have changed,"
+                  + " run wcn network pull --from HOST; if a majority is lost for good, see"
+                  + " docs/operate/recovery.md#restore-the-voters")
+              .formatted(e.getMessage()),
+          e);
+    } catch (CommandException e) {
+      network.close();
+      throw e;
+    }
+  }
+
+  private void use(NetworkPlan next) {
+    plan = next;
+    group.alsoAsk(next.voters());
+  }
+
+  public NetworkPlan plan() {
+    return plan;
+  }
+
+  public Findings findings() {
+    return Findings.of(view(), plan);
+  }
+
+  /** Makes the call that {@code next} finds, until it finds none. */
+  public void submitUntilDone(Function<Findings, Optional<ContractCall>> next) {
+    group.submitUntilDone(view -> next.apply(Findings.of(view, plan)));
+  }
+
+  /**
+   * Changes the plan in the network, and then in the directory. A repeated {@code change} must
+   * change nothing.
+   */
+  public void change(UnaryOperator<NetworkPlan> change) throws IOException {
+    LocalEdits edits = new LocalEdits(directory);
+    submitUntilDone(found -> {
+      NetworkPlan next = edits.appliedTo(change.apply(found.plan()));
+      return SealedPlan.open(found.view(), plan.owner()).equals(Optional.of(next))
+          ? Optional.empty()
+          : Optional.of(
+              new ContractCall.UpdateSettings(SealedPlan.appliedTo(found.view().settings(), next)));
+    });
+    Findings found = findings();
+    use(found.plan());
+    directory.save(plan);
+    directory.saveView(new ViewBackup(plan.address(), found.view()));
+  }
+
+  /** Brings the sealed plan and the directory up to date. */
+  public void synchronize() throws IOException {
+    change(UnaryOperator.identity());
+  }
+
+  /**
+   * Stores the machines of {@code next}, unless another command has changed them since this one
+   * looked.
+   */
+  public void saveMachines(NetworkPlan next) throws IOException {
+    change(present -> {
+      if (!present.machines().equals(plan.machines())
+          && !present.machines().equals(next.machines())) {
+        throw new CommandException(
+            "somebody else has changed the machines meanwhile; see wcn network status, and repeat this command");
+      }
+      return present.withMachines(next.machines()).withFormerVoters(next.formerVoters());
+    });
+  }
+
+  public ContractView view() {
+    return group.view();
+  }
+
+  public void submit(ContractCall call) {
+    CallReceipt _ = group.submit(call);
+  }
+
+  void setVoters(List<PeerId> voters) {
+    CallReceipt _ = group.setVoters(voters);
+  }
+
+  public static Layout layout(ContractView view, KeyspaceSpec keyspace) {
+    try {
+      return SettingsCodec.decode(view.settings()).layoutOf(keyspace);
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(e.getMessage() + "; run wcn admin settings restore-placement", e);
+    }
+  }
+
+  /** Returns the slots of those {@code machines} that are operators. */
+  public static Set<Integer> slots(ContractView view, List<Machine> machines) {
+    return machines.stream()
+        .flatMapToInt(machine -> view.slotOf(machine.account().id()).stream())
+        .boxed()
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns whether some shard has no quorum without these machines. */
+  public boolean needsOneOf(List<Machine> machines) {
+    ContractView view = view();
+    Set<Integer> slots = slots(view, machines);
+    return slots.size() > 1
+        && Keyspace.of(layout(view, view.keyspaceInForce()))
+                .outage(slots::contains)
+                .shardsWithoutQuorum()
+            > 0;
+  }
+
+  /** Refuses a new machine at whose address and port another operator has a node. */
+  public void requireUnlisted(Machine machine) {
+    if (findings().otherOperators().stream()
+        .flatMap(operator -> operator.nodes().stream())
+        .anyMatch(node ->
+            node.address().equals(machine.address())
+                && node.primaryPort() == machine.node().primaryPort())) {
+      throw new CommandException(
+          ("the network has a node at %s already, but does not store its keys; run wcn"
+                  + " network pull in the directory that added it")
+              .formatted(machine.host()));
+    }
+  }
+
+  /** Adds a machine's operator with the clients that have access, unless it is there. */
+  public void add(Machine machine) {
+    submitUntilDone(found ->
+        found.view().slotOf(machine.account().id()).isPresent()
+            ? Optional.empty()
+            : Optional.of(
+                new ContractCall.AddNodeOperator(
+                    ContractContent.entry(
+                        plan,
+                        ContractContent.operator(found.plan(), machine),
+                        found.view().settings()))));
+  }
+
+  /** Changes operators until {@code change} makes no difference to any. */
+  public void update(BiFunction<NetworkPlan, NodeOperator, NodeOperator> change) {
+    submitUntilDone(found ->
+        found.operators().stream()
+            .map(operator -> change.apply(found.plan(), operator))
+            .filter(next -> !found.operators().contains(next))
+            .findFirst()
+            .map(next ->
+                new ContractCall.UpdateNodeOperatorData(
+                    next.id(), ContractContent.entry(plan, next, found.view().settings()).data())));
+  }
+
+  /** Removes the operator of a machine, if there is one. */
+  public void remove(Machine machine) {
+    if (view().slotOf(machine.account().id()).isPresent()) {
+      submit(new ContractCall.RemoveNodeOperator(machine.account().id()));
+    }
+  }
+
+  /** Only nodes may copy and repair shards, so the owner calls as one of them. */
+  public RpcTransport openAsNode() {
+    SecretKey node =
+        Collections.min(plan().machines(), Comparator.comparing(Machine::stage)).keys().node();
+    return new ResolvingTransport(
+        QuicTransports.open(node), ResolvingTransport::lookUp, Ticker.system());
+  }
+
+  @Override
+  public void close() {
+    group.close();
+  }
+}

@@ -1,0 +1,82 @@
+package network.wcn.app.network.running;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterHealth;
+import network.wcn.app.network.folder.Instructions;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.cli.contract.VoterTable;
+import network.wcn.cli.wiring.GroupAccess;
+import network.wcn.domain.group.VoterRules;
+import network.wcn.domain.identity.PeerId;
+
+/**
+ * Changes the voters to those of a plan. New ones are admitted at once. Old ones are removed one at
+ * a time: first those that are down, the others when all new ones vote.
+ */
+public final class VoterChange {
+  private final NetworkPlan plan;
+  private final RunningNetwork network;
+  private final Instructions instructions;
+  private List<PeerId> lastNamed = List.of();
+
+  public VoterChange(NetworkPlan plan, RunningNetwork network, Instructions instructions) {
+    this.plan = plan;
+    this.network = network;
+    this.instructions = instructions;
+  }
+
+  /** Makes the next step if it is safe, and returns what is still to happen. */
+  public Optional<String> step() {
+    VoterTable table = VoterTable.ask(plan.voters());
+    if (!table.hasMajority()) {
+      return Optional.of("the voters have no majority");
+    }
+    List<PeerId> members = VoterAddress.peers(table.members());
+    List<PeerId> healthy = VoterHealth.healthy(table.voters());
+    List<Machine> missing = plan.votersOutside(table.members());
+    Optional<PeerId> leaving =
+        members.stream()
+            .filter(this::isSurplus)
+            .filter(peer -> missing.isEmpty() || !healthy.contains(peer))
+            .min(Comparator.comparing(healthy::contains));
+    List<PeerId> named = new ArrayList<>(members);
+    missing.forEach(machine -> named.add(machine.voter().peer()));
+    leaving.ifPresent(named::remove);
+    Optional<String> objection = VoterRules.lossOfMajority(members, named, healthy);
+    if (objection.isPresent()) {
+      return objection;
+    }
+    name(named);
+    if (leaving.isPresent()) {
+      return Optional.of("a voter is being removed");
+    }
+    return missing.stream().findFirst().map(this::absence);
+  }
+
+  private void name(List<PeerId> named) {
+    if (named.size() != lastNamed.size() || !named.containsAll(lastNamed)) {
+      network.setVoters(named);
+      lastNamed = named;
+    }
+  }
+
+  private boolean isSurplus(PeerId member) {
+    return plan.formerVoters().contains(member)
+        || plan.machines().stream()
+            .anyMatch(machine -> !machine.isVoter() && machine.voter().peer().equals(member));
+  }
+
+  private String absence(Machine machine) {
+    VoterHealth voter = GroupAccess.health(List.of(machine.voter())).getFirst();
+    return voter.status().isPresent()
+        ? "the voter of " + machine.host() + " is joining the others"
+        : machine.host()
+            + " does not vote yet; if it was started without voter.env: "
+            + instructions.startVoter(machine);
+  }
+}

@@ -1,0 +1,43 @@
+package network.wcn.app.network.running;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.base.command.ProgressLine;
+import network.wcn.port.cluster.ChainException;
+
+/** Waits for the machines of a network, and shows what for. */
+public final class Waiting {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private Waiting() {}
+
+  /** Asks until nothing is {@code pending}. Voters without a majority are waited for, too. */
+  public static void until(Output output, Supplier<Optional<String>> pending) {
+    Optional<String> what = ask(pending);
+    if (what.isEmpty()) {
+      return;
+    }
+    AtomicReference<String> latest = new AtomicReference<>(what.get());
+    output.note("Waiting: " + what.get());
+    try (ProgressLine.Ticking _ =
+        output.progress().ticking(seconds -> seconds + " s: " + latest.get())) {
+      while (what.isPresent()) {
+        latest.set(what.get());
+        CommandShell.pause(PAUSE);
+        what = ask(pending);
+      }
+    }
+  }
+
+  private static Optional<String> ask(Supplier<Optional<String>> pending) {
+    try {
+      return pending.get();
+    } catch (ChainException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+}

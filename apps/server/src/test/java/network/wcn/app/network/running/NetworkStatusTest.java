@@ -1,0 +1,163 @@
+package network.wcn.app.network.running;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.adapter.raft.VoterAddress;
+import network.wcn.adapter.raft.VoterHealth;
+import network.wcn.adapter.raft.VoterStatus;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.network.health.BackupStatus;
+import network.wcn.app.network.health.MachineHealth;
+import network.wcn.app.network.health.PageReader;
+import network.wcn.app.network.plan.HostSpec;
+import network.wcn.app.network.plan.Machine;
+import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.cli.contract.VoterTable;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.tck.process.TestPorts;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class NetworkStatusTest {
+  private final NetworkPlan plan = threeMachines();
+
+  private static NetworkPlan threeMachines() {
+    NetworkPlan plan = NetworkPlan.random();
+    int basePort = TestPorts.reserve(TestPorts.MAX_COUNT);
+    for (String host : List.of("127.0.0.1", "127.0.0.2", "127.0.0.3")) {
+      plan = plan.withNew(HostSpec.parse(host), basePort, Machine.Stage.MEMBER);
+    }
+    return plan.withVotersChosen();
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aMachineWhoseAnswerNeverEndsIsShownWithTheOthers() throws IOException {
+    Machine slow = plan.machines().getFirst();
+    HttpServer server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), slow.nodePorts().metrics()), 0);
+    server.setExecutor(PageReader.THREADS);
+    server.createContext(
+        "/health/ready",
+        call -> {
+          call.sendResponseHeaders(200, 0);
+          call.getResponseBody().write("{\"ready\":true}".getBytes(StandardCharsets.UTF_8));
+          call.close();
+        });
+    server.createContext(
+        "/status",
+        call -> {
+          call.sendResponseHeaders(200, 0);
+          while (true) {
+            call.getResponseBody().write(' ');
+            call.getResponseBody().flush();
+            CommandShell.pause(Duration.ofMillis(100));
+          }
+        });
+    server.start();
+    try {
+      // The limit grows until this machine is fast enough for the first page.
+      NetworkStatus status;
+      Duration limit = Duration.ofMillis(250);
+      do {
+        status = NetworkStatus.ask(plan, new PageReader(limit));
+        limit = limit.multipliedBy(2);
+      } while (!status.machines().getFirst().answers());
+
+      assertEquals(Optional.of("answers too slowly"), status.machines().getFirst().problem());
+      assertFalse(status.machines().getLast().answers());
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aVoterThatTheGroupLacksNeedsAttention() {
+    NetworkStatus status = withGroup(plan.voters().subList(0, 2), Optional.of(plan.address()));
+
+    assertFalse(status.isHealthy());
+    assertEquals(
+        "  127.0.0.3: its voter is not a member of the group yet", status.lines().getLast());
+  }
+
+  @Test
+  void restoredVotersNeedTheImport() {
+    NetworkStatus status = withGroup(plan.voters(), Optional.empty());
+
+    assertTrue(status.lines().getLast().contains("run wcn admin import"));
+  }
+
+  @Test
+  void votersThatOnlyThisMachineDoesNotReachNeedNoRestore() {
+    ObjectNode ready = JsonNodeFactory.instance.objectNode().put("ready", true);
+
+    assertFalse(withSilentVoters(ready).contains("restore"));
+    assertTrue(withSilentVoters(ready.put("voter", "no_quorum")).contains("restore"));
+  }
+
+  @Test
+  void machinesThatLoadARestoreOnlyNeedTime() {
+    ObjectNode ready =
+        JsonNodeFactory.instance.objectNode().put("ready", false).put("loading", "Loading: 40 %");
+
+    assertThat(withSilentVoters(ready))
+        .contains("127.0.0.1: loading: 40 %", "wait: the network starts")
+        .doesNotContain("no majority", "start it", "no answer");
+  }
+
+  private String withSilentVoters(JsonNode ready) {
+    return new NetworkStatus(
+            plan,
+            Optional.empty(),
+            plan.machines().stream()
+                .map(machine -> new MachineHealth(machine, ready, MissingNode.getInstance()))
+                .toList(),
+            new VoterTable(
+                plan.voters().stream()
+                    .map(voter -> new VoterHealth(voter, Optional.empty(), "timed out"))
+                    .toList(),
+                Optional.empty()),
+            MissingNode.getInstance(),
+            BackupStatus.NONE)
+        .lines()
+        .toString();
+  }
+
+  private NetworkStatus withGroup(List<VoterAddress> members, Optional<OperatorId> network) {
+    VoterStatus group =
+        new VoterStatus(
+            true,
+            true,
+            members,
+            network,
+            BigInteger.ONE,
+            Optional.empty(),
+            new VoterStatus.Standing(VoterStatus.Phase.RUNNING, ""),
+            Map.of(),
+            Optional.empty());
+    VoterTable voters =
+        new VoterTable(
+            members.stream().map(voter -> new VoterHealth(voter, Optional.of(group), "")).toList(),
+            Optional.of(group));
+    return new NetworkStatus(
+        plan, Optional.empty(), List.of(), voters, MissingNode.getInstance(), BackupStatus.NONE);
+  }
+}

@@ -1,0 +1,39 @@
+package network.wcn.client.internal;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import network.wcn.client.AttemptObserver;
+import network.wcn.client.WcnClientBuilder;
+import network.wcn.domain.client.RetryPolicy;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.port.rpc.LinkSettings;
+
+/**
+ * All settings of a client, as {@link WcnClientBuilder} collected them.
+ *
+ * @param identity the peer ID that nodes know this client by, if it was told
+ * @param trusted whose nodes may tell the cluster view; empty for all
+ * @param ignored whose nodes are never asked
+ * @param maxConcurrentOperations if so many are in flight, further ones fail at once
+ * @param makesDirectCalls whether the client calls replicas itself where it can
+ * @param sharesSignatures whether concurrent writes of a verified namespace share a signature
+ */
+public record ClientSettings(
+    Optional<PeerId> identity,
+    RetryPolicy retryPolicy,
+    Duration connectTimeout,
+    LinkSettings linkSettings,
+    Set<OperatorId> trusted,
+    Set<OperatorId> ignored,
+    Encryption encryption,
+    Optional<AttemptObserver> observer,
+    int maxConcurrentOperations,
+    boolean makesDirectCalls,
+    boolean sharesSignatures) {
+  public ClientSettings {
+    trusted = Set.copyOf(trusted);
+    ignored = Set.copyOf(ignored);
+  }
+}

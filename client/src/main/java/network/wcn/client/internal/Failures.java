@@ -1,0 +1,73 @@
+package network.wcn.client.internal;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import network.wcn.client.NodeFailure;
+import network.wcn.client.OperationException;
+import network.wcn.client.OperationException.Kind;
+import network.wcn.domain.client.AttemptFailure;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.port.rpc.LinkException;
+
+/** Creates the exceptions that operations fail with. */
+public final class Failures {
+  private Failures() {}
+
+  /** Returns the failure of an operation that the client itself refused or ended. */
+  public static OperationException of(Kind kind, String message) {
+    return OperationException.of(kind, message, 0, List.of());
+  }
+
+  public static OperationException of(AttemptFailure last, int attempts) {
+    String message = last + (attempts > 1 ? ", after " + attempts + " attempts" : "");
+    return OperationException.of(kindOf(last), message, attempts, List.of());
+  }
+
+  public static OperationException unknownOutcome(String cause, int attempts) {
+    return OperationException.of(
+        Kind.UNKNOWN_OUTCOME,
+        "it is unknown whether the write was applied: " + cause,
+        attempts,
+        List.of());
+  }
+
+  public static OperationException noNode(
+      String summary, int attempts, List<NodeFailure> failures) {
+    String causes = failures.stream().map(NodeFailure::toString).collect(Collectors.joining("; "));
+    String message = failures.isEmpty() ? summary : summary + ": " + causes;
+    return OperationException.of(Kind.NO_NODE, message, attempts, failures);
+  }
+
+  public static Kind kindOf(AttemptFailure failure) {
+    return switch (failure) {
+      case AttemptFailure.Refused(Refusal refusal) -> kindOf(refusal);
+      case AttemptFailure.Broken _, AttemptFailure.Unreadable _ -> Kind.CONNECTION;
+      case AttemptFailure.Throttled _ -> Kind.THROTTLED;
+      case AttemptFailure.Unanswered _ -> Kind.TIMEOUT;
+      case AttemptFailure.NobodyReachable _ -> Kind.NO_NODE;
+    };
+  }
+
+  private static Kind kindOf(Refusal refusal) {
+    if (refusal.isInvalid()) {
+      return Kind.INVALID;
+    }
+    if (refusal.isThrottled()) {
+      return Kind.THROTTLED;
+    }
+    if (refusal.isNetwork()) {
+      return Kind.NETWORK;
+    }
+    return switch (refusal.code()) {
+      case INTERNAL -> Kind.INTERNAL;
+      case UNAUTHORIZED -> Kind.UNAUTHORIZED;
+      case KEYSPACE_VERSION_MISMATCH -> Kind.KEYSPACE_VERSION_MISMATCH;
+    };
+  }
+
+  public static AttemptFailure failureOf(LinkException fault) {
+    return fault.kind() == LinkException.Kind.TIMEOUT
+        ? new AttemptFailure.Unanswered()
+        : new AttemptFailure.Broken(fault.kind().metricName() + ": " + fault.getMessage());
+  }
+}

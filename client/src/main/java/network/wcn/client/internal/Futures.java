@@ -1,0 +1,48 @@
+package network.wcn.client.internal;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Takes results from the transport's threads to the program's. */
+public final class Futures {
+  private static final ThreadFactory CALLBACK_THREADS =
+      Thread.ofVirtual().name("wcn-client-callback").factory();
+
+  /** Gives each task a virtual thread, so that one that blocks delays no other. */
+  public static final Executor CALLBACKS = task -> CALLBACK_THREADS.newThread(task).start();
+
+  private Futures() {}
+
+  /**
+   * Waits for a result, or throws the cause of its failure.
+   *
+   * @throws CancellationException if the thread is interrupted, whose flag stays set
+   */
+  public static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException cause) {
+        cause.addSuppressed(new CallerTraceException());
+        throw cause;
+      }
+      throw new IllegalStateException("an operation failed unexpectedly", e.getCause());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new CancellationException("interrupted while waiting");
+    }
+  }
+
+  /** Shows the caller's stack trace: the cause has that of a transport thread. */
+  private static final class CallerTraceException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    CallerTraceException() {
+      super("called from here");
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package network.wcn.client.internal.cluster;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.wcn.client.ClientNode;
+import network.wcn.client.internal.Addresses;
+import network.wcn.client.internal.ClientSettings;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.membership.key.ClusterKeyCheck;
+import network.wcn.domain.membership.key.ClusterKeyCheck.Verdict;
+import network.wcn.wire.onchain.OnChainData;
+import network.wcn.wire.onchain.PrivateSettings;
+
+/**
+ * Picks from the cluster view the nodes that a client may dial. Until the cluster key is known to
+ * be right, those are the bootstrap nodes: a wrong key makes random addresses. For one thread at a
+ * time.
+ */
+public final class NodeSelection {
+  /** Peer IDs are not encrypted, so any key tells which operator runs a bootstrap node. */
+  private static final ContractDataReader WITHOUT_KEY =
+      new OnChainData(new ClusterKey(Bytes.wrap(new byte[ClusterKey.SIZE_BYTES])));
+
+  private static final Logger LOG = System.getLogger(NodeSelection.class.getName());
+
+  private final ClientSettings settings;
+  private final Optional<ContractDataReader> keyed;
+  private final List<ClientNode> bootstrap;
+  private final List<InetAddress> addresses;
+  private boolean isKeyRight;
+  private boolean hasWarned;
+
+  /**
+   * The nodes of one view.
+   *
+   * @param asked get operations
+   * @param trusted may tell the next view
+   * @param isWholeNetwork whether they were found with the cluster key
+   * @param problem why the client's settings cannot work in this network, if so
+   */
+  public record Selected(
+      List<ClientNode> asked,
+      List<ClientNode> trusted,
+      boolean isWholeNetwork,
+      Optional<String> problem) {}
+
+  /**
+   * @param keyed reads with the cluster key, if the client has one
+   * @param addresses of the bootstrap nodes; if the view lists one, the cluster key is right
+   */
+  public NodeSelection(
+      ClientSettings settings,
+      Optional<ContractDataReader> keyed,
+      List<ClientNode> bootstrap,
+      List<InetAddress> addresses) {
+    this.settings = settings;
+    this.keyed = keyed;
+    this.bootstrap = bootstrap;
+    this.addresses = addresses;
+  }
+
+  /** Returns whether the client needs a view: to find nodes, or to learn which ones to ignore. */
+  public boolean needsView() {
+    return keyed.isPresent()
+        || (!settings.ignored().isEmpty()
+            && bootstrap.stream().anyMatch(node -> node.operator().isEmpty()));
+  }
+
+  /** Returns the nodes of a client that needs no view. */
+  public Selected withoutView() {
+    return of(bootstrap, /* isWholeNetwork= */ false, Optional.empty());
+  }
+
+  public Selected select(ContractView view) {
+    Verdict verdict = keyed.map(reader -> checkKey(view, reader)).orElse(Verdict.UNKNOWN);
+    List<ClientNode> listed = listedIn(view);
+    if (verdict == Verdict.RIGHT) {
+      return of(listed, /* isWholeNetwork= */ true, problemOfTrust(listed));
+    }
+    return of(
+        bootstrap.stream().map(node -> withOperator(node, listed)).toList(),
+        /* isWholeNetwork= */ false,
+        verdict == Verdict.WRONG
+            ? Optional.of(
+                "the cluster key is wrong: the addresses that it decrypts are not those of this"
+                    + " network's nodes, so none of them was contacted")
+            : problemOfTrust(listed));
+  }
+
+  private Verdict checkKey(ContractView view, ContractDataReader reader) {
+    if (isKeyRight) {
+      return Verdict.RIGHT;
+    }
+    Set<Ipv4Address> reached =
+        addresses.stream()
+            .filter(Inet4Address.class::isInstance)
+            .map(address -> Ipv4Address.fromBytes(Bytes.of(address.getAddress())))
+            .collect(Collectors.toSet());
+    Verdict verdict = ClusterKeyCheck.verdictOn(view, reader, reached);
+    isKeyRight = verdict == Verdict.RIGHT;
+    if (!isKeyRight && verdict != Verdict.WRONG && !hasWarned) {
+      hasWarned = true;
+      LOG.log(
+          Level.WARNING,
+          "The cluster key is not confirmed, so only bootstrap nodes are used. To confirm"
+              + " it, specify a bootstrap node by the address that the contract lists.");
+    }
+    return verdict;
+  }
+
+  private List<ClientNode> listedIn(ContractView view) {
+    List<ClientNode> nodes = new ArrayList<>();
+    Map<PeerId, String> hostNames = PrivateSettings.in(view).hostNames();
+    for (OperatorEntry entry : view.operatorSlots().stream().flatMap(Optional::stream).toList()) {
+      for (NodeEndpoint endpoint : keyed.orElse(WITHOUT_KEY).operator(entry).nodes()) {
+        if (endpoint.primaryPort() != 0) {
+          nodes.add(
+              new ClientNode(
+                  Optional.of(entry.id()), endpoint.peerId(), Addresses.of(endpoint, hostNames)));
+        }
+      }
+    }
+    return nodes;
+  }
+
+  private static ClientNode withOperator(ClientNode node, List<ClientNode> listed) {
+    return listed.stream()
+        .filter(other -> other.peer().equals(node.peer()))
+        .findFirst()
+        .map(other -> new ClientNode(other.operator(), node.peer(), node.address()))
+        .orElse(node);
+  }
+
+  private Optional<String> problemOfTrust(List<ClientNode> listed) {
+    return settings.trusted().isEmpty()
+            || listed.stream().anyMatch(node -> isOf(settings.trusted(), node))
+        ? Optional.empty()
+        : Optional.of("none of the trusted operators is in this network: " + settings.trusted());
+  }
+
+  private Selected of(List<ClientNode> nodes, boolean isWholeNetwork, Optional<String> problem) {
+    List<ClientNode> asked =
+        nodes.stream().filter(node -> !isOf(settings.ignored(), node)).toList();
+    List<ClientNode> trusted =
+        settings.trusted().isEmpty()
+            ? asked
+            : nodes.stream().filter(node -> isOf(settings.trusted(), node)).toList();
+    Optional<String> allIgnored =
+        asked.isEmpty() && !nodes.isEmpty()
+            ? Optional.of("every known node belongs to an ignored operator")
+            : Optional.empty();
+    return new Selected(asked, trusted, isWholeNetwork, problem.or(() -> allIgnored));
+  }
+
+  private static boolean isOf(Set<OperatorId> operators, ClientNode node) {
+    return node.operator().filter(operators::contains).isPresent();
+  }
+}

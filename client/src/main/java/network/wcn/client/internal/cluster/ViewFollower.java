@@ -1,0 +1,186 @@
+package network.wcn.client.internal.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import network.wcn.client.ClientNode;
+import network.wcn.client.NodeFailure;
+import network.wcn.client.internal.NodeFailures;
+import network.wcn.domain.Backoff;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.port.rpc.FrameStream;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkSettings;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.MalformedMessageException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a client's list of nodes current: one node tells it each change of the network. If that
+ * node fails, the next one is asked.
+ *
+ * <p>All bootstrap nodes are asked at once, each by a thread of its own. The thread that gets the
+ * first view goes on as the follower, and the others end.
+ *
+ * @see "client/README.md"
+ */
+public final class ViewFollower implements AutoCloseable {
+  /** Grows with each round in which no node has answered: all of them may be far away. */
+  private static final Backoff OPEN_TIMEOUT =
+      new Backoff(Duration.ofMillis(1_500), Duration.ofSeconds(6));
+
+  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  private final RpcTransport transport;
+  private final LinkSettings settings;
+  private final Ticker ticker;
+  private final Function<ContractView, List<ClientNode>> heard;
+  private final List<ClientNode> bootstrap;
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
+  private final AtomicReference<@Nullable Thread> follower = new AtomicReference<>();
+  private final Map<ClientNode, LinkException> faults = new ConcurrentHashMap<>();
+  private volatile List<ClientNode> sources;
+  private volatile Optional<ClientNode> firstTeller = Optional.empty();
+  private volatile boolean closed;
+
+  /**
+   * @param heard is given every view that counts, and returns whom to ask from now on; ignored if
+   *     that is nobody
+   * @param bootstrap whom to ask first, at least one
+   */
+  public ViewFollower(
+      RpcTransport transport,
+      LinkSettings settings,
+      Ticker ticker,
+      Function<ContractView, List<ClientNode>> heard,
+      List<ClientNode> bootstrap) {
+    this.transport = transport;
+    this.settings = settings;
+    this.ticker = ticker;
+    this.heard = heard;
+    this.bootstrap = List.copyOf(bootstrap);
+    this.sources = this.bootstrap;
+  }
+
+  public void start() {
+    for (ClientNode node : bootstrap) {
+      threads.add(Thread.ofPlatform().daemon().name("wcn-client-view").unstarted(() -> run(node)));
+    }
+    threads.forEach(Thread::start);
+  }
+
+  /** Returns why each bootstrap node has not told the first view. */
+  public List<NodeFailure> failures() {
+    return bootstrap.stream()
+        .map(node -> NodeFailures.of(node, Optional.ofNullable(faults.get(node)), Optional.empty()))
+        .toList();
+  }
+
+  /** Returns the bootstrap node that told the first view, and so chose who tells the later ones. */
+  public Optional<ClientNode> firstTeller() {
+    return firstTeller;
+  }
+
+  private void run(ClientNode first) {
+    try {
+      for (int round = 1; !closed && follower.get() == null; round++) {
+        boolean _ = tryListen(first, round);
+        Thread.sleep(PAUSE);
+      }
+      if (isFollower()) {
+        follow();
+      }
+    } catch (InterruptedException _) {
+      // Closed, or another thread follows: nothing is left to do.
+    }
+  }
+
+  private void follow() throws InterruptedException {
+    int cursor = ThreadLocalRandom.current().nextInt(sources.size());
+    int failuresInARow = 0;
+    while (!closed) {
+      List<ClientNode> nodes = sources;
+      ClientNode node = nodes.get(Math.floorMod(cursor++, nodes.size()));
+      failuresInARow = tryListen(node, 1 + failuresInARow / nodes.size()) ? 0 : failuresInARow + 1;
+      Thread.sleep(PAUSE);
+    }
+  }
+
+  private boolean isFollower() {
+    return Thread.currentThread().equals(follower.get());
+  }
+
+  /** Returns whether the node could be reached. */
+  private boolean tryListen(ClientNode node, int round) throws InterruptedException {
+    LinkTarget target = new LinkTarget(node.peer(), node.address(), Api.CLUSTER);
+    boolean isReached = false;
+    try (RpcLink link = transport.dial(target, settings)) {
+      isReached = link.awaitOpen(Deadline.after(ticker, OPEN_TIMEOUT.after(round)));
+      if (!isReached) {
+        throw link.lastFailure()
+            .orElseGet(() -> new LinkException(LinkException.Kind.TIMEOUT, "no answer in time"));
+      }
+      listenTo(node, new ClusterReader(link));
+    } catch (LinkException e) {
+      failed(node, e);
+    } catch (MalformedMessageException e) {
+      failed(
+          node,
+          new LinkException(LinkException.Kind.CODEC, "unreadable view: " + e.getMessage(), e));
+    }
+    return isReached;
+  }
+
+  private void failed(ClientNode node, LinkException fault) {
+    if (follower.get() == null) {
+      faults.merge(node, fault, (earlier, _) -> earlier.kind().isRefusal() ? earlier : fault);
+    }
+  }
+
+  /** Reads the view, and again after every event, until the node fails or may not tell it. */
+  private void listenTo(ClientNode node, ClusterReader reader) throws InterruptedException {
+    try (FrameStream events = reader.events(Deadline.after(ticker, VIEW_TIMEOUT))) {
+      while (!closed) {
+        ContractView view = reader.view(Deadline.after(ticker, VIEW_TIMEOUT));
+        if (!tryBecomeFollower(node)) {
+          return;
+        }
+        List<ClientNode> next = heard.apply(view);
+        if (!next.isEmpty()) {
+          sources = List.copyOf(next);
+        }
+        if (sources.stream().map(ClientNode::peer).noneMatch(node.peer()::equals)) {
+          return;
+        }
+        ClusterReader.nextEvent(events);
+      }
+    }
+  }
+
+  private boolean tryBecomeFollower(ClientNode teller) {
+    Thread self = Thread.currentThread();
+    if (follower.compareAndSet(null, self)) {
+      firstTeller = Optional.of(teller);
+      threads.stream().filter(thread -> !thread.equals(self)).forEach(Thread::interrupt);
+    }
+    return isFollower();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    threads.forEach(Thread::interrupt);
+  }
+}

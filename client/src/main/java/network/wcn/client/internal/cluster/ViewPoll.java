@@ -1,0 +1,105 @@
+package network.wcn.client.internal.cluster;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import network.wcn.client.ClientNode;
+import network.wcn.client.internal.Nodes;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.verified.ViewVote;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkSettings;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.MalformedMessageException;
+
+/** Asks many nodes at once for the cluster view, until a {@link ViewVote} has a result; blocks. */
+public record ViewPoll(RpcTransport transport, LinkSettings settings, Ticker ticker) {
+  private record Told(ClientNode node, Optional<ContractView> view) {}
+
+  /** Returns what most bootstrap nodes tell. One that is named twice has one vote. */
+  public Optional<ContractView> askBootstrap(List<ClientNode> nodes, Deadline deadline)
+      throws InterruptedException {
+    return ask(nodes, oneOfEachVoter(nodes).size(), deadline);
+  }
+
+  /** Returns one node for each vote that {@code nodes} have. */
+  public static List<ClientNode> oneOfEachVoter(List<ClientNode> nodes) {
+    Set<Object> seen = new HashSet<>();
+    return nodes.stream().filter(node -> seen.add(Nodes.owner(node))).toList();
+  }
+
+  /** Returns whether most bootstrap nodes agree on a view, and one of {@code told} is another. */
+  public boolean contradicts(
+      Set<ContractView> told, List<ClientNode> bootstrap, Deadline deadline) {
+    try {
+      return askBootstrap(bootstrap, deadline)
+          .filter(agreed -> !told.stream().allMatch(agreed::equals))
+          .isPresent();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /**
+   * Returns what most voters tell. The nodes of an operator have one vote together.
+   *
+   * @param voters how many there are, also those without a node in {@code nodes}
+   */
+  public Optional<ContractView> ask(List<ClientNode> nodes, int voters, Deadline deadline)
+      throws InterruptedException {
+    if (voters < 2) {
+      return Optional.empty();
+    }
+    BlockingQueue<Told> answers = new LinkedBlockingQueue<>();
+    List<Thread> threads =
+        nodes.stream()
+            .map(node ->
+                Thread.ofVirtual()
+                    .name("wcn-client-view")
+                    .start(() -> answers.add(new Told(node, viewOf(node, deadline)))))
+            .toList();
+    try {
+      return count(answers, nodes.size(), new ViewVote<>(voters), deadline);
+    } finally {
+      threads.forEach(Thread::interrupt);
+    }
+  }
+
+  private Optional<ContractView> count(
+      BlockingQueue<Told> answers, int expected, ViewVote<Object> vote, Deadline deadline)
+      throws InterruptedException {
+    for (int i = 0; i < expected; i++) {
+      Told told = answers.poll(deadline.remainingNanos(ticker), TimeUnit.NANOSECONDS);
+      if (told == null) {
+        break;
+      }
+      Optional<ContractView> winner =
+          told.view.flatMap(view -> vote.add(Nodes.owner(told.node), view));
+      if (winner.isPresent()) {
+        return winner;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<ContractView> viewOf(ClientNode node, Deadline deadline) {
+    LinkTarget target = new LinkTarget(node.peer(), node.address(), Api.CLUSTER);
+    try (RpcLink link = transport.dial(target, settings)) {
+      return link.awaitOpen(deadline)
+          ? Optional.of(new ClusterReader(link).view(deadline))
+          : Optional.empty();
+    } catch (LinkException | MalformedMessageException | InterruptedException _) {
+      return Optional.empty(); // The node has no vote, or the poll is over.
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package network.wcn.client.internal.direct;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.client.ClientNode;
+import network.wcn.client.internal.auth.AccessToken;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterOperator;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ClusterViewReader;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.ViewUpdate;
+
+/**
+ * Keeps a client ready for direct calls: it follows the view, stays connected to the direct API of
+ * all nodes, and shows them its token. Safe for use by many threads.
+ */
+public final class DirectNetwork implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(DirectNetwork.class.getName());
+
+  private final PeerId self;
+  private final ClusterViewReader reader;
+  private final DirectTokens tokens;
+  private final Function<ClientNode, DirectLink> newLink;
+  private volatile Optional<Known> known = Optional.empty();
+
+  @GuardedBy("this")
+  private Map<ClientNode, DirectLink> links = Map.of();
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  private record Known(ClusterView view, Map<Integer, DirectOperator> operators) {}
+
+  public DirectNetwork(
+      PeerId self,
+      ClusterViewReader reader,
+      DirectTokens tokens,
+      Function<ClientNode, DirectLink> newLink) {
+    this.self = self;
+    this.reader = reader;
+    this.tokens = tokens;
+    this.newLink = newLink;
+  }
+
+  /**
+   * Follows a new view; a new keyspace takes about 0.1 s.
+   *
+   * @param nodes those of the view that the client may ask
+   */
+  public void follow(ContractView contract, List<ClientNode> nodes) {
+    ViewUpdate update =
+        known.map(last -> reader.read(contract, last.view)).orElseGet(() -> reader.read(contract));
+    switch (update) {
+      case ViewUpdate.Accepted(ClusterView view) -> connect(view, nodes);
+      case ViewUpdate.Rejected(String reason) -> {
+        LOG.log(Level.WARNING, "No direct calls are made with this cluster view: {0}", reason);
+        known = Optional.empty();
+      }
+    }
+  }
+
+  private synchronized void connect(ClusterView view, List<ClientNode> nodes) {
+    if (isClosed) {
+      return;
+    }
+    Map<ClientNode, DirectLink> former = new HashMap<>(links);
+    Map<ClientNode, DirectLink> next = new LinkedHashMap<>();
+    for (ClientNode node : nodes) {
+      next.computeIfAbsent(
+          node, _ -> Objects.requireNonNullElseGet(former.remove(node), () -> newLink.apply(node)));
+    }
+    Map<Integer, DirectOperator> operators = new HashMap<>();
+    for (int slot = 0; slot < view.operators().size(); slot++) {
+      Optional<OperatorId> id = view.operator(slot).map(ClusterOperator::id);
+      if (id.isPresent()) {
+        List<DirectLink> own =
+            next.values().stream().filter(link -> link.node().operator().equals(id)).toList();
+        operators.put(slot, new DirectOperator(id.get(), own));
+      }
+    }
+    links = next;
+    known = Optional.of(new Known(view, Map.copyOf(operators)));
+    former.values().forEach(DirectLink::close);
+  }
+
+  /** Renews the token and looks after each link; to be called several times a second. */
+  public void maintain() {
+    boolean isListed = isListed();
+    tokens.maintain(isListed);
+    AccessToken token = tokens.current();
+    if (isListed || !token.equals(AccessToken.NONE)) {
+      currentLinks().forEach(link -> link.maintain(token));
+    }
+  }
+
+  private boolean isListed() {
+    return known.filter(last -> last.view.isClient(self)).isPresent();
+  }
+
+  private synchronized List<DirectLink> currentLinks() {
+    return List.copyOf(links.values());
+  }
+
+  /** Returns whether every node has either accepted direct calls, or cannot be asked. */
+  public boolean isSettled() {
+    AccessToken token = tokens.current();
+    boolean mayConnect = isListed() || !token.equals(AccessToken.NONE);
+    return tokens.isComplete()
+        && (!mayConnect || currentLinks().stream().allMatch(link -> link.isSettled(token)));
+  }
+
+  /** Returns whether the nodes that take direct calls now are of more than half of the keyspace. */
+  public boolean reachesMajority() {
+    return known
+        .filter(last -> {
+          List<Integer> members = last.view.primary().members();
+          DirectReplicas replicas = new DirectReplicas(last.view, last.operators, Optional.empty());
+          long ready =
+              members.stream().filter(slot -> replicas.operator(slot).isReachable()).count();
+          return 2 * ready > members.size();
+        })
+        .isPresent();
+  }
+
+  public Optional<ClusterView> view() {
+    return known.map(Known::view);
+  }
+
+  /** Has every link say hello again, which tells the time. */
+  public void repeatHellos() {
+    currentLinks().forEach(DirectLink::tokenLost);
+  }
+
+  /** Returns the replicas for an operation in a verified namespace, which needs no token. */
+  public Optional<DirectReplicas> replicas() {
+    return known.map(last -> new DirectReplicas(last.view, last.operators, Optional.empty()));
+  }
+
+  /** Returns the replicas for an operation, unless they would all refuse its namespace. */
+  Optional<DirectReplicas> replicasFor(Namespace namespace) {
+    return known.flatMap(last -> {
+      boolean isGranted = last.view.mayUse(self, namespace);
+      return isGranted || tokens.current().opens().contains(namespace)
+          ? Optional.of(
+              new DirectReplicas(
+                  last.view, last.operators, isGranted ? Optional.empty() : Optional.of(namespace)))
+          : Optional.empty();
+    });
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    known = Optional.empty();
+    links.values().forEach(DirectLink::close);
+    links = Map.of();
+  }
+}

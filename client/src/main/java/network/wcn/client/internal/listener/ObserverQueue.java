@@ -1,0 +1,92 @@
+package network.wcn.client.internal.listener;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.client.AttemptObserver;
+import network.wcn.client.ClientNode;
+import network.wcn.client.internal.Nodes;
+import network.wcn.domain.client.AttemptFailure;
+import network.wcn.domain.operation.Operation;
+
+/**
+ * Calls a program's {@link AttemptObserver} on a thread of its own, so that it cannot hold up the
+ * transport. Reports that wait take at most {@value #MAX_QUEUED_BYTES} bytes; more are dropped.
+ */
+public final class ObserverQueue implements ClientListener, AutoCloseable {
+  private static final Logger LOG = System.getLogger(ObserverQueue.class.getName());
+  private static final int MAX_QUEUED_BYTES = 32 << 20;
+  private static final int REPORT_OVERHEAD_BYTES = 256;
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
+  private static final ScopedValue<Boolean> IN_OBSERVER = ScopedValue.newInstance();
+
+  private final AttemptObserver observer;
+  private final Semaphore freeBytes = new Semaphore(MAX_QUEUED_BYTES);
+  private final AtomicBoolean hasDropped = new AtomicBoolean();
+  private final AtomicBoolean hasThrown = new AtomicBoolean();
+  private final ExecutorService executor =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().name("wcn-client-observer").daemon().factory());
+
+  public ObserverQueue(AttemptObserver observer) {
+    this.observer = observer;
+  }
+
+  @Override
+  public void attempted(
+      ClientNode node, Operation operation, Duration took, Optional<AttemptFailure> failure) {
+    int size = REPORT_OVERHEAD_BYTES + operation.key().size();
+    int cost = operation instanceof Operation.Set set ? size + set.value().size() : size;
+    if (!freeBytes.tryAcquire(cost)) {
+      if (!hasDropped.getAndSet(true)) {
+        LOG.log(Level.WARNING, "The client's observer is too slow and misses requests.");
+      }
+      return;
+    }
+    try {
+      executor.execute(() -> {
+        freeBytes.release(cost);
+        report(() -> observer.attempted(shown(node), operation, took, failure));
+      });
+    } catch (RejectedExecutionException _) {
+      // Closed: the requests that closing ends are of no interest.
+    }
+  }
+
+  private static ClientNode shown(ClientNode node) {
+    return node.operator().isEmpty() && node.address().isUnresolved()
+        ? Nodes.resolve(node).orElse(node)
+        : node;
+  }
+
+  private void report(Runnable call) {
+    try {
+      ScopedValue.where(IN_OBSERVER, true).run(call);
+    } catch (RuntimeException | AssertionError | LinkageError e) {
+      if (!hasThrown.getAndSet(true)) {
+        LOG.log(Level.WARNING, "The client's observer threw; this is logged only once.", e);
+      }
+    }
+  }
+
+  /** Gives the observer a second for the reports that wait, unless it is the caller. */
+  @Override
+  public void close() {
+    executor.shutdown();
+    if (IN_OBSERVER.isBound()) {
+      return;
+    }
+    try {
+      boolean _ = executor.awaitTermination(DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

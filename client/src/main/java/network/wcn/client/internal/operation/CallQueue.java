@@ -1,0 +1,69 @@
+package network.wcn.client.internal.operation;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import network.wcn.client.Records;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+
+/**
+ * Holds back the operations of {@link Records#batch} until all are known, and then sends them
+ * together. Safe for use by many threads.
+ */
+final class CallQueue {
+  private final OperationRunner network;
+
+  @GuardedBy("this")
+  private final List<Queued> queued = new ArrayList<>();
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  private record Queued(Operation operation, CompletableFuture<Answer> result) {}
+
+  CallQueue(OperationRunner network) {
+    this.network = network;
+  }
+
+  /** Returns what queues operations here. Once the queue is closed, it runs them at once. */
+  OperationRunner runner() {
+    return new OperationRunner(this::add, network.maxInFlight(), network.updates());
+  }
+
+  private CompletableFuture<Answer> add(Operation operation) {
+    synchronized (this) {
+      if (!isClosed) {
+        queued.add(new Queued(operation, new CompletableFuture<>()));
+        return queued.getLast().result;
+      }
+    }
+    return network.begin().apply(operation);
+  }
+
+  private synchronized List<Queued> close() {
+    isClosed = true;
+    return List.copyOf(queued);
+  }
+
+  /** Sends all; the future completes when each has its result, also if that is a failure. */
+  CompletableFuture<?> send() {
+    return Batch.run(
+        close(),
+        network.maxInFlight(),
+        each ->
+            network
+                .begin()
+                .apply(each.operation)
+                .handle((answer, failure) ->
+                    failure == null
+                        ? each.result.complete(answer)
+                        : each.result.completeExceptionally(failure)));
+  }
+
+  /** Fails all, and sends none. */
+  void discard(RuntimeException cause) {
+    close().forEach(each -> each.result.completeExceptionally(cause));
+  }
+}

@@ -1,0 +1,327 @@
+package network.wcn.client.internal.operation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.wcn.client.KeyPage;
+import network.wcn.client.OperationException;
+import network.wcn.client.Records;
+import network.wcn.client.Updated;
+import network.wcn.client.internal.Failures;
+import network.wcn.client.internal.Futures;
+import network.wcn.client.internal.time.WriteClock;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.client.AttemptFailure;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.ListedKey;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.admission.CoordinatorAdmission;
+import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.wire.encryption.RecordCipher;
+import network.wcn.wire.encryption.UnreadableValueException;
+
+/**
+ * Turns calls for one namespace into operations: gives them versions, encrypts and checks them, and
+ * reads their answers. Its futures complete on threads of the transport.
+ */
+public final class NamespaceOperations {
+  private final OperationRunner runner;
+  private final WriteClock clock;
+  private final Namespace namespace;
+
+  private final Optional<RecordCipher> cipher;
+  private final Optional<Consumer<? super UnreadableValueException>> whenSkipped;
+
+  /**
+   * @param whenSkipped hears of unreadable values that reads of several records leave out; without
+   *     it they fail
+   */
+  public NamespaceOperations(
+      OperationRunner runner,
+      WriteClock clock,
+      Namespace namespace,
+      Optional<RecordCipher> cipher,
+      Optional<Consumer<? super UnreadableValueException>> whenSkipped) {
+    this.runner = runner;
+    this.clock = clock;
+    this.namespace = namespace;
+    this.cipher = cipher;
+    this.whenSkipped = whenSkipped;
+  }
+
+  public NamespaceOperations skippingUnreadable(
+      Consumer<? super UnreadableValueException> listener) {
+    return new NamespaceOperations(runner, clock, namespace, cipher, Optional.of(listener));
+  }
+
+  /** See {@link Records#batch}; blocks. */
+  public <T> T batch(Function<NamespaceOperations, T> calls) {
+    CallQueue queue = new CallQueue(runner);
+    T results;
+    try {
+      results =
+          calls.apply(
+              new NamespaceOperations(queue.runner(), clock, namespace, cipher, whenSkipped));
+    } catch (RuntimeException e) {
+      queue.discard(e);
+      throw e;
+    }
+    Futures.await(queue.send());
+    return results;
+  }
+
+  public Namespace namespace() {
+    return namespace;
+  }
+
+  public WriteClock clock() {
+    return clock;
+  }
+
+  public RecordKey single(Bytes key) {
+    return new RecordKey.Single(namespace, key);
+  }
+
+  public RecordKey field(Bytes key, Bytes field) {
+    return new RecordKey.Field(namespace, key, field);
+  }
+
+  public CompletableFuture<Optional<LiveRecord>> get(RecordKey key) {
+    return run(() -> new Operation.Get(key)).thenApply(answer -> found(key, answer));
+  }
+
+  public CompletableFuture<Void> set(RecordKey key, Bytes value, Duration ttl) {
+    return run(() -> newSet(key, value, clock.expiration(ttl))).thenAccept(_ -> {});
+  }
+
+  public CompletableFuture<Void> del(RecordKey key) {
+    return run(() -> newDel(key)).thenAccept(_ -> {});
+  }
+
+  public CompletableFuture<Optional<Expiration>> getExp(RecordKey key) {
+    return run(() -> new Operation.GetExp(key))
+        .thenApply(answer -> ((Answer.Expires) answer).expiration());
+  }
+
+  public CompletableFuture<Void> setExp(RecordKey key, Duration ttl) {
+    return run(() -> new Operation.SetExp(key, clock.expiration(ttl), clock.nextVersion(key)))
+        .thenAccept(_ -> {});
+  }
+
+  public CompletableFuture<Updated> update(RecordKey key, UpdateQueues.Step step) {
+    return runner
+        .updates()
+        .map(queues -> queues.submit(this, key, step))
+        .orElseGet(() -> CompletableFuture.failedFuture(notVerifiable()));
+  }
+
+  private static OperationException notVerifiable() {
+    return Failures.of(new AttemptFailure.Refused(CoordinatorAdmission.NOT_VERIFIABLE), 0);
+  }
+
+  public CompletableFuture<KeyPage> listKeys(Bytes prefix, int count, int cursor) {
+    if (count < 1 || cursor < 0 || cursor >= ShardId.COUNT) {
+      return CompletableFuture.failedFuture(
+          Failures.of(
+              OperationException.Kind.INVALID,
+              "the page size must be at least 1 and the cursor 0 to 65535, got %d and %d"
+                  .formatted(count, cursor)));
+    }
+    return run(() -> new Operation.ListKeys(namespace, prefix, new ShardId(cursor), count))
+        .thenCompose(answer -> withoutDeadKeys((Answer.Keys) answer));
+  }
+
+  /** Reads the keys on which the replicas did not agree. */
+  private CompletableFuture<KeyPage> withoutDeadKeys(Answer.Keys page) {
+    List<ListedKey> unsure = page.keys().stream().filter(key -> !key.isSure()).toList();
+    return runAll(unsure, key -> key.check(namespace))
+        .thenApply(answers -> {
+          Iterator<Answer> checked = answers.iterator();
+          List<KeyPage.Entry> live = new ArrayList<>();
+          for (ListedKey key : page.keys()) {
+            if (key.isSure() || ListedKey.lives(checked.next())) {
+              live.add(new KeyPage.Entry(key.key(), key.isMap()));
+            }
+          }
+          return new KeyPage(live, page.endShard() % ShardId.COUNT);
+        });
+  }
+
+  public CompletableFuture<Long> hcard(Bytes key) {
+    return run(() -> new Operation.HCard(new MapKey(namespace, key)))
+        .thenApply(answer -> ((Answer.Cardinality) answer).count());
+  }
+
+  public CompletableFuture<MapPage> hscan(Bytes key, int count, Optional<Bytes> cursor) {
+    return storedPage(key, count, cursor)
+        .thenComposeAsync(stored -> readablePage(key, count, stored), listenerThread());
+  }
+
+  /** Returns a page with its values as they are stored. */
+  CompletableFuture<MapPage> storedPage(Bytes key, int count, Optional<Bytes> cursor) {
+    return run(() -> new Operation.HScan(new MapKey(namespace, key), count, cursor))
+        .thenApply(answer -> ((Answer.Page) answer).page());
+  }
+
+  /** Goes on behind a page of which nothing is readable: the caller would have no cursor. */
+  private CompletableFuture<MapPage> readablePage(Bytes key, int count, MapPage stored) {
+    List<MapEntry> readable = new ArrayList<>();
+    List<UnreadableValueException> trailing = new ArrayList<>();
+    for (MapEntry entry : stored.entries()) {
+      decrypt(key, entry, trailing::add)
+          .ifPresent(opened -> {
+            trailing.forEach(this::skipOrThrow);
+            trailing.clear();
+            readable.add(opened);
+          });
+    }
+    // The caller's next page begins behind the last readable field, and meets those after it again.
+    if (whenSkipped.isEmpty() || readable.isEmpty() || !stored.hasNext()) {
+      trailing.forEach(this::skipOrThrow);
+    }
+    return readable.isEmpty() && !trailing.isEmpty() && stored.hasNext()
+        ? hscan(key, count, Optional.of(stored.entries().getLast().field()))
+        : CompletableFuture.completedFuture(new MapPage(readable, stored.hasNext()));
+  }
+
+  /** Returns the live records among {@code names}, in their order. */
+  public <N> CompletableFuture<Map<N, LiveRecord>> getAll(
+      List<N> names, Function<N, RecordKey> keyOf) {
+    return runAll(names, name -> new Operation.Get(keyOf.apply(name)))
+        .thenApplyAsync(
+            answers -> {
+              Map<N, LiveRecord> records = new LinkedHashMap<>();
+              for (int i = 0; i < names.size(); i++) {
+                N name = names.get(i);
+                try {
+                  found(keyOf.apply(name), answers.get(i))
+                      .ifPresent(record -> records.put(name, record));
+                } catch (UnreadableValueException e) {
+                  skipOrThrow(e);
+                }
+              }
+              return Collections.unmodifiableMap(records);
+            },
+            listenerThread());
+  }
+
+  /** Returns where a step runs that may call the program's listener: not on the transport. */
+  private Executor listenerThread() {
+    return whenSkipped.isPresent() ? Futures.CALLBACKS : Runnable::run;
+  }
+
+  /** Tells the program's listener of an unreadable value, and returns whether there is one. */
+  boolean trySkip(UnreadableValueException unreadable) {
+    whenSkipped.ifPresent(listener -> listener.accept(unreadable));
+    return whenSkipped.isPresent();
+  }
+
+  private void skipOrThrow(UnreadableValueException unreadable) {
+    if (!trySkip(unreadable)) {
+      throw unreadable;
+    }
+  }
+
+  public CompletableFuture<Void> setAll(
+      Map<Bytes, Bytes> values, Function<Bytes, RecordKey> keyOf, Duration ttl) {
+    return runAll(
+            List.copyOf(values.entrySet()),
+            entry -> newSet(keyOf.apply(entry.getKey()), entry.getValue(), clock.expiration(ttl)))
+        .thenAccept(_ -> {});
+  }
+
+  public <N> CompletableFuture<Void> delAll(List<N> names, Function<N, RecordKey> keyOf) {
+    return runAll(names, name -> newDel(keyOf.apply(name))).thenAccept(_ -> {});
+  }
+
+  public Operation.Set newSet(RecordKey key, Bytes value, Expiration expiration) {
+    Bytes stored = cipher.map(present -> present.seal(key, value)).orElse(value);
+    return new Operation.Set(key, stored, expiration, clock.nextVersion(key));
+  }
+
+  private Operation newDel(RecordKey key) {
+    return new Operation.Del(key, clock.nextVersion(key));
+  }
+
+  private Optional<LiveRecord> found(RecordKey key, Answer answer) {
+    return ((Answer.Found) answer).record().map(stored -> decrypt(key, stored));
+  }
+
+  /** Returns a field of the map under {@code key} decrypted, or tells why it cannot be. */
+  public Optional<MapEntry> decrypt(
+      Bytes key, MapEntry stored, Consumer<UnreadableValueException> whenUnreadable) {
+    try {
+      return Optional.of(
+          new MapEntry(stored.field(), decrypt(field(key, stored.field()), stored.record())));
+    } catch (UnreadableValueException e) {
+      whenUnreadable.accept(e);
+      return Optional.empty();
+    }
+  }
+
+  public LiveRecord decrypt(RecordKey key, LiveRecord stored) {
+    return cipher
+        .map(present ->
+            new LiveRecord(
+                present.open(key, stored.value()), stored.expiration(), stored.version()))
+        .orElse(stored);
+  }
+
+  private CompletableFuture<Answer> submit(Operation operation) {
+    return runner.begin().apply(operation);
+  }
+
+  public CompletableFuture<Answer> run(Supplier<Operation> operation) {
+    try {
+      return submit(checked(operation.get()));
+    } catch (OperationException invalid) {
+      return CompletableFuture.failedFuture(invalid);
+    }
+  }
+
+  /** Checks all operations before it sends the first. */
+  private <N> CompletableFuture<List<Answer>> runAll(
+      List<N> names, Function<N, Operation> operationOf) {
+    try {
+      List<Operation> operations =
+          names.stream().map(operationOf).map(NamespaceOperations::checked).toList();
+      return Batch.run(operations, runner.maxInFlight(), this::submit);
+    } catch (OperationException invalid) {
+      return CompletableFuture.failedFuture(invalid);
+    }
+  }
+
+  public static Operation checked(Operation operation) {
+    if (operation instanceof Operation.Extension && operation.namespace().isVerified()) {
+      throw notVerifiable();
+    }
+    Optional<Refusal> tooLarge = RequestLimits.checkSize(operation);
+    if (tooLarge.isPresent()) {
+      throw Failures.of(new AttemptFailure.Refused(tooLarge.get()), 0);
+    }
+    if (operation instanceof Operation.HScan scan && scan.count() < 0) {
+      throw Failures.of(
+          OperationException.Kind.INVALID, "the page size must be at least 1, got " + scan.count());
+    }
+    return operation;
+  }
+}

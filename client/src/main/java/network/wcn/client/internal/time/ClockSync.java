@@ -1,0 +1,243 @@
+package network.wcn.client.internal.time;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.client.ClientNode;
+import network.wcn.client.internal.Nodes;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.client.CorrectedClock;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.LinkPool;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.wire.storage.TimeCodec;
+
+/**
+ * Asks nodes for the time, and keeps a {@link CorrectedClock} with their answers: when the client
+ * connects, once a minute while it writes, and when the machine's clock has jumped. With nodes that
+ * tell no time, or those of one operator only, the machine's clock counts. Safe for use by many
+ * threads.
+ */
+public final class ClockSync implements NetworkTime {
+  private static final Logger LOG = System.getLogger(ClockSync.class.getName());
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration ROUND_PAUSE = Duration.ofMillis(10);
+
+  /** Before a clock is corrected: the fastest of several answers tells the time best. */
+  private static final int MIN_ROUNDS = 3;
+
+  /** Before a clock is corrected, if the client knows so many: one node may be the wrong one. */
+  private static final int MIN_OPERATORS = 3;
+
+  private final LinkPool<ClientNode> links;
+  private final WallClock wall;
+  private final Ticker ticker;
+  private final Object waiting = new Object();
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  private final AtomicBoolean hasWarnedOfDispute = new AtomicBoolean();
+
+  @GuardedBy("this")
+  private CorrectedClock<Object> clock = new CorrectedClock<>();
+
+  private volatile List<List<ClientNode>> nodesByOperator = List.of();
+  private volatile Deadline nextRefresh;
+  private volatile boolean needsSync;
+  private volatile boolean hasHeard;
+  private volatile Duration maxTtl = TimeToLive.MAX;
+
+  public ClockSync(LinkPool<ClientNode> links, WallClock wall, Ticker ticker) {
+    this.links = links;
+    this.wall = wall;
+    this.ticker = ticker;
+    this.nextRefresh = new Deadline(ticker.nanos());
+  }
+
+  /** Sets who may be asked, each operator's nodes in a list of their own. */
+  public void install(List<List<ClientNode>> nodes) {
+    nodesByOperator = nodes;
+  }
+
+  @Override
+  public synchronized long unixMicros() {
+    long wallMicros = wall.unixMicros();
+    return wallMicros + clock.correctionMicros(wallMicros, ticker.nanos());
+  }
+
+  /** Returns what is added to the machine's clock. */
+  public synchronized Duration correction() {
+    return Duration.of(
+        clock.correctionMicros(wall.unixMicros(), ticker.nanos()), ChronoUnit.MICROS);
+  }
+
+  @Override
+  public long unixMicrosForWrite() {
+    if (mustSynchronize()) {
+      synchronized (waiting) {
+        if (mustSynchronize()) {
+          synchronize(Deadline.after(ticker, TIMEOUT));
+        }
+      }
+    } else if (nextRefresh.hasPassed(ticker)) {
+      var _ = askAll();
+    }
+    return unixMicros();
+  }
+
+  @Override
+  public Duration maxTtl() {
+    if (nextRefresh.hasPassed(ticker)) {
+      var _ = askAll();
+    }
+    return maxTtl;
+  }
+
+  private synchronized boolean mustSynchronize() {
+    return needsSync || clock.hasStepped(wall.unixMicros(), ticker.nanos());
+  }
+
+  @Override
+  public void askAgain() {
+    needsSync = hasHeard;
+  }
+
+  /** Asks until the clock is confirmed or corrected, for two seconds at most; blocks. */
+  public void synchronize(Deadline latest) {
+    Deadline deadline = latest.earlier(Deadline.after(ticker, TIMEOUT));
+    CorrectedClock<Object> earlier;
+    synchronized (this) {
+      needsSync = true;
+      earlier = clock;
+      clock = new CorrectedClock<>();
+    }
+    try {
+      for (int round = 1; !deadline.hasPassed(ticker); round++) {
+        List<CompletableFuture<?>> answers = askAll();
+        await(answers, deadline);
+        if (!answers.isEmpty() && isSettled(round)) {
+          break;
+        }
+        Thread.sleep(ROUND_PAUSE);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      keepIfUnanswered(earlier);
+      needsSync = false;
+    }
+    warnIfWrong();
+  }
+
+  /** If too few have answered, a clock that was wrong and has not jumped is still wrong. */
+  private synchronized void keepIfUnanswered(CorrectedClock<Object> earlier) {
+    if (clock.operatorCount() < CorrectedClock.MIN_OPERATORS
+        && clock.operatorCount() < earlier.operatorCount()
+        && !earlier.hasStepped(wall.unixMicros(), ticker.nanos())) {
+      clock = earlier;
+    }
+  }
+
+  /** Waits for all answers, or for one that confirms the machine's clock. */
+  private void await(List<CompletableFuture<?>> answers, Deadline deadline)
+      throws InterruptedException {
+    Semaphore ended = new Semaphore(0);
+    answers.forEach(answer -> {
+      var _ = answer.whenComplete((_, _) -> ended.release());
+    });
+    for (int i = 0; i < answers.size() && !isConfirmed(); i++) {
+      if (!ended.tryAcquire(deadline.remainingNanos(ticker), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+    }
+  }
+
+  @Override
+  public synchronized boolean agreesWithNodes() {
+    return isConfirmed() || !correction().isZero();
+  }
+
+  private synchronized boolean isConfirmed() {
+    return clock.operatorCount() > 0 && !isDisputed();
+  }
+
+  private synchronized boolean isDisputed() {
+    return clock.isDisputed(wall.unixMicros(), ticker.nanos());
+  }
+
+  private synchronized boolean isSettled(int round) {
+    return !isDisputed() || (round >= MIN_ROUNDS && clock.operatorCount() >= wantedOperators());
+  }
+
+  private int wantedOperators() {
+    return Math.min(MIN_OPERATORS, nodesByOperator.size());
+  }
+
+  private List<CompletableFuture<?>> askAll() {
+    // Nodes that have never told their time may be unable to.
+    nextRefresh = Deadline.after(ticker, hasHeard ? RETRY_INTERVAL : REFRESH_INTERVAL);
+    return nodesByOperator.stream()
+        .flatMap(nodes -> nodes.stream().filter(links::isOpen).limit(1))
+        .limit(CorrectedClock.MAX_OPERATORS)
+        .<CompletableFuture<?>>map(this::ask)
+        .toList();
+  }
+
+  private CompletableFuture<?> ask(ClientNode node) {
+    CompletableFuture<Bytes> answer = new CompletableFuture<>();
+    long sentNanos = ticker.nanos();
+    try {
+      links
+          .link(node)
+          .orElseThrow()
+          .call(
+              StorageMethod.GET_TIME,
+              TimeCodec.REQUEST,
+              Deadline.after(ticker, TIMEOUT),
+              CallOutcome.completing(answer));
+    } catch (RuntimeException e) {
+      // The node has just left, or the program's own transport does not know this call.
+      answer.completeExceptionally(e);
+    }
+    return answer.thenAccept(response -> {
+      maxTtl = TimeCodec.decodeMaxTtl(response);
+      TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos));
+    });
+  }
+
+  private synchronized void onTime(ClientNode node, long unixMicros, long sentNanos) {
+    clock.onTime(Nodes.owner(node), unixMicros, sentNanos, ticker.nanos(), wall.unixMicros());
+    hasHeard = true;
+    boolean needsMore =
+        isDisputed() && correction().isZero() && clock.operatorCount() < wantedOperators();
+    nextRefresh = Deadline.after(ticker, needsMore ? RETRY_INTERVAL : REFRESH_INTERVAL);
+  }
+
+  private void warnIfWrong() {
+    Duration correction = correction();
+    if (!correction.isZero() && !hasWarned.getAndSet(true)) {
+      LOG.log(
+          Level.WARNING,
+          ("This machine's clock is %d ms %s the nodes' clocks, so writes use their time."
+                  + " Synchronize this machine's clock.")
+              .formatted(
+                  correction.abs().toMillis(), correction.isNegative() ? "ahead of" : "behind"));
+    } else if (correction.isZero() && isDisputed() && !hasWarnedOfDispute.getAndSet(true)) {
+      LOG.log(
+          Level.WARNING,
+          "This machine's clock differs from a node's, and too few operators agree to tell which"
+              + " is wrong. Writes use this machine's time. Check both clocks.");
+    }
+  }
+}

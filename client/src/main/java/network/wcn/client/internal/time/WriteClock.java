@@ -1,0 +1,69 @@
+package network.wcn.client.internal.time;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import network.wcn.client.OperationException;
+import network.wcn.client.internal.Failures;
+import network.wcn.domain.client.HybridLogicalClock;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
+
+/**
+ * Gives writes their versions and expirations. The greatest version of a record wins, so each is
+ * greater than all that this client has read of the record. Safe for use by many threads.
+ */
+public final class WriteClock {
+  private final NetworkTime time;
+
+  @GuardedBy("this")
+  private final HybridLogicalClock versions = new HybridLogicalClock();
+
+  public WriteClock(NetworkTime time) {
+    this.time = time;
+  }
+
+  public RecordVersion nextVersion(RecordKey key) {
+    long nowMicros = time.unixMicrosForWrite();
+    boolean isNetworkTime = time.agreesWithNodes();
+    synchronized (this) {
+      return isNetworkTime
+          ? versions.nextAtNetworkTime(key, nowMicros)
+          : versions.next(key, nowMicros);
+    }
+  }
+
+  /**
+   * Returns the second that is {@code ttl} from now, rounded up.
+   *
+   * @throws OperationException if {@code ttl} is out of range
+   */
+  public Expiration expiration(Duration ttl) {
+    try {
+      return new TimeToLive(ttl, maxTtl()).expirationFrom(time.unixMicrosForWrite());
+    } catch (IllegalArgumentException e) {
+      throw Failures.of(OperationException.Kind.INVALID, String.valueOf(e.getMessage()));
+    }
+  }
+
+  public Duration maxTtl() {
+    return time.maxTtl();
+  }
+
+  /** Notes the versions in an answer. */
+  public synchronized void observe(Operation asked, Answer answer) {
+    versions.observe(asked, answer, time.unixMicros());
+  }
+
+  /** Notes that a node has refused an operation for good, which its time may have caused. */
+  public void refused(Operation asked, Refusal refusal) {
+    if ((asked instanceof Operation.Write || asked instanceof Operation.Conditional)
+        && refusal.isInvalid()) {
+      time.askAgain();
+    }
+  }
+}

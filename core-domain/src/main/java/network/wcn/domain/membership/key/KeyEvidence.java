@@ -1,0 +1,82 @@
+package network.wcn.domain.membership.key;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.membership.Ipv4Address;
+
+/**
+ * What a server knows of its cluster key besides the contract, and what it may do by that.
+ *
+ * <p>A server whose key {@link ClusterKeyCheck} does not confirm runs, but dials no listed address.
+ * A listed node is soon called by the others, from addresses that its key must have decrypted. If
+ * all nodes waited for that, none would ever call. So a database that has served under this key
+ * confirms it too, and as a last resort a node goes first if nothing speaks against its key.
+ *
+ * @param self the peer ID under which the contract may list the server
+ * @param own the addresses of its machine, and its public one
+ * @param expectsListing whether its settings say at which of them it is listed
+ * @param callers the address from which each node has called last
+ * @see "docs/internals/contract.md#checking-the-cluster-key"
+ */
+public record KeyEvidence(
+    PeerId self,
+    Set<Ipv4Address> own,
+    boolean expectsListing,
+    Map<PeerId, Ipv4Address> callers,
+    Database database) {
+  /** How long a listed node waits for callers before it acts on {@link Standing#PRESUMED}. */
+  public static final Duration CALLER_WAIT = Duration.ofSeconds(30);
+
+  /** Behind a proxy all callers have one address, which says nothing. */
+  private static final int MIN_CALLERS_AGAINST = 2;
+
+  /** What the server's database says of the network, whose name includes the key. */
+  public enum Database {
+    OF_THIS_NETWORK,
+    /** It is new, or of the reference or a release up to 0.3.0; or the server needs none. */
+    OF_NO_NETWORK,
+    OF_ANOTHER_NETWORK,
+    NO_ANSWER
+  }
+
+  /** What the server may do. */
+  public enum Standing {
+    /** It dials. */
+    CONFIRMED,
+    /** It is listed, and nothing speaks for or against its key: it dials if nobody calls. */
+    PRESUMED,
+    /** It runs, and dials no listed address. */
+    UNCONFIRMED,
+    /** It does not start. */
+    WRONG
+  }
+
+  public KeyEvidence {
+    own = Set.copyOf(own);
+    callers = Map.copyOf(callers);
+  }
+
+  /** Judges the key with which {@code reader} has decrypted {@code view}. */
+  public Standing standing(ClusterView view, ContractDataReader reader) {
+    Set<Ipv4Address> known = new HashSet<>(own);
+    known.addAll(callers.values());
+    ClusterKeyCheck.Verdict verdict = ClusterKeyCheck.verdictOn(view.contract(), reader, known);
+    if (verdict == ClusterKeyCheck.Verdict.WRONG) {
+      return Standing.WRONG;
+    }
+    if (verdict == ClusterKeyCheck.Verdict.RIGHT || database == Database.OF_THIS_NETWORK) {
+      return Standing.CONFIRMED;
+    }
+    boolean isUncontested =
+        verdict == ClusterKeyCheck.Verdict.UNKNOWN
+            && !expectsListing
+            && database == Database.OF_NO_NETWORK
+            && Set.copyOf(callers.values()).size() < MIN_CALLERS_AGAINST;
+    return isUncontested && view.isNode(self) ? Standing.PRESUMED : Standing.UNCONFIRMED;
+  }
+}

@@ -1,0 +1,107 @@
+package network.wcn.domain.membership.peers;
+
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.DoubleSupplier;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Chooses to which nodes of other operators a node stays connected: all of them can be too many.
+ *
+ * <p>Up to a target number it keeps all. In a larger network it keeps one to each operator, which
+ * replication needs, and draws the rest at random. Half of the weight is shared equally among
+ * operators and half by their stake, so that nobody is left out for having none. An operator's
+ * nodes share its weight: many nodes do not make it more likely. Now and then a connection is given
+ * up for another one, so that nobody can surround a node for long.
+ */
+public final class PeerConnectionPolicy {
+  /** How long a connection lasts, on average, that is not worth keeping at all. */
+  private static final double DROP_SECONDS = 20;
+
+  private final int target;
+
+  /**
+   * @param target how many connections to keep, if there is no need for more
+   */
+  public PeerConnectionPolicy(int target) {
+    this.target = target;
+  }
+
+  /** Returns the nodes to be connected to from now on, in a network without stake. */
+  public <N> Set<N> choose(
+      List<List<N>> nodesByOperator, Set<N> connected, double seconds, DoubleSupplier random) {
+    return choose(nodesByOperator, _ -> 0, connected, seconds, random);
+  }
+
+  /**
+   * Returns the nodes to be connected to from now on.
+   *
+   * @param nodesByOperator all that there are
+   * @param stake by an operator's index in that list, 0 or more in any unit
+   * @param connected those that can be reached now; others are given up
+   * @param seconds since the last choice
+   * @param random from 0 to 1, without 1
+   */
+  public <N> Set<N> choose(
+      List<List<N>> nodesByOperator,
+      IntToDoubleFunction stake,
+      Set<N> connected,
+      double seconds,
+      DoubleSupplier random) {
+    Set<N> all = new LinkedHashSet<>(nodesByOperator.stream().flatMap(List::stream).toList());
+    if (all.size() <= target) {
+      return all;
+    }
+    Set<N> chosen = new LinkedHashSet<>();
+    Map<N, Double> weights = new LinkedHashMap<>();
+    double[] stakes =
+        IntStream.range(0, nodesByOperator.size())
+            .mapToDouble(i -> nodesByOperator.get(i).isEmpty() ? 0 : stake.applyAsDouble(i))
+            .toArray();
+    double totalStake = Arrays.stream(stakes).sum();
+    double equalShare = 1.0 / nodesByOperator.stream().filter(nodes -> !nodes.isEmpty()).count();
+    for (int i = 0; i < stakes.length; i++) {
+      List<N> nodes = nodesByOperator.get(i);
+      double stakeShare = totalStake == 0 ? equalShare : stakes[i] / totalStake;
+      double share = (equalShare + stakeShare) / 2 / nodes.size();
+      double dropped = connected.size() < target ? 0 : dropProbability(share, seconds);
+      nodes.stream()
+          .filter(node -> connected.contains(node) && random.getAsDouble() >= dropped)
+          .forEach(chosen::add);
+      if (!nodes.isEmpty() && nodes.stream().noneMatch(chosen::contains)) {
+        chosen.add(nodes.get((int) (random.getAsDouble() * nodes.size())));
+      }
+      nodes.forEach(node -> weights.put(node, share));
+    }
+    weights.keySet().removeAll(chosen);
+    while (chosen.size() < target) {
+      N drawn = draw(weights, random.getAsDouble());
+      weights.remove(drawn);
+      chosen.add(drawn);
+    }
+    return chosen;
+  }
+
+  /** Returns how likely a connection is given up that has {@code share} of all weight. */
+  double dropProbability(double share, double seconds) {
+    return seconds / DROP_SECONDS * (1 - Math.min(1, share * target));
+  }
+
+  /** Returns one of these, each with a probability in proportion to its weight. */
+  static <N> N draw(Map<N, Double> weights, double random) {
+    double left = random * weights.values().stream().mapToDouble(Double::doubleValue).sum();
+    Iterator<Map.Entry<N, Double>> entries = weights.entrySet().iterator();
+    Map.Entry<N, Double> drawn = entries.next();
+    while (left >= drawn.getValue() && entries.hasNext()) {
+      left -= drawn.getValue();
+      drawn = entries.next();
+    }
+    return drawn.getKey();
+  }
+}

@@ -1,0 +1,290 @@
+package network.wcn.app.rewards;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Claim;
+import network.wcn.domain.incentive.Epoch;
+import network.wcn.domain.incentive.EpochSamples;
+import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.IncentiveRefusal;
+import network.wcn.domain.incentive.OperatorRegistry;
+import network.wcn.domain.incentive.OperatorUptime;
+import network.wcn.domain.incentive.Penalty;
+import network.wcn.domain.incentive.PenaltyRules;
+import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.incentive.RewardParameters;
+import network.wcn.domain.incentive.RunningEpoch;
+import network.wcn.domain.incentive.StakeLock;
+import network.wcn.domain.incentive.UnpaidWeeks;
+import network.wcn.port.cluster.ChainException;
+import network.wcn.port.incentive.IncentiveContracts;
+import network.wcn.port.incentive.IncentiveRefusedException;
+import network.wcn.port.incentive.OpenNetworkReader;
+import network.wcn.port.incentive.PenaltyReader;
+import network.wcn.port.incentive.PerformanceReader;
+import network.wcn.port.incentive.StakingReader;
+
+/**
+ * Where one staking account stands at one moment.
+ *
+ * @param weightAtStart at the start of the running epoch, which decides whether it is paid; with
+ *     that of backers, and without weight that was given away
+ * @param nextLocks those whose weight counts for the account from the next epoch on
+ * @param delegation empty unless the network is open
+ * @param minStakeWeight that of the next epoch
+ * @param vesting the part of the lock that stays in a vesting contract
+ * @param unpaidWeeks at the distributor
+ * @param stakingRefusal why the distributor pays nothing at present, such as a pause
+ * @param claims of the epochs that have ended and in which the account owned an operator
+ * @param payouts of those claims that are unpaid or among the last eight
+ * @param week empty if the account owns no registered operator
+ * @param penalties of that operator, in the last four epochs
+ * @param problems what could not be read or cannot be claimed, in plain words
+ */
+public record RewardSummary(
+    OperatorId account,
+    long now,
+    StakeLock lock,
+    BigInteger weightAtStart,
+    List<StakeLock> nextLocks,
+    Optional<DelegationSummary> delegation,
+    BigInteger minStakeWeight,
+    BigInteger vesting,
+    UnpaidWeeks unpaidWeeks,
+    Optional<IncentiveRefusal> stakingRefusal,
+    List<Claim> claims,
+    List<Payout> payouts,
+    Optional<RunningEpoch> week,
+    List<Penalty> penalties,
+    List<String> problems) {
+  private static final int PENALTY_EPOCHS = 4;
+
+  /** Each takes a call, and nodes read the summary every few minutes. */
+  private static final int PAID_PAYOUTS = 8;
+
+  public RewardSummary {
+    nextLocks = List.copyOf(nextLocks);
+    claims = List.copyOf(claims);
+    payouts = List.copyOf(payouts);
+    penalties = List.copyOf(penalties);
+    problems = List.copyOf(problems);
+  }
+
+  /**
+   * Reads the chain and asks the oracle.
+   *
+   * @param address a staking account, or the address of a registered operator in the cluster
+   * @throws ChainException if the chain does not answer
+   */
+  public static RewardSummary read(
+      IncentiveContracts contracts, OperatorId address, Optional<OracleClient> oracle) {
+    long now = contracts.now();
+    Epoch epoch = Epoch.at(now);
+    List<String> problems = new ArrayList<>();
+    Optional<PerformanceReader> performance = contracts.performance();
+    OperatorRegistry registry =
+        performance.map(PerformanceReader::registry).orElse(OperatorRegistry.EMPTY);
+    Optional<RegisteredOperator> operator =
+        registry.ownedBy(address).or(() -> registry.withClusterAddress(address));
+    OperatorId account = operator.map(RegisteredOperator::owner).orElse(address);
+    StakingReader staking = contracts.staking();
+    Optional<IncentiveRefusal> stakingRefusal = stakingRefusal(staking, account);
+    stakingRefusal.ifPresent(
+        refusal -> problems.add("Staking rewards cannot be claimed: " + text(refusal) + "."));
+    if (performance.filter(reader -> reader.isPaused(IncentiveContract.REWARDS)).isPresent()) {
+      problems.add("Performance rewards cannot be claimed: their contract is paused.");
+    }
+    Optional<OpenNetworkReader> open = contracts.open();
+    Optional<DelegationSummary> delegation =
+        open.map(network -> DelegationSummary.read(network, account, now));
+    BigInteger weightAtStart =
+        delegation
+            .map(own -> own.atStart().weight())
+            .orElseGet(() -> staking.weightAt(account, epoch.start()));
+    StakeLock lock = staking.lock(account);
+    List<Claim> claims =
+        performance.stream()
+            .flatMap(reader -> reader.claims(account, reader.firstEpoch(), epoch).stream())
+            .filter(claim -> claim.id() != 0)
+            .toList();
+    return new RewardSummary(
+        account,
+        now,
+        lock,
+        weightAtStart,
+        delegation.map(own -> own.nextLocks(staking, lock)).orElse(List.of(lock)),
+        delegation,
+        minStakeWeight(contracts, epoch.plus(1)),
+        staking.vesting(account),
+        staking.unpaidWeeks(account),
+        stakingRefusal,
+        claims,
+        payouts(open, claims),
+        operator.map(own ->
+            week(
+                performance.orElseThrow(),
+                own,
+                epoch,
+                weightAtStart,
+                open.isPresent() && isNewcomer(performance.orElseThrow(), account, epoch),
+                oracle.flatMap(client -> samples(client, epoch, problems)))),
+        operator
+            .map(own -> penalties(performance.orElseThrow(), own.id(), epoch))
+            .orElse(List.of()),
+        problems);
+  }
+
+  private static List<Payout> payouts(Optional<OpenNetworkReader> open, List<Claim> claims) {
+    return IntStream.range(0, claims.size())
+        .filter(i -> !claims.get(i).isPaid() || i >= claims.size() - PAID_PAYOUTS)
+        .mapToObj(i -> Payout.read(open, claims.get(i)))
+        .toList();
+  }
+
+  /** The claim of an epoch names no operator that was a candidate at its start. */
+  private static boolean isNewcomer(PerformanceReader chain, OperatorId owner, Epoch epoch) {
+    return chain.claims(owner, epoch, epoch.plus(1)).getFirst().id() == 0;
+  }
+
+  private static RunningEpoch week(
+      PerformanceReader chain,
+      RegisteredOperator operator,
+      Epoch epoch,
+      BigInteger weightAtStart,
+      boolean isNewcomer,
+      Optional<EpochSamples> samples) {
+    Optional<PenaltyReader> penalties = chain.penalties();
+    return new RunningEpoch(
+        epoch,
+        operator,
+        chain.parameters(epoch),
+        weightAtStart,
+        samples.map(seen -> new OperatorUptime(epoch, operator.id(), List.of(seen))),
+        samples.map(seen -> seen.auditsOf(operator.id())).orElse(AuditTally.NONE),
+        penalties.map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF),
+        penalties.filter(reader -> reader.suspension(operator.id()).isSuspended()).isPresent(),
+        isNewcomer);
+  }
+
+  private static List<Penalty> penalties(PerformanceReader chain, long id, Epoch running) {
+    return chain.penalties().stream()
+        .flatMap(reader ->
+            IntStream.rangeClosed(1, PENALTY_EPOCHS)
+                .mapToObj(weeks -> reader.penalty(running.plus(-weeks), id)))
+        .filter(penalty -> penalty.failedAuditsBps() > 0)
+        .toList();
+  }
+
+  /** Returns an epoch's minimum, or the whitepaper's on a network without performance rewards. */
+  public static BigInteger minStakeWeight(IncentiveContracts contracts, Epoch epoch) {
+    return contracts
+        .performance()
+        .map(reader -> reader.parameters(epoch).minStakeWeight())
+        .orElse(RewardParameters.DEFAULT_MIN_STAKE_WEIGHT);
+  }
+
+  private static Optional<IncentiveRefusal> stakingRefusal(
+      StakingReader staking, OperatorId account) {
+    try {
+      BigInteger _ = staking.claimable(account);
+      return Optional.empty();
+    } catch (IncentiveRefusedException refused) {
+      return Optional.of(refused.refusal());
+    }
+  }
+
+  /** Returns a refusal of the distributor in plain words. */
+  public static String text(IncentiveRefusal refusal) {
+    return refusal.error() == IncentiveError.PAUSED
+        ? "the distributor is paused"
+        : refusal.message();
+  }
+
+  private static Optional<EpochSamples> samples(
+      OracleClient oracle, Epoch epoch, List<String> problems) {
+    try {
+      return Optional.of(oracle.samples(epoch));
+    } catch (IOException e) {
+      problems.add("This week's uptime is unknown: " + e.getMessage() + ".");
+      return Optional.empty();
+    }
+  }
+
+  public Epoch epoch() {
+    return Epoch.at(now);
+  }
+
+  /**
+   * Returns the first epoch to come that starts with too little stake, if locks and backers stay as
+   * they are.
+   */
+  public Optional<Epoch> firstEpochBelowMinimum() {
+    return StakeLock.firstEpochBelow(nextLocks, minStakeWeight, epoch().plus(1));
+  }
+
+  /** Returns the weight that counts for the account now. */
+  public BigInteger weight() {
+    return delegation.map(own -> own.current().weight()).orElseGet(() -> lock.weightAt(now));
+  }
+
+  /** Returns what backers leave to the account of a reward for the running epoch. */
+  public BigInteger ownPartThisWeek(BigInteger reward) {
+    return delegation.map(own -> own.atStart().ownersPart(reward)).orElse(reward);
+  }
+
+  /** Returns what they leave of a claim, if it is among the {@link #payouts}. */
+  public Optional<BigInteger> ownPart(Claim claim) {
+    return payouts.stream()
+        .filter(payout -> payout.claim().equals(claim))
+        .map(payout -> payout.partOf(account))
+        .findFirst();
+  }
+
+  /** Returns what they leave of the claims that are due. */
+  public BigInteger ownClaimable() {
+    return Payout.partOf(account, payouts.stream().filter(payout -> payout.isDue(now)).toList());
+  }
+
+  /** Returns all that the distributor owes, however many claims that takes. */
+  public BigInteger stakingClaimable() {
+    return unpaidWeeks.owed(now);
+  }
+
+  /** Returns the claims that are due, oldest first. */
+  public List<Claim> due() {
+    return claims.stream().filter(claim -> claim.refusal(now).isEmpty()).toList();
+  }
+
+  /** Returns when a penalty becomes final, if it can still be contested. */
+  public Optional<Long> contestableUntil(Penalty penalty) {
+    return claims.stream()
+        .filter(claim -> claim.epoch().equals(penalty.epoch()))
+        .map(Claim::claimableAt)
+        .filter(end -> penalty.reviewRefusal(end, now).isEmpty())
+        .findFirst();
+  }
+
+  /** Returns the summary for programs. Amounts are strings of wei, too large for JSON's numbers. */
+  public JsonObject json() {
+    return new RewardJson(this).json();
+  }
+
+  /** Returns a lock for programs. */
+  public static JsonObject json(StakeLock lock, BigInteger vesting, long now) {
+    return new JsonObject()
+        .put("amount_wei", lock.amount().toString())
+        .put("transferred_wei", lock.amount().subtract(vesting).toString())
+        .put("vesting_wei", vesting.toString())
+        .put("end", lock.end())
+        .put("permanent_weeks", lock.permanentWeeks())
+        .put("weight_wei", lock.weightAt(now).toString());
+  }
+}

@@ -1,0 +1,28 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>network.wcn</groupId>
+    <artifactId>wcn-parent</artifactId>
+    <version>0.6.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>wcn-client-apps</artifactId>
+  <name>packaging/client-apps</name>
+  <description>Deprecated: depend on wcn-app-gateway or wcn-app-relay, to which this empty artifact forwards.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-gateway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-relay</artifactId>
+    </dependency>
+  </dependencies>
+</project>
