@@ -58,6 +58,7 @@ public final class InMemoryNetwork {
 
   private final Duration maxTtl;
   private final InMemoryStore store = new InMemoryStore();
+  private final SecretKey namespaceKey = SecretKey.random();
 
   /** Only a name: nothing is sent there. */
   private final ClientNode node =
@@ -88,7 +89,10 @@ public final class InMemoryNetwork {
     this.maxTtl = NetworkSettings.DEFAULTS.withMaxTtl(maxTtl).maxTtl();
   }
 
-  /** Returns a client with a random identity and default settings. */
+  /**
+   * Returns a client with a random identity and default settings. {@link WcnClient#records} is the
+   * same namespace for all clients of this network.
+   */
   public WcnClient connect() {
     return builder().connect();
   }
@@ -96,8 +100,13 @@ public final class InMemoryNetwork {
   /** Returns a builder whose clients use this network, and do not retry unless told to. */
   public WcnClientBuilder builder() {
     return WcnClient.builder()
-        .secretKey(SecretKey.random())
-        .bootstrap(node)
+        .config(
+            new ClientConfig(
+                List.of(node),
+                SecretKey.random(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(namespaceKey)))
         .maxRetries(0)
         .transport(new Transport())
         // Each reading is later than the last, so the later of two clients' writes wins.

@@ -18,7 +18,6 @@ import network.wcn.client.internal.listener.ClientListener;
 import network.wcn.client.internal.routing.Dispatcher;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.RecordKey;
 
 /**
  * Reports a client's operations, requests and connections to Micrometer. The application must
@@ -86,26 +85,6 @@ public final class MicrometerMetrics implements MeterBinder {
         .register(registry);
   }
 
-  /** Returns the name of the method of {@link Records} that makes such an operation. */
-  private static String nameOf(Operation operation) {
-    String name =
-        switch (operation) {
-          case Operation.Get _ -> "get";
-          case Operation.GetExp _ -> "getExp";
-          case Operation.Set _ -> "set";
-          case Operation.SetExp _ -> "setExp";
-          case Operation.Del _ -> "del";
-          case Operation.HCard _ -> "hcard";
-          case Operation.HScan _ -> "hscan";
-          case Operation.Conditional conditional ->
-              conditional.write() instanceof Operation.Set ? "setIf" : "delIf";
-          case Operation.ListKeys _ -> "listKeys";
-        };
-    boolean isField =
-        operation instanceof Operation.OfRecord one && one.recordKey() instanceof RecordKey.Field;
-    return isField ? "h" + name : name;
-  }
-
   private record Timers(MeterRegistry registry, Tags tags) implements ClientListener {
     @Override
     public void attempted(
@@ -124,7 +103,7 @@ public final class MicrometerMetrics implements MeterBinder {
       Timer.builder("wcn.client.operations")
           .description("Operations as seen by the application")
           .tags(tags)
-          .tag("operation", nameOf(operation))
+          .tag("operation", OperationNames.of(operation))
           .tag("outcome", failure.map(Kind::label).orElse(SUCCESS))
           .register(registry)
           .record(took);

@@ -44,6 +44,7 @@ public final class WcnClientBuilder {
   private final Set<ClientNode> bootstrap = new LinkedHashSet<>();
   private final Set<OperatorId> trusted = new HashSet<>();
   private final Set<OperatorId> ignored = new HashSet<>();
+  private final Set<OperatorId> preferred = new HashSet<>();
   private RetryPolicy retryPolicy = RetryPolicy.DEFAULT;
   private Duration connectTimeout = Duration.ofSeconds(5);
   private int maxConcurrentOperations = 10_000;
@@ -132,6 +133,17 @@ public final class WcnClientBuilder {
    */
   public WcnClientBuilder trust(OperatorId... operators) {
     trusted.addAll(List.of(operators));
+    return this;
+  }
+
+  /**
+   * Sends operations to these operators' nodes, even if others are faster. Other nodes are the
+   * fallback when these are unreachable, fail an operation or stop responding. The order does not
+   * matter. {@linkplain #directCalls Direct calls} and verified namespaces still contact each
+   * record's replicas.
+   */
+  public WcnClientBuilder prefer(OperatorId... operators) {
+    preferred.addAll(List.of(operators));
     return this;
   }
 
@@ -298,6 +310,7 @@ public final class WcnClientBuilder {
                 linkSettings(),
                 trusted,
                 ignored,
+                preferred,
                 encryption,
                 observer,
                 maxConcurrentOperations,

@@ -1,6 +1,7 @@
 package network.wcn.client;
 
 import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,6 +78,23 @@ class ClusterFollowingTest {
       network.dead.add(address(ALICE, 1));
       records.get(Bytes.utf8("key"));
       assertEquals(Set.of(address(ALICE, 1), address(ALICE, 2)), network.asked.keySet());
+    }
+  }
+
+  @Tag("preferred-operators")
+  @Test
+  void aPreferredOperatorIsAskedUntilItFails() {
+    network.show(view(ALICE, BOB, CAROL));
+    Set<InetSocketAddress> ofCarol = Set.of(address(CAROL, 1), address(CAROL, 2));
+    try (WcnClient client = builder().prefer(CAROL).connect()) {
+      Records records = client.namespace(new Namespace(ALICE, 0));
+      network.asked.clear();
+      records.get("key");
+      assertThat(ofCarol).containsAll(network.asked.keySet());
+
+      network.dead.addAll(ofCarol);
+
+      assertEquals(Optional.empty(), records.get("key"));
     }
   }
 

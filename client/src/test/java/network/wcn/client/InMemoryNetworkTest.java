@@ -165,4 +165,15 @@ class InMemoryNetworkTest extends RecordsSuite {
       assertEquals(Optional.empty(), own.privateNamespace(key).get("greeting"));
     }
   }
+
+  @Test
+  void clientsOfOneNetworkShareTheirDefaultNamespace() {
+    InMemoryNetwork shared = new InMemoryNetwork();
+    try (WcnClient writer = shared.connect();
+        WcnClient reader = shared.connect()) {
+      writer.records().set("key", "value", HOUR);
+
+      assertEquals(Optional.of("value"), reader.records().getString("key"));
+    }
+  }
 }

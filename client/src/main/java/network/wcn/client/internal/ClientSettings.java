@@ -16,6 +16,7 @@ import network.wcn.port.rpc.LinkSettings;
  * @param identity the peer ID that nodes know this client by, if it was told
  * @param trusted whose nodes may tell the cluster view; empty for all
  * @param ignored whose nodes are never asked
+ * @param preferred whose nodes are asked while they work; empty for no preference
  * @param maxConcurrentOperations if so many are in flight, further ones fail at once
  * @param makesDirectCalls whether the client calls replicas itself where it can
  * @param sharesSignatures whether concurrent writes of a verified namespace share a signature
@@ -27,6 +28,7 @@ public record ClientSettings(
     LinkSettings linkSettings,
     Set<OperatorId> trusted,
     Set<OperatorId> ignored,
+    Set<OperatorId> preferred,
     Encryption encryption,
     Optional<AttemptObserver> observer,
     int maxConcurrentOperations,
@@ -35,5 +37,6 @@ public record ClientSettings(
   public ClientSettings {
     trusted = Set.copyOf(trusted);
     ignored = Set.copyOf(ignored);
+    preferred = Set.copyOf(preferred);
   }
 }

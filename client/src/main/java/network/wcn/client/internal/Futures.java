@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Takes results from the transport's threads to the program's. */
@@ -13,7 +14,11 @@ public final class Futures {
       Thread.ofVirtual().name("wcn-client-callback").factory();
 
   /** Gives each task a virtual thread, so that one that blocks delays no other. */
-  public static final Executor CALLBACKS = task -> CALLBACK_THREADS.newThread(task).start();
+  public static final Executor CALLBACKS =
+      task -> CALLBACK_THREADS.newThread(withContext(task)).start();
+
+  /** Static, like the thread-local context that it propagates. */
+  private static volatile UnaryOperator<Runnable> propagation = UnaryOperator.identity();
 
   private Futures() {}
 
@@ -44,5 +49,14 @@ public final class Futures {
     CallerTraceException() {
       super("called from here");
     }
+  }
+
+  /** Sets how tasks of {@link #CALLBACKS} inherit the tracing context of the submitting thread. */
+  public static void propagateContextWith(UnaryOperator<Runnable> wrapper) {
+    propagation = wrapper;
+  }
+
+  private static Runnable withContext(Runnable task) {
+    return propagation.apply(task);
   }
 }

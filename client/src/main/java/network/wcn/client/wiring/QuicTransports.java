@@ -7,9 +7,13 @@ import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.TransportProvider;
 import network.wcn.wire.identity.SecretKey;
 
-/** Opens the QUIC transport, which clients use by default. */
+/**
+ * Opens a client's default transport: QUIC, unless {@code WCN_TRANSPORT} names a {@link
+ * TransportProvider}.
+ */
 public final class QuicTransports {
   private static final Logger LOG = System.getLogger(QuicTransports.class.getName());
   private static final FallbackNotice NOTICE =
@@ -17,13 +21,20 @@ public final class QuicTransports {
 
   private QuicTransports() {}
 
-  /** Opens a QUIC transport that authenticates with {@code key}. */
+  /** Opens a transport that authenticates with {@code key}. */
   public static RpcTransport open(SecretKey key) {
     return open(key, Metrics.none());
   }
 
   /** Like {@link #open(SecretKey)}, and records {@code metrics} without per-peer labels. */
   public static RpcTransport open(SecretKey key, Metrics metrics) {
+    return Optional.ofNullable(System.getenv("WCN_TRANSPORT"))
+        .flatMap(TransportProvider::named)
+        .map(provider -> provider.open(key.peerId(), key.secretBytes(), metrics))
+        .orElseGet(() -> openQuic(key, metrics));
+  }
+
+  private static RpcTransport openQuic(SecretKey key, Metrics metrics) {
     QuicLibrary library = QuicLibrary.chosen();
     if (library == QuicLibrary.KWIK && !canUseKwik()) {
       throw new IllegalStateException(

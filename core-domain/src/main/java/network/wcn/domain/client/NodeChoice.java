@@ -35,6 +35,9 @@ import network.wcn.domain.Backoff;
  * <p>Among the fastest nodes, one whose operator holds a replica of the key comes first, since it
  * saves a call. A node that has just come back gets only a part of its calls ({@link SlowStart}).
  *
+ * <p>If some nodes are {@linkplain #prefer preferred}, all of this applies among them. The others
+ * get a call only if no preferred operator is left for it.
+ *
  * <p>Only nodes with an open link are chosen, those that failed lately last. Not safe for use by
  * several threads at once.
  *
@@ -85,6 +88,16 @@ public final class NodeChoice<N> {
 
   /** When the fastest node is expected to answer. */
   private long fastestNanos;
+
+  private Predicate<N> isPreferred = _ -> true;
+
+  /** The preferred nodes, or all nodes while none of those is usable. */
+  private Predicate<N> takesTurns = _ -> true;
+
+  /** Makes all other nodes a fallback, however fast they are. */
+  public void prefer(Predicate<N> nodes) {
+    isPreferred = nodes;
+  }
 
   /**
    * Sets who may be asked: for each operator its nodes, without operators that are ignored. What is
@@ -251,12 +264,18 @@ public final class NodeChoice<N> {
             .min()
             .orElse(0);
     fastestNanos = Long.MAX_VALUE / 2;
+    boolean isPreferredUsable =
+        candidates.stream()
+            .map(Candidate::node)
+            .anyMatch(
+                node -> isPreferred.test(node) && isOpen.test(node) && !isAvoided(node, nowNanos));
+    takesTurns = isPreferredUsable ? isPreferred : _ -> true;
     for (Candidate<N> candidate : candidates) {
       Health known = healthOf(candidate.node);
       known.estimate(roundTrip.apply(candidate.node).toNanos(), bestServiceNanos, nowNanos);
       boolean isConnected = isOpen.test(candidate.node);
       known.slowStart.observe(isConnected, nowNanos);
-      if (isConnected && !isAvoided(candidate.node, nowNanos)) {
+      if (isConnected && !isAvoided(candidate.node, nowNanos) && takesTurns.test(candidate.node)) {
         fastestNanos = Math.min(fastestNanos, known.expectedNanos);
       }
     }
@@ -267,9 +286,13 @@ public final class NodeChoice<N> {
     turn += hasTurnBegun ? 1 : 0;
     hasTurnBegun = true;
     turnEndNanos = nowNanos + TURN_NANOS;
-    for (int i = 0; i < candidates.size() && lagNanos(candidateAt(turn).node) > 0; i++) {
+    for (int i = 0; i < candidates.size() && !mayHaveTurn(candidateAt(turn).node); i++) {
       turn++;
     }
+  }
+
+  private boolean mayHaveTurn(N node) {
+    return takesTurns.test(node) && lagNanos(node) <= 0;
   }
 
   /** Returns by how much a node is too slow to be one of the fastest; 0 or less if it is one. */
@@ -289,6 +312,9 @@ public final class NodeChoice<N> {
     long lagNanos = lagNanos(candidate.node);
     if (lagNanos > 0) {
       calls += SLOW_NODE_CALLS + Duration.ofNanos(lagNanos).toMillis();
+    }
+    if (!isPreferred.test(candidate.node)) {
+      calls += PENALTY_STEP / 2;
     }
     if (isAvoided(candidate.node, nowNanos)) {
       return calls + 2 * PENALTY_STEP;

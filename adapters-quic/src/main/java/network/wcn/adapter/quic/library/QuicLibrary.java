@@ -51,7 +51,8 @@ public enum QuicLibrary {
         .findFirst()
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "WCN_TRANSPORT has to be netty or kwik, got \"%s\"".formatted(name)));
+                "WCN_TRANSPORT has to be netty, kwik or a transport on the class path, got \"%s\""
+                    .formatted(name)));
   }
 
   /** Makes a fresh certificate and starts one event loop. */

@@ -1,7 +1,6 @@
 package network.wcn.app.db.wiring;
 
-import network.wcn.adapter.quic.QuicSettings;
-import network.wcn.adapter.quic.library.QuicLibrary;
+import network.wcn.app.base.wiring.CallerTransport;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.wire.identity.SecretKey;
 
@@ -11,6 +10,6 @@ public final class CommandTransport {
 
   /** Returns a transport that proves {@code identity}; the caller closes it. */
   public static RpcTransport open(SecretKey identity) {
-    return QuicLibrary.chosen().open(QuicSettings.of(identity));
+    return CallerTransport.open(identity);
   }
 }

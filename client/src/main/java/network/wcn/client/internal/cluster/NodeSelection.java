@@ -45,6 +45,7 @@ public final class NodeSelection {
   private final List<InetAddress> addresses;
   private boolean isKeyRight;
   private boolean hasWarned;
+  private boolean lackedPreferred;
 
   /**
    * The nodes of one view.
@@ -75,10 +76,10 @@ public final class NodeSelection {
     this.addresses = addresses;
   }
 
-  /** Returns whether the client needs a view: to find nodes, or to learn which ones to ignore. */
+  /** Returns whether the client needs a view: to find nodes, or to learn who runs them. */
   public boolean needsView() {
     return keyed.isPresent()
-        || (!settings.ignored().isEmpty()
+        || (!(settings.ignored().isEmpty() && settings.preferred().isEmpty())
             && bootstrap.stream().anyMatch(node -> node.operator().isEmpty()));
   }
 
@@ -157,6 +158,7 @@ public final class NodeSelection {
   private Selected of(List<ClientNode> nodes, boolean isWholeNetwork, Optional<String> problem) {
     List<ClientNode> asked =
         nodes.stream().filter(node -> !isOf(settings.ignored(), node)).toList();
+    warnUnlessAnyIsPreferred(asked);
     List<ClientNode> trusted =
         settings.trusted().isEmpty()
             ? asked
@@ -166,6 +168,20 @@ public final class NodeSelection {
             ? Optional.of("every known node belongs to an ignored operator")
             : Optional.empty();
     return new Selected(asked, trusted, isWholeNetwork, problem.or(() -> allIgnored));
+  }
+
+  private void warnUnlessAnyIsPreferred(List<ClientNode> asked) {
+    boolean lacksPreferred =
+        !settings.preferred().isEmpty()
+            && asked.stream().noneMatch(node -> isOf(settings.preferred(), node));
+    if (lacksPreferred && !lackedPreferred) {
+      LOG.log(
+          Level.WARNING,
+          "The preferred operators {0} have no known node, so others are used. Check their IDs,"
+              + " and set the cluster key or add their nodes as bootstrap nodes.",
+          settings.preferred());
+    }
+    lackedPreferred = lacksPreferred;
   }
 
   private static boolean isOf(Set<OperatorId> operators, ClientNode node) {

@@ -25,6 +25,7 @@ public final class ClientListeners {
   private final Ticker ticker;
   private final List<ClientListener> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean hasListenerThrown = new AtomicBoolean();
+  private volatile OperationInterceptor interceptor = (_, begin) -> begin.get();
 
   public ClientListeners(Ticker ticker) {
     this.ticker = ticker;
@@ -34,15 +35,19 @@ public final class ClientListeners {
     listeners.add(listener);
   }
 
+  public void setInterceptor(OperationInterceptor next) {
+    interceptor = next;
+  }
+
   /** Calls {@code begin}, and reports the end of {@code operation} to the listeners. */
   public CompletableFuture<Answer> observed(
       Operation operation, Supplier<CompletableFuture<Answer>> begin) {
     if (listeners.isEmpty()) {
-      return begin.get();
+      return interceptor.intercept(operation, begin);
     }
     long startNanos = ticker.nanos();
-    return begin
-        .get()
+    return interceptor
+        .intercept(operation, begin)
         .whenComplete((_, error) -> {
           Duration took = Duration.ofNanos(ticker.nanos() - startNanos);
           Optional<Kind> failure =

@@ -102,6 +102,9 @@ public final class Dispatcher implements AutoCloseable {
     this.updates =
         new UpdateQueues(
             settings.maxConcurrentOperations(), settings.retryPolicy().operationTimeout(), ticker);
+    if (!settings.preferred().isEmpty()) {
+      choice.prefer(node -> node.operator().filter(settings.preferred()::contains).isPresent());
+    }
     this.listeners = new ClientListeners(ticker);
     this.timer = Thread.ofPlatform().name("wcn-client-timer").daemon().unstarted(this::runTimer);
   }

@@ -47,6 +47,7 @@ class DispatcherTest {
             links,
             Set.of(),
             Set.of(),
+            Set.of(),
             Encryption.DEFAULT,
             Optional.empty(),
             10,

@@ -7,10 +7,9 @@ import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.EvmSettings;
 import network.wcn.adapter.evm.ProxyVariables;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
-import network.wcn.adapter.quic.QuicSettings;
-import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.environment.SystemTrust;
+import network.wcn.app.base.wiring.CallerTransport;
 import network.wcn.app.oracle.settings.OracleSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.port.cluster.AccountSigner;
@@ -52,7 +51,7 @@ public final class OracleAdapters {
   }
 
   public static RpcTransport transport(ProbeSettings probe) {
-    return QuicLibrary.chosen(Optional.empty()).open(QuicSettings.of(probe.secretKey()));
+    return CallerTransport.open(probe.secretKey());
   }
 
   private static EvmSettings chain(OracleSettings settings) {

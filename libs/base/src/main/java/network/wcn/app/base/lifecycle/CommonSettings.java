@@ -2,11 +2,16 @@ package network.wcn.app.base.lifecycle;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.Set;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.log.LogLevels;
 import network.wcn.app.base.metrics.PeerLabels;
+import network.wcn.port.rpc.TransportProvider;
 import network.wcn.wire.identity.SecretKey;
 
 /**
@@ -16,7 +21,7 @@ import network.wcn.wire.identity.SecretKey;
  * @param eventLoops threads that serve connections, if the operator has chosen their number
  */
 public record CommonSettings(
-    Optional<String> quicLibrary,
+    Optional<String> transport,
     SecretKey secretKey,
     int primaryPort,
     int secondaryPort,
@@ -30,7 +35,7 @@ public record CommonSettings(
 
   /** Makes the settings of a server with its default addresses and event loops. */
   public CommonSettings(
-      Optional<String> quicLibrary,
+      Optional<String> transport,
       SecretKey secretKey,
       int primaryPort,
       int secondaryPort,
@@ -38,7 +43,7 @@ public record CommonSettings(
       PeerLabels peerLabels,
       Duration shutdownGrace) {
     this(
-        quicLibrary,
+        transport,
         secretKey,
         primaryPort,
         secondaryPort,
@@ -56,8 +61,8 @@ public record CommonSettings(
     return new CommonSettings(
         in.optional(
             "WCN_TRANSPORT",
-            SettingType.oneOf("netty", "kwik"),
-            "QUIC library; kwik is slower, and is used automatically if Netty's native library does not load"),
+            SettingType.oneOf(transportNames(in)),
+            "QUIC library, or a transport on `WCN_CLASS_PATH`; kwik is slower, and is used automatically if Netty's native library does not load"),
         in.required(
             "SECRET_KEY",
             SettingType.SECRET_KEY,
@@ -84,6 +89,24 @@ public record CommonSettings(
             "EVENT_LOOPS",
             SettingType.integer(1, MAX_EVENT_LOOPS),
             "threads that serve connections; by default one for each core, at most 8"));
+  }
+
+  private static String[] transportNames(Environment in) {
+    Set<String> names = new LinkedHashSet<>(List.of("netty", "kwik"));
+    try {
+      for (TransportProvider provider : TransportProvider.installed()) {
+        if (!names.add(provider.name())) {
+          in.problem(
+              "WCN_TRANSPORT",
+              "two transports are named \"" + provider.name() + "\"",
+              "a unique name for each transport");
+        }
+      }
+    } catch (ServiceConfigurationError | LinkageError e) {
+      in.problem(
+          "WCN_TRANSPORT", "cannot load the transports: " + e, "compatible jars on the class path");
+    }
+    return names.toArray(String[]::new);
   }
 
   /** Returns how many event loops a server has on a machine with so many cores. */

@@ -12,10 +12,13 @@ import network.wcn.app.base.metrics.PeerLabels;
 import network.wcn.app.base.metrics.PrivateMetrics;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.port.memory.MemoryBreaker;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.rpc.TransportProvider;
 import network.wcn.port.rpc.transport.ResolvingTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
+import network.wcn.wire.identity.SecretKey;
 import org.slf4j.LoggerFactory;
 
 /** Tells Dagger which transport, clocks and metrics nodes and databases use. */
@@ -48,23 +51,29 @@ public final class ServerModule {
       PrometheusMetrics metrics,
       Ticker ticker,
       TransportExtension extension) {
-    PeerLabels shown = settings.peerLabels();
-    QuicLibrary library = QuicLibrary.chosen(settings.quicLibrary());
+    Metrics shown = new PrivateMetrics(metrics, settings.peerLabels());
+    SecretKey key = settings.secretKey();
+    RpcTransport chosen =
+        settings
+            .transport()
+            .flatMap(TransportProvider::named)
+            .map(provider -> provider.open(key.peerId(), key.secretBytes(), shown))
+            .orElseGet(() -> quic(settings, shown));
+    return extension.extend(
+        new ResolvingTransport(chosen, Host.rememberingResolver(), ticker), metrics);
+  }
+
+  private static RpcTransport quic(CommonSettings settings, Metrics metrics) {
+    QuicLibrary library = QuicLibrary.chosen(settings.transport());
     int loops = settings.eventLoopsFor(Runtime.getRuntime().availableProcessors());
     LoggerFactory.getLogger(ServerModule.class)
         .atInfo()
         .addKeyValue("event_loops", loops)
         .log("QUIC runs with {}", library);
-    RpcTransport quic =
-        new ResolvingTransport(
-            library.open(
-                QuicSettings.of(settings.secretKey())
-                    .withMemory(
-                        MemoryBudget.ofProcess().transportBytes(), MemoryBreaker.ofProcess())
-                    .withMetrics(new PrivateMetrics(metrics, shown), shown != PeerLabels.NONE),
-                loops),
-            Host.rememberingResolver(),
-            ticker);
-    return extension.extend(quic, metrics);
+    return library.open(
+        QuicSettings.of(settings.secretKey())
+            .withMemory(MemoryBudget.ofProcess().transportBytes(), MemoryBreaker.ofProcess())
+            .withMetrics(metrics, settings.peerLabels() != PeerLabels.NONE),
+        loops);
   }
 }
