@@ -6,6 +6,7 @@ import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
+import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.clientapp.ClientAppDoctor;
@@ -43,7 +44,7 @@ public final class GatewayCommand extends CommandGroup implements TopLevelComman
   @Command(
       name = "doctor",
       description = {
-        "Checks the settings, port, certificate and each user's namespace. Reports OK,"
+        "Checks the settings, port, certificate and each user's namespace, and lists refused commands. Reports OK,"
             + " WARN or FAIL for each check.",
         "Exits with status 1 if any check fails."
       })
@@ -52,6 +53,8 @@ public final class GatewayCommand extends CommandGroup implements TopLevelComman
     GatewaySettings settings = GatewaySettings.read(in);
     Map<String, NamespaceChoice> namespaces = new LinkedHashMap<>();
     settings.users().forEach(user -> namespaces.put("user " + user.name(), user.namespace()));
-    return ClientAppDoctor.examine(in, settings.app(), namespaces).show(output);
+    Checkup checkup = ClientAppDoctor.examine(in, settings.app(), namespaces);
+    checkup.addAll(RefusalCheck.examine(settings));
+    return checkup.show(output);
   }
 }

@@ -13,6 +13,7 @@ import network.wcn.clientapp.ClientApp;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.command.Store;
 import network.wcn.gateway.connection.GatewayProtocol;
 import org.slf4j.Logger;
@@ -59,7 +60,11 @@ public final class GatewayServer {
     return app.listen(
         "gateway",
         new GatewayProtocol(
-            accounts(), settings.limits(), task -> threads.newThread(task).start(), app.metrics()));
+            accounts(),
+            new Scripts(settings.scripts(), Math.max(1, settings.users().size())),
+            settings.limits(),
+            task -> threads.newThread(task).start(),
+            app.metrics()));
   }
 
   private Accounts accounts() {

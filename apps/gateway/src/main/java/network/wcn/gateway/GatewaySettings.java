@@ -15,6 +15,7 @@ import network.wcn.clientapp.ClientAppSettings;
 import network.wcn.clientapp.ListenerSettings;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.command.Store;
 import network.wcn.gateway.connection.ConnectionLimits;
 
@@ -24,7 +25,11 @@ import network.wcn.gateway.connection.ConnectionLimits;
  * @param users without any, everybody who can connect gets the namespace of {@code app}
  */
 public record GatewaySettings(
-    ClientAppSettings app, List<User> users, Store.Options store, ConnectionLimits limits) {
+    ClientAppSettings app,
+    List<User> users,
+    Store.Options store,
+    ConnectionLimits limits,
+    Scripts.Options scripts) {
   private static final ListenerSettings.Defaults PORT =
       new ListenerSettings.Defaults("GATEWAY", 6379, 10_000);
   private static final String PASSWORD = "GATEWAY_PASSWORD";
@@ -80,7 +85,21 @@ public record GatewaySettings(
                 "memory for buffering all requests and replies; a single one may use a quarter of it; by default 128 MiB, or less if the heap is small")
             .map(bytes -> new ConnectionLimits(maxParallel, bytes))
             .orElseGet(() -> ConnectionLimits.within(MemoryBudget.ofProcess(), maxParallel));
-    return new GatewaySettings(app, users, store, limits);
+    return new GatewaySettings(app, users, store, limits, scripts(in));
+  }
+
+  private static Scripts.Options scripts(Environment in) {
+    Scripts.Options defaults = Scripts.Options.DEFAULT;
+    boolean isEnabled =
+        in.optional(
+            "GATEWAY_SCRIPTS", SettingType.FLAG, "true", "whether clients may run Lua scripts");
+    int timeoutMillis =
+        in.optional(
+            "GATEWAY_SCRIPT_TIMEOUT_MS",
+            SettingType.integer(10, 600_000),
+            String.valueOf(defaults.timeout().toMillis()),
+            "time after which a running script is aborted");
+    return new Scripts.Options(isEnabled, Duration.ofMillis(timeoutMillis), defaults.memoryBytes());
   }
 
   private static List<User> users(Environment in, ClientAppSettings app) {

@@ -79,7 +79,7 @@ class DifferencesTest {
   void thirtyDaysAreTheLongestLifetime() {
     expect(
         "SET s v EX 2592000 => +OK",
-        "SET s w EX 2592001 => -ERR this TTL is not supported: the network's maximum is"
+        "SET s w EX 2592001 => -NOPERM this TTL is not supported: the network's maximum is"
             + " 30 days; set GATEWAY_SHORTEN_TTL=true to cap longer TTLs",
         "GET s => $v");
   }
@@ -160,13 +160,13 @@ class DifferencesTest {
     "HSETEX h FXX FIELDS 2 f 2 g 2, this condition, one record",
     "RENAME s t, RENAME, GATEWAY_ALLOW_NON_ATOMIC",
     "WATCH h, WATCH of a hash, one record",
-    "EVAL return 0, EVAL, does not run Lua scripts",
+    "FCALL f 0, FCALL, use EVAL",
     "CLIENT TRACKING ON, CLIENT TRACKING, no pub/sub"
   })
   void whatCannotBePromisedIsRefusedAndChangesNothing(String request, String name, String reason) {
     expect("SET s 1 => +OK", "HSET h f 1 => :1");
     String reply = client.call(request);
-    assertTrue(reply.startsWith("-ERR " + name + " is not supported: "), reply);
+    assertTrue(reply.startsWith("-NOPERM " + name + " is not supported: "), reply);
     assertTrue(reply.contains(reason), reply);
     expect("GET s => $1", "TTL s => :500", "HGET h f => $1");
   }
@@ -196,6 +196,31 @@ class DifferencesTest {
   }
 
   @Test
+  void connectionCommandsRunInsideATransaction() {
+    assertThat(
+            client
+                .pipeline(
+                    List.of(
+                        "MULTI", "SELECT 1", "CLIENT SETNAME n", "INCR s", "INFO cluster", "EXEC"))
+                .getLast())
+        .startsWith("*[+OK +OK :1 $#%20Cluster");
+    expect("GET s => $1", "CLIENT GETNAME => $n", "SELECT 0 => +OK", "GET s => nil");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "MULTI,SELECT 1,DISCARD",
+        "WATCH s,SET s 1,MULTI,SELECT 1,EXEC",
+        "MULTI,DEL s,SELECT 1,DEL s,EXEC"
+      })
+  void aTransactionThatDoesNotRunSelectsNothing(String requests) {
+    assertEquals(
+        "$1",
+        client.pipeline(List.of(("SET s 1," + requests + ",GET s").split(",", -1))).getLast());
+  }
+
+  @Test
   void aLifetimeBeyondTheLimitCanBeShortened() throws IOException {
     try (TestGateway shortening = new TestGateway(Map.of("GATEWAY_SHORTEN_TTL", "true"));
         RespClient user = shortening.connect()) {
@@ -208,7 +233,7 @@ class DifferencesTest {
   void aCounterWhoseAnswerIsLostSaysSoAndInvitesNoRetry() {
     gateway.network.failNextWriteAfterApplying(OperationException.Kind.TIMEOUT);
     assertThat(client.call("INCR s"))
-        .startsWith("-ERR it is unknown whether the write was applied");
+        .startsWith("-UNKNOWN it is unknown whether the write was applied");
     expect("GET s => $1");
   }
 

@@ -1,6 +1,7 @@
 package network.wcn.gateway;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +50,11 @@ final class RespClient implements AutoCloseable {
     return requests.stream().map(_ -> reply()).toList();
   }
 
+  /** Escapes any text as one word of a request. */
+  static String word(String text) {
+    return HexFormat.of().withPrefix("%").formatHex(text.getBytes(UTF_8));
+  }
+
   static String encode(String request) {
     String[] words = request.split(" ", -1);
     StringBuilder bytes = new StringBuilder("*" + words.length + "\r\n");
@@ -77,6 +84,7 @@ final class RespClient implements AutoCloseable {
       return switch (line.charAt(0)) {
         case '$', '=' -> line.equals("$-1") ? "nil" : line.charAt(0) + sized(count(line));
         case '*' -> "*" + elements(count(line));
+        case '~' -> "~" + elements(count(line));
         case '%' -> "%" + elements(2 * count(line));
         default -> line;
       };

@@ -29,6 +29,7 @@ final class TestGateway implements AutoCloseable {
     this.network = new InMemoryNetwork(maxTtl);
     Map<String, String> variables = AppNetwork.offlineVariables();
     variables.put("GATEWAY_PORT", "0");
+    variables.put("GATEWAY_SCRIPT_TIMEOUT_MS", "60000");
     if (more.containsKey("WCN_PRIVATE_NAMESPACE_KEY")) {
       variables.remove("WCN_NAMESPACE");
     }

@@ -99,6 +99,17 @@ class ValkeyComparisonIT {
   }
 
   @Test
+  void theRecordedScriptsStillGetTheseRepliesFromValkey() throws IOException {
+    try (RespClient client = new RespClient(port)) {
+      List<String> answers = RecordedScriptsTest.answersOf(client);
+      if (Boolean.getBoolean("wcn.record")) {
+        Files.write(RecordedScriptsTest.FILE, answers);
+      }
+      assertEquals(Files.readAllLines(RecordedScriptsTest.FILE), answers);
+    }
+  }
+
+  @Test
   void theyDoSoOnRealNodesAndDatabases(@TempDir Path directory) throws IOException {
     try (RealGateway gateway = new RealGateway(directory, TestGateway.NON_ATOMIC);
         RespClient client = new RespClient(gateway.port)) {

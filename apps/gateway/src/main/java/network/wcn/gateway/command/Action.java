@@ -77,8 +77,9 @@ public sealed interface Action {
 
     private String errorOf(OperationException failure) {
       return switch (failure.kind()) {
-        // Not TRYAGAIN, on which some clients repeat the command by themselves.
-        case INVALID, UNKNOWN_OUTCOME -> "ERR " + failure.getMessage();
+        case INVALID -> Unsupported.NETWORK.errorText(String.valueOf(failure.getMessage()));
+        // Not TRYAGAIN, on which some clients repeat the command, nor ERR, which phpredis hides.
+        case UNKNOWN_OUTCOME -> "UNKNOWN " + failure.getMessage();
         case UNAUTHORIZED -> "NOPERM the network refuses this namespace: " + failure.getMessage();
         case NETWORK,
             KEYSPACE_VERSION_MISMATCH,

@@ -3,6 +3,7 @@ package network.wcn.gateway.command;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -32,6 +33,10 @@ sealed interface Command {
 
   /** One that begins, prepares or ends a transaction. */
   record OfTransaction(String name, int arity, BiFunction<Transaction, Arguments, Action> handler)
+      implements Command {}
+
+  /** One that runs or manages Lua scripts. */
+  record OfScript(String name, int arity, Function<ScriptCommands, Action> handler)
       implements Command {}
 
   /** One that reads or writes records. */

@@ -3,7 +3,7 @@ package network.wcn.gateway.command;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
@@ -20,16 +20,6 @@ final class CounterCommands {
   private static final Pattern INFINITY = Pattern.compile("[+-]?inf(inity)?");
   private static final int DECIMAL_PLACES = 17;
 
-  /**
-   * A script that is one {@code INCRBY}, without its white space. Group 1: only if the key exists.
-   */
-  private static final Pattern INCRBY_SCRIPT =
-      Pattern.compile(
-          "(local(\\w+)=%1$sif\\(\\2==1\\)thenreturn%2$selsereturnfalseend)|return%2$s"
-              .formatted(
-                  Pattern.quote("redis.call('EXISTS',KEYS[1])"),
-                  Pattern.quote("redis.call('INCRBY',KEYS[1],ARGV[1])")));
-
   private CounterCommands() {}
 
   /** Returns the handler of a command that adds its argument, or 1, times {@code sign}. */
@@ -45,30 +35,13 @@ final class CounterCommands {
   }
 
   static Reply hincrby(Store store, Arguments arguments) {
-    long amount = arguments.integer(3);
-    return HashCommands.writeField(
-        store,
-        arguments,
-        (field, end) -> add(field, amount, end, "ERR hash value is not an integer"));
+    return HashCommands.writeField(store, arguments, hincrby(arguments));
   }
 
-  /**
-   * Emulates the INCRBY script of django-redis, and refuses all other scripts. If that script were
-   * refused too, django-redis would swallow the error and then lose increments.
-   */
-  static Reply eval(Store store, Arguments arguments) {
-    Matcher script = INCRBY_SCRIPT.matcher(arguments.at(1).toUtf8().replaceAll("\\s", ""));
-    if (arguments.count() != 5 || arguments.integer(2) != 1 || !script.matches()) {
-      throw Unsupported.SCRIPT.refusal("eval");
-    }
-    store.prepareWrite(arguments.at(3));
-    KeyType.STRING.require(store, arguments.at(3));
-    return store
-        .string(arguments.at(3))
-        .atomically(draft ->
-            draft.get().isEmpty() && script.group(1) != null
-                ? Reply.Nil.INSTANCE
-                : add(draft, arguments.integer(4), store.defaultEnd(), Arguments.NO_INTEGER));
+  /** Returns the write, which takes the field and the expiration of a new one. */
+  static BiFunction<Cell, Long, Reply> hincrby(Arguments arguments) {
+    long amount = arguments.integer(3);
+    return (field, end) -> add(field, amount, end, "ERR hash value is not an integer");
   }
 
   private static Reply add(Cell cell, long amount, long endIfNew, String noInteger) {
@@ -93,11 +66,12 @@ final class CounterCommands {
   }
 
   static Reply hincrbyfloat(Store store, Arguments arguments) {
+    return HashCommands.writeField(store, arguments, hincrbyfloat(arguments));
+  }
+
+  static BiFunction<Cell, Long, Reply> hincrbyfloat(Arguments arguments) {
     BigDecimal amount = amount(arguments, 3, "ERR value is NaN or Infinity");
-    return HashCommands.writeField(
-        store,
-        arguments,
-        (field, end) -> addDecimal(field, amount, end, "ERR hash value is not a float"));
+    return (field, end) -> addDecimal(field, amount, end, "ERR hash value is not a float");
   }
 
   private static BigDecimal amount(Arguments arguments, int index, String infinite) {

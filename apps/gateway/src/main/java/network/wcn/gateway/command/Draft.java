@@ -19,6 +19,10 @@ final class Draft implements Cell {
     this.nowUnixMillis = nowUnixMillis;
   }
 
+  long nowUnixMillis() {
+    return nowUnixMillis;
+  }
+
   Optional<RecordVersion> versionRead() {
     return versionRead;
   }

@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import java.util.function.Supplier;
 import network.wcn.gateway.resp.Reply;
 
 /** Ends a command with an error reply. The texts are those of Redis, where it has the error. */
@@ -25,6 +26,20 @@ final class ErrorReplyException extends RuntimeException {
   static ErrorReplyException wrongType() {
     return new ErrorReplyException(
         "WRONGTYPE Operation against a key holding the wrong kind of value");
+  }
+
+  /**
+   * Runs one command of an atomic step. A refusal is thrown, so that the whole step is discarded.
+   */
+  static Reply replyUnlessRefused(Supplier<Reply> command) {
+    try {
+      return command.get();
+    } catch (ErrorReplyException e) {
+      if (Unsupported.causeOf(e.reply()).isPresent()) {
+        throw e;
+      }
+      return e.reply();
+    }
   }
 
   Reply reply() {

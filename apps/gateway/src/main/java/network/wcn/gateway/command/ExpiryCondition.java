@@ -31,8 +31,7 @@ record ExpiryCondition(Set<String> flags) {
   /** Fails if it asks whether there is a lifetime, where everything gets one. */
   void requireDecidable(Store store) {
     if ((flags.contains("nx") || flags.contains("xx")) && store.defaultEnd() != Value.NEVER) {
-      throw new ErrorReplyException(
-          "ERR NX or XX on a TTL is not supported: every record in this network has a TTL; use LT or GT");
+      throw Unsupported.TTL_CONDITION.refusalOf("NX or XX on a TTL");
     }
   }
 

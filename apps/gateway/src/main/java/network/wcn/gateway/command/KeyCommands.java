@@ -89,7 +89,7 @@ final class KeyCommands {
 
   /** The old key goes last, so a failure leaves both. */
   static Reply rename(Store store, Arguments arguments) {
-    store.requireNonAtomic("ERR RENAME");
+    store.requireNonAtomic("RENAME");
     Bytes from = arguments.key();
     Bytes to = arguments.at(2);
     Optional<Value> string = store.string(from).get();

@@ -78,7 +78,8 @@ enum KeyType {
       case Reply.Int(long number) -> number <= 0;
       case Reply.Array(var elements) -> elements.stream().allMatch(KeyType::mayBeMiss);
       case Reply.Pairs(var elements) -> elements.isEmpty();
-      case Reply.Status _, Reply.Failure _, Reply.Bulk _, Reply.Verbatim _ -> false;
+      case Reply.Status _, Reply.Failure _, Reply.Bulk _, Reply.Verbatim _, Reply.OfScript _ ->
+          false;
     };
   }
 }

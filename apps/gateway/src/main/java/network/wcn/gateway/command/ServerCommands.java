@@ -30,19 +30,18 @@ final class ServerCommands {
 
   private ServerCommands() {}
 
-  static Reply ping(Session session, Arguments arguments) {
+  static Reply ping(Arguments arguments) {
     if (arguments.count() > 2) {
       throw ErrorReplyException.argumentCount("ping");
     }
-    return arguments.count() == 1 ? new Reply.Status("PONG") : echo(session, arguments);
+    return arguments.count() == 1 ? new Reply.Status("PONG") : Reply.of(arguments.at(1));
   }
 
   static Reply echo(Session session, Arguments arguments) {
     return Reply.of(arguments.at(1));
   }
 
-  static Reply time(Session session, Arguments arguments) {
-    long millis = session.store().nowUnixMillis();
+  static Reply time(long millis) {
     return Reply.array(
         Reply.of(Long.toString(millis / 1000)), Reply.of(Long.toString(millis % 1000 * 1000)));
   }
@@ -78,6 +77,7 @@ final class ServerCommands {
             "Memory",
             List.of(
                 "used_memory:" + (heap.totalMemory() - heap.freeMemory()),
+                "number_of_cached_scripts:" + session.scripts().cacheOf(session.user()).count(),
                 "maxmemory_policy:noeviction")),
         Map.entry("Persistence", List.of("loading:0")),
         Map.entry(
@@ -133,6 +133,7 @@ final class ServerCommands {
   private static Reply describe(Command command) {
     return switch (command) {
       case Command.OfSession _, Command.OfTransaction _ -> describe(command, "fast", 0, 0, 0);
+      case Command.OfScript _ -> describe(command, "noscript", 0, 0, 0);
       case Command.OfRecords remote when remote.keys() == Command.Keys.ANY ->
           describe(command, remote.writes() ? "write" : "readonly", 0, 0, 0);
       case Command.OfRecords remote ->

@@ -1,8 +1,10 @@
 package network.wcn.gateway.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Version;
 
@@ -15,8 +17,8 @@ public final class Session {
   private static final Set<String> BEFORE_AUTH = Set.of("auth", "hello", "quit", "reset");
   private static final Set<String> ENDING_MULTI = Set.of("quit", "reset");
 
-  /** They change nothing, so a transaction can keep their replies. */
-  private static final Set<String> QUEUED = Set.of("ping", "echo", "time");
+  /** They would change the user or the protocol in the middle of a transaction's reply. */
+  private static final Set<String> NOT_QUEUED = Set.of("auth", "hello");
 
   /** A web page can make a browser send HTTP to this port, with commands in the body. */
   private static final Set<String> OF_HTTP = Set.of("post", "host:");
@@ -26,14 +28,20 @@ public final class Session {
   private final long id;
   private final Accounts accounts;
   private final Statistics statistics;
-  private final Transaction transaction = new Transaction(this::store);
+  private final Scripts scripts;
+  private final Transaction transaction = new Transaction(this);
+  private Bytes user = Bytes.utf8(Accounts.DEFAULT_USER);
   private Optional<Store> store;
   private Version version = Version.RESP2;
   private Optional<Bytes> clientName = Optional.empty();
   private Database database = Database.FIRST;
   private boolean hasEnded;
 
-  public Session(long id, Accounts accounts, Statistics statistics) {
+  /** Undoes the last {@code EXEC}'s changes to this session, if its commands did not run. */
+  private Optional<Runnable> afterExec = Optional.empty();
+
+  public Session(long id, Accounts accounts, Scripts scripts, Statistics statistics) {
+    this.scripts = scripts;
     this.statistics = statistics;
     this.id = id;
     this.accounts = accounts;
@@ -42,6 +50,8 @@ public final class Session {
 
   /** Returns what to do for the next request, which has at least one word. */
   public Action accept(List<Bytes> words) {
+    afterExec.ifPresent(Runnable::run);
+    afterExec = Optional.empty();
     statistics.commands().increment();
     Arguments arguments = new Arguments(words);
     String name = arguments.name();
@@ -73,17 +83,52 @@ public final class Session {
         transaction.isOpen()
             && !ENDING_MULTI.contains(name)
             && !(command instanceof Command.OfTransaction);
-    if (isQueued && command instanceof Command.OfSession && !QUEUED.contains(name)) {
+    if (isQueued && NOT_QUEUED.contains(name)) {
       throw new ErrorReplyException("ERR Command not allowed inside a transaction");
     }
-    Action action =
-        switch (command) {
-          case Command.OfTransaction step -> step.handler().apply(transaction, arguments);
-          case Command.OfSession own ->
-              new Action.Answer(name, own.handler().apply(this, arguments));
-          case Command.OfRecords remote -> Action.Work.of(remote, arguments, store());
-        };
-    return isQueued ? transaction.queue(action, arguments) : action;
+    return isQueued ? transaction.queue(command, arguments) : actionOf(command, arguments);
+  }
+
+  private Action actionOf(Command command, Arguments arguments) {
+    return switch (command) {
+      case Command.OfTransaction step -> step.handler().apply(transaction, arguments);
+      case Command.OfSession own ->
+          new Action.Answer(own.name(), own.handler().apply(this, arguments));
+      case Command.OfScript script -> script.handler().apply(new ScriptCommands(this, arguments));
+      case Command.OfRecords remote -> Action.Work.of(remote, arguments, store());
+    };
+  }
+
+  /**
+   * Returns the actions of a transaction. A {@code SELECT} or {@code CLIENT SETNAME} in it lasts
+   * only if {@code hasRun} is true by the next request.
+   */
+  List<Action> actionsOf(List<Transaction.Queued> commands, BooleanSupplier hasRun) {
+    Database databaseBefore = database;
+    Optional<Bytes> nameBefore = clientName;
+    List<Action> actions = new ArrayList<>();
+    for (Transaction.Queued each : commands) {
+      try {
+        actions.add(actionOf(each.command(), each.arguments()));
+      } catch (ErrorReplyException e) {
+        actions.add(new Action.Answer(each.command().name(), e.reply()));
+      }
+    }
+    if (!database.equals(databaseBefore) || !clientName.equals(nameBefore)) {
+      afterExec =
+          Optional.of(() -> {
+            if (!hasRun.getAsBoolean()) {
+              database = databaseBefore;
+              clientName = nameBefore;
+            }
+          });
+    }
+    return actions;
+  }
+
+  /** Returns whether the last action must finish before the next request is accepted. */
+  public boolean awaitsOutcome() {
+    return afterExec.isPresent();
   }
 
   private static ErrorReplyException unknown(Arguments arguments) {
@@ -118,6 +163,15 @@ public final class Session {
     return store.orElseThrow().in(database);
   }
 
+  /** Returns the name of the user, if the session is authenticated. */
+  Bytes user() {
+    return user;
+  }
+
+  Scripts scripts() {
+    return scripts;
+  }
+
   boolean needsPassword() {
     return accounts.anonymous().isEmpty();
   }
@@ -130,6 +184,7 @@ public final class Session {
           "WRONGPASS invalid username-password pair or user is disabled.");
     }
     store = granted;
+    this.user = user;
   }
 
   void setVersion(Version chosen) {

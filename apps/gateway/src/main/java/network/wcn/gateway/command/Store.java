@@ -57,7 +57,7 @@ public final class Store {
   private final LongConsumer reserve;
 
   /** In an atomic transaction: its one string. */
-  private final Optional<Cell> only;
+  private final Optional<Draft> only;
 
   /** Makes the store of a namespace; {@code clock} has the time of the network. */
   public Store(Records records, InstantSource clock, Options options) {
@@ -74,7 +74,7 @@ public final class Store {
         Optional.empty());
   }
 
-  private Store(Shared shared, Database database, LongConsumer reserve, Optional<Cell> only) {
+  private Store(Shared shared, Database database, LongConsumer reserve, Optional<Draft> only) {
     this.shared = shared;
     this.database = database;
     this.reserve = reserve;
@@ -98,6 +98,16 @@ public final class Store {
   /** Returns a store that has one string and no hash, and never blocks. */
   Store ofOnly(Draft string) {
     return new Store(shared, database, reserve, Optional.of(string));
+  }
+
+  /** Returns the argument of {@link #ofOnly}, if this is such a store. */
+  Optional<Draft> only() {
+    return only;
+  }
+
+  /** Counts memory that the reply holds. */
+  void reserve(long bytes) {
+    reserve.accept(bytes);
   }
 
   /** Returns {@code value} as a part of the reply, and counts it. */
@@ -130,12 +140,13 @@ public final class Store {
     return shared.counts;
   }
 
+  /** Time stands still during an atomic step, as in Redis. */
   long nowUnixMillis() {
-    return shared.ends.nowUnixMillis();
+    return only.isPresent() ? only.get().nowUnixMillis() : shared.ends.nowUnixMillis();
   }
 
   Cell string(Bytes key) {
-    return only.orElseGet(() -> storedString(key));
+    return only.isPresent() ? only.get() : storedString(key);
   }
 
   StoredCell storedString(Bytes key) {
@@ -216,21 +227,16 @@ public final class Store {
     long latest = endAfter(max);
     // A record ends at a whole second, so what PTTL shows may be a little more than the limit.
     if (wantedUnixMillis >= latest + 1000 && !shared.options.shortensLifetimes) {
-      throw new ErrorReplyException(
-          ("ERR this TTL is not supported: the network's maximum is %s; set"
-                  + " GATEWAY_SHORTEN_TTL=true to cap longer TTLs")
-              .formatted(TimeToLive.describe(max)));
+      throw Unsupported.LONG_TTL.refusalSaying(
+          "this TTL is not supported: the network's maximum is " + TimeToLive.describe(max));
     }
     return Math.min(wantedUnixMillis, latest);
   }
 
-  /** Fails with the error {@code subject} unless what is not atomic here is allowed. */
+  /** Refuses {@code subject} unless what is not atomic here is allowed. */
   void requireNonAtomic(String subject) {
     if (!shared.options.allowsNonAtomic) {
-      throw new ErrorReplyException(
-          subject
-              + " is not supported: the network can change only one record atomically; set"
-              + " GATEWAY_ALLOW_NON_ATOMIC=true to run it non-atomically");
+      throw Unsupported.NON_ATOMIC.refusalOf(subject);
     }
   }
 

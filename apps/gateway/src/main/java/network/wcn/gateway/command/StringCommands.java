@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.Bytes;
@@ -25,6 +26,22 @@ final class StringCommands {
 
   static Reply strlen(Store store, Arguments arguments) {
     return Reply.of(store.string(arguments.key()).bytes().map(Bytes::size).orElse(0));
+  }
+
+  static Reply getrange(Store store, Arguments arguments) {
+    long first = arguments.integer(2);
+    long last = arguments.integer(3);
+    Optional<Bytes> stored = store.string(arguments.key()).bytes();
+    if (stored.isEmpty()) {
+      KeyType.STRING.require(store, arguments.key());
+    }
+    Bytes value = stored.orElse(Bytes.empty());
+    if (value.isEmpty() || (first < 0 && first > last)) {
+      return Reply.of("");
+    }
+    int from = Math.clamp(first < 0 ? value.size() + first : first, 0, value.size());
+    int to = Math.clamp(last < 0 ? value.size() + last : last, 0, value.size() - 1) + 1;
+    return store.reply(value.slice(from, Math.max(from, to)));
   }
 
   static Reply getex(Store store, Arguments arguments) {
@@ -60,6 +77,15 @@ final class StringCommands {
 
   static Reply setnx(Store store, Arguments arguments) {
     return Reply.of(set(store, arguments.with("nx")).equals(Reply.OK));
+  }
+
+  static Reply msetnx(Store store, Arguments arguments) {
+    if (arguments.pairs(1).size() > 1) {
+      throw Unsupported.CONDITION.refusalOf("MSETNX of several keys");
+    }
+    return setnx(
+        store,
+        new Arguments(List.of(arguments.at(0), arguments.key(), arguments.words().getLast())));
   }
 
   static Reply getset(Store store, Arguments arguments) {

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 
 /**
@@ -22,6 +24,11 @@ final class Transaction {
 
   private static final long MAX_BYTES = 32 << 20;
 
+  /** The replies of these commands are much larger than their requests, so they count extra. */
+  private static final Set<String> SELF_DESCRIBING = Set.of("info", "command", "script");
+
+  private static final int DESCRIPTION_BYTES = Script.MAX_SOURCE_BYTES;
+
   /** A watched key, with its version once that has been read. */
   private record Watched(
       Store store, Bytes key, CompletableFuture<Optional<RecordVersion>> version) {
@@ -30,15 +37,18 @@ final class Transaction {
     }
   }
 
-  private final Supplier<Store> selected;
+  /** A command that waits for {@code EXEC}. */
+  record Queued(Command command, Arguments arguments) {}
+
+  private final Session session;
   private final List<Watched> watched = new ArrayList<>();
-  private final List<Action> queued = new ArrayList<>();
+  private final List<Queued> queued = new ArrayList<>();
   private boolean isOpen;
   private boolean hasFailed;
   private long sizeBytes;
 
-  Transaction(Supplier<Store> selected) {
-    this.selected = selected;
+  Transaction(Session session) {
+    this.session = session;
   }
 
   /** Returns whether commands are queued, and not run. */
@@ -63,15 +73,20 @@ final class Transaction {
     sizeBytes = 0;
   }
 
-  Action queue(Action action, Arguments arguments) {
+  Action queue(Command command, Arguments arguments) {
     count(arguments);
-    queued.add(action);
-    return new Action.Answer(action.command(), new Reply.Status("QUEUED"));
+    if (SELF_DESCRIBING.contains(command.name())) {
+      reserve(DESCRIPTION_BYTES);
+    }
+    queued.add(new Queued(command, arguments));
+    return new Action.Answer(command.name(), new Reply.Status("QUEUED"));
   }
 
   private void count(Arguments arguments) {
-    long more =
-        arguments.words().stream().mapToLong(word -> word.size() + WORD_OVERHEAD_BYTES).sum();
+    reserve(arguments.words().stream().mapToLong(word -> word.size() + WORD_OVERHEAD_BYTES).sum());
+  }
+
+  private void reserve(long more) {
     if (sizeBytes + more > MAX_BYTES) {
       throw new ErrorReplyException("ERR a transaction can have at most " + MAX_BYTES + " bytes");
     }
@@ -96,7 +111,7 @@ final class Transaction {
 
   Action unwatch(Arguments arguments) {
     if (isOpen) {
-      return queue(ok(arguments), arguments);
+      return queue(Commands.find(arguments.name()).orElseThrow(), arguments);
     }
     clear();
     return ok(arguments);
@@ -114,7 +129,7 @@ final class Transaction {
     List<Bytes> keys = arguments.from(1).stream().distinct().toList();
     List<Watched> added =
         keys.stream()
-            .map(key -> new Watched(selected.get(), key, new CompletableFuture<>()))
+            .map(key -> new Watched(session.store(), key, new CompletableFuture<>()))
             .toList();
     watched.addAll(added);
     return new Action.Work(
@@ -122,7 +137,7 @@ final class Transaction {
         keys,
         Set.of(),
         /* writes= */ false,
-        selected.get(),
+        session.store(),
         store -> {
           Store.forEach(
               added,
@@ -142,14 +157,27 @@ final class Transaction {
     if (!isOpen) {
       throw new ErrorReplyException("ERR EXEC without MULTI");
     }
-    Run run = new Run(List.copyOf(watched), List.copyOf(queued));
+    List<Watched> conditions = List.copyOf(watched);
+    List<Queued> commands = List.copyOf(queued);
     boolean isAborted = hasFailed;
     clear();
     if (isAborted) {
       throw new ErrorReplyException("EXECABORT Transaction discarded because of previous errors.");
     }
+    AtomicBoolean hasRun = new AtomicBoolean();
+    Run run = new Run(conditions, session.actionsOf(commands, hasRun::get));
+    Store first = run.work().map(Action.Work::store).findFirst().orElseGet(session::store);
     return new Action.Work(
-        arguments.name(), run.keys(), Set.of(), /* writes= */ true, selected.get(), run::on);
+        arguments.name(),
+        run.keys(),
+        Set.of(),
+        /* writes= */ true,
+        first,
+        store -> {
+          Reply reply = run.on(store);
+          hasRun.set(reply instanceof Reply.Array);
+          return reply;
+        });
   }
 
   private record Run(List<Watched> watched, List<Action> queued) {
@@ -172,35 +200,44 @@ final class Transaction {
             .string(keys().getFirst())
             .atomically(draft ->
                 watched.stream().allMatch(each -> each.isUnchanged(draft))
-                    ? replies(store.ofOnly(draft))
+                    ? replies(work ->
+                        ErrorReplyException.replyUnlessRefused(
+                            () -> work.steps().apply(store.ofOnly(draft))))
                     : Reply.Nil.OF_ARRAY);
       }
       if (work().findAny().isPresent()) {
-        store.requireNonAtomic("EXECABORT A transaction on a hash or on several keys");
+        try {
+          store.requireNonAtomic("a transaction on a hash or on several keys");
+        } catch (ErrorReplyException e) {
+          return new Reply.Failure("EXECABORT Transaction discarded because of: " + e.getMessage());
+        }
       }
       boolean isUnchanged =
           watched.stream()
               .allMatch(each ->
                   each.isUnchanged(each.store.storedString(each.key).draft())
                       && !each.store.hash(each.key).exists());
-      return isUnchanged ? replies(store) : Reply.Nil.OF_ARRAY;
+      return isUnchanged
+          ? replies(work -> work.runOn(store.in(work.store().database())))
+          : Reply.Nil.OF_ARRAY;
     }
 
     /** The commands of hashes are those that begin with an H. */
     private boolean isOfOneString(Store store) {
       return keys().size() == 1
           && work().noneMatch(each -> each.command().startsWith("h"))
+          && work().allMatch(each -> each.store().isSameAs(store))
           && watched.stream().allMatch(each -> each.store.isSameAs(store))
           && !store.hash(keys().getFirst()).exists();
     }
 
-    private Reply replies(Store store) {
+    private Reply replies(Function<Action.Work, Reply> run) {
       return new Reply.Array(
           queued.stream()
               .map(action ->
                   switch (action) {
                     case Action.Answer answer -> answer.reply();
-                    case Action.Work work -> work.runOn(store);
+                    case Action.Work work -> run.apply(work);
                   })
               .toList());
     }

@@ -5,23 +5,67 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import network.wcn.gateway.resp.Reply;
 
-/** What the gateway refuses, with the reason and the commands that need it. */
-enum Unsupported {
+/**
+ * Why the gateway refuses something that Redis would do, and what a user can do about it.
+ *
+ * <p>A refusal has the code {@code NOPERM}, because phpredis turns {@code ERR} into {@code false}
+ * without an exception. It ends with the remedy, which identifies the cause.
+ */
+public enum Unsupported {
   CONDITION(
       "compare-and-set covers only one record, so two clients could both succeed",
-      "MSETNX RENAMENX COPY MOVE"),
-  SCRIPT(
-      "the gateway does not run Lua scripts",
-      "EVALSHA EVAL_RO EVALSHA_RO SCRIPT FCALL FCALL_RO FUNCTION"),
+      "use one string or one hash field",
+      "RENAMENX COPY MOVE SWAPDB"),
   TYPE(
       "the network stores only strings and hashes",
-      "LPUSH RPUSH LPOP RPOP BLPOP BRPOP LRANGE LLEN SADD SREM SPOP SMEMBERS SISMEMBER SCARD ZADD"
-          + " ZREM ZRANGE ZSCORE ZCARD XADD XREAD XRANGE PFADD GEOADD"),
+      "keep other data types in Redis",
+      """
+      LPUSH RPUSH LPUSHX RPUSHX LPOP RPOP LMPOP BLPOP BRPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH
+      LRANGE LLEN LINDEX LINSERT LPOS LREM LSET LTRIM SORT SORT_RO
+      SADD SREM SPOP SMOVE SMEMBERS SISMEMBER SMISMEMBER SRANDMEMBER SCARD SSCAN SDIFF SDIFFSTORE
+      SINTER SINTERCARD SINTERSTORE SUNION SUNIONSTORE
+      ZADD ZINCRBY ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK ZREMRANGEBYSCORE ZPOPMAX ZPOPMIN ZMPOP
+      BZPOPMAX BZPOPMIN BZMPOP ZRANGE ZRANGEBYLEX ZRANGEBYSCORE ZRANGESTORE ZREVRANGE ZREVRANGEBYLEX
+      ZREVRANGEBYSCORE ZRANK ZREVRANK ZSCORE ZMSCORE ZCARD ZCOUNT ZLEXCOUNT ZRANDMEMBER ZSCAN ZDIFF
+      ZDIFFSTORE ZINTER ZINTERCARD ZINTERSTORE ZUNION ZUNIONSTORE
+      XADD XREAD XREADGROUP XRANGE XREVRANGE XLEN XDEL XTRIM XACK XCLAIM XAUTOCLAIM XPENDING XGROUP
+      XINFO XSETID PFADD PFCOUNT PFMERGE GEOADD GEODIST GEOHASH GEOPOS GEORADIUS GEORADIUS_RO
+      GEORADIUSBYMEMBER GEORADIUSBYMEMBER_RO GEOSEARCH GEOSEARCHSTORE
+      """),
   NOTIFICATION(
       "the network has no pub/sub or other notifications",
-      "PUBLISH SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR");
+      "poll instead, or use Redis for messages",
+      "PUBLISH SPUBLISH SUBSCRIBE PSUBSCRIBE SSUBSCRIBE PUBSUB MONITOR"),
+  FUNCTION("the gateway does not store functions", "use EVAL", "FCALL FCALL_RO FUNCTION"),
+  DUMP(
+      "the gateway does not use Redis' file format",
+      "use wcn gateway copy, export or import",
+      "DUMP RESTORE MIGRATE SYNC PSYNC REPLICAOF SLAVEOF SAVE BGSAVE"),
+  COMMAND(
+      "the gateway does not implement this command",
+      "see docs/reference/redis-commands.md",
+      """
+      SETRANGE SUBSTR LCS SETBIT GETBIT BITCOUNT BITPOS BITOP BITFIELD BITFIELD_RO HRANDFIELD
+      RANDOMKEY
+      """),
+  NON_ATOMIC(
+      "the network can change only one record atomically",
+      "set GATEWAY_ALLOW_NON_ATOMIC=true to run it non-atomically"),
+  LONG_TTL(
+      "the TTL is above the network's maximum", "set GATEWAY_SHORTEN_TTL=true to cap longer TTLs"),
+  TTL_CONDITION("every record in this network has a TTL", "use LT or GT"),
+  NETWORK("the network rejects the operation", "see docs/use/redis.md#what-the-network-allows"),
+  SCRIPT_SCOPE(
+      "a script can use only one string or one hash field",
+      "choose a library or mode that keeps its state in one string"),
+  SCRIPT_FEATURE("the gateway's Lua lacks this feature", "see docs/use/redis-scripts.md#lua"),
+  SCRIPT_LIMIT("a script reached a limit", "see docs/use/redis-scripts.md#limits"),
+  SCRIPTS_OFF("scripts are turned off", "set GATEWAY_SCRIPTS=true");
 
   private static final Map<String, Unsupported> BY_COMMAND =
       Arrays.stream(values())
@@ -29,10 +73,16 @@ enum Unsupported {
           .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private final String reason;
+  private final String remedy;
   private final String commands;
 
-  Unsupported(String reason, String commands) {
+  Unsupported(String reason, String remedy) {
+    this(reason, remedy, "");
+  }
+
+  Unsupported(String reason, String remedy, String commands) {
     this.reason = reason;
+    this.remedy = remedy;
     this.commands = commands;
   }
 
@@ -41,13 +91,33 @@ enum Unsupported {
     return Optional.ofNullable(BY_COMMAND.get(command));
   }
 
-  String reason() {
+  /** Returns the cause of a reply that is a refusal. */
+  public static Optional<Unsupported> causeOf(Reply reply) {
+    return reply instanceof Reply.Failure(String text)
+        ? Arrays.stream(values()).filter(kind -> text.endsWith(kind.remedy)).findFirst()
+        : Optional.empty();
+  }
+
+  /** Returns the value of the metric label {@code cause}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public String reason() {
     return reason;
   }
 
-  /** Returns the names in lower case. */
+  public String remedy() {
+    return remedy;
+  }
+
+  /** Returns the commands that are always refused for this cause, in lower case. */
   List<String> commands() {
-    return List.of(commands.toLowerCase(Locale.ROOT).split(" ", -1));
+    return Pattern.compile("\\S+")
+        .matcher(commands.toLowerCase(Locale.ROOT))
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   /** Returns the error for a command, or for a command and its option. */
@@ -56,6 +126,14 @@ enum Unsupported {
   }
 
   ErrorReplyException refusalOf(String subject) {
-    return new ErrorReplyException("ERR " + subject + " is not supported: " + reason);
+    return refusalSaying(subject + " is not supported: " + reason);
+  }
+
+  ErrorReplyException refusalSaying(String statement) {
+    return new ErrorReplyException(errorText(statement));
+  }
+
+  String errorText(String statement) {
+    return "NOPERM " + statement + "; " + remedy;
   }
 }

@@ -1,17 +1,35 @@
 package network.wcn.gateway.connection;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.port.metrics.Metrics;
 
 /** Counts and times commands. Safe for use by many threads. */
 final class CommandMetrics {
+  /** A script can invent any other code, and each would be a new time series. */
+  private static final Set<String> CODES =
+      Set.of(
+          "ERR",
+          "EXECABORT",
+          "NOAUTH",
+          "NOPERM",
+          "NOPROTO",
+          "NOSCRIPT",
+          "NOTBUSY",
+          "TRYAGAIN",
+          "UNKNOWN",
+          "WRONGPASS",
+          "WRONGTYPE");
+
   private final Metrics metrics;
+  private final Refusals refusals;
   private final Map<String, Metrics.Summary> durations = new ConcurrentHashMap<>();
 
   CommandMetrics(Metrics metrics) {
     this.metrics = metrics;
+    this.refusals = new Refusals(metrics);
   }
 
   void record(String command, Reply reply, long elapsedNanos) {
@@ -19,9 +37,17 @@ final class CommandMetrics {
         .computeIfAbsent(
             command, _ -> metrics.summary("wcn_gateway_command_seconds", "command", command))
         .observe(elapsedNanos / 1e9);
-    if (reply instanceof Reply.Failure(String text)) {
-      String code = text.substring(0, text.indexOf(' '));
+    if (reply instanceof Reply.Failure error) {
+      String word = error.text().split(" ", 2)[0];
+      String code = CODES.contains(word) ? word : "other";
       metrics.counter("wcn_gateway_errors_total", "command", command, "code", code).increment();
+      refusals.record(command, error);
+    } else if (command.equals("exec") && reply instanceof Reply.Array(var results)) {
+      for (Reply result : results) {
+        if (result instanceof Reply.Failure error) {
+          refusals.record(command, error);
+        }
+      }
     }
   }
 }

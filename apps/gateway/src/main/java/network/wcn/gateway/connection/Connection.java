@@ -170,6 +170,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
   private boolean hasRoom() {
     return !memory.isClosed()
         && deferredCount == 0
+        && (!session.awaitsOutcome() || calls.isEmpty())
         && (!memory.isShort() || (calls.isEmpty() && outflow.isEmpty()))
         && calls.size() < limits.maxParallel()
         && callBytes < limits.maxMessageBytes() / 4;

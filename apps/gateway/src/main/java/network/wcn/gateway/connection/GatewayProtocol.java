@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.command.Session;
 import network.wcn.gateway.command.Statistics;
 import network.wcn.gateway.resp.RequestDecoder;
@@ -24,6 +25,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   private static final int MAX_REPLIES_PER_FLUSH = 256;
 
   private final Accounts accounts;
+  private final Scripts scripts;
   private final ConnectionLimits limits;
   private final CommandRunner workers;
   private final BufferBudget budget;
@@ -34,8 +36,13 @@ public final class GatewayProtocol implements TcpListener.Protocol {
 
   /** {@code workers} runs commands, each of which blocks its thread. */
   public GatewayProtocol(
-      Accounts accounts, ConnectionLimits limits, Executor workers, Metrics metrics) {
+      Accounts accounts,
+      Scripts scripts,
+      ConnectionLimits limits,
+      Executor workers,
+      Metrics metrics) {
     this.accounts = accounts;
+    this.scripts = scripts;
     this.limits = limits;
     this.workers = new CommandRunner(workers, MemoryBudget.ofProcess().runningRequestBytes());
     this.budget = new BufferBudget(limits.maxBufferBytes());
@@ -52,7 +59,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   }
 
   void addHandlers(Channel channel) {
-    Session session = new Session(lastId.incrementAndGet(), accounts, statistics);
+    Session session = new Session(lastId.incrementAndGet(), accounts, scripts, statistics);
     statistics.opened().increment();
     var _ = channel.closeFuture().addListener(_ -> statistics.closed().increment());
     BufferBudget.Share memory = budget.open();

@@ -36,6 +36,42 @@ public sealed interface Reply {
   /** A map: names and values in turn. */
   record Pairs(List<Reply> namesAndValues) implements Reply {}
 
+  /** The types of RESP3 that only scripts return. */
+  sealed interface OfScript extends Reply {}
+
+  /** True or false; 1 or 0 in RESP2. */
+  record Bool(boolean value) implements OfScript {}
+
+  /** A floating-point number; a string in RESP2. */
+  record Decimal(String text) implements OfScript {}
+
+  /** An integer of any size; a string in RESP2. */
+  record BigNumber(String text) implements OfScript {}
+
+  /** Like {@link Verbatim}, with a format of three letters. */
+  record Formatted(Bytes format, Bytes text) implements OfScript {}
+
+  /** A set; an array in RESP2. */
+  record Members(List<Reply> elements) implements OfScript {}
+
+  /** Returns an estimate of the memory that a reply holds. */
+  static long heapBytes(Reply reply) {
+    long overheadBytes = 64;
+    return overheadBytes
+        + switch (reply) {
+          case Int _, Nil _, Bool _, Decimal _ -> 0;
+          case Status(String text) -> text.length();
+          case Failure(String text) -> text.length();
+          case Verbatim(String text) -> text.length();
+          case BigNumber(String text) -> text.length();
+          case Bulk(Bytes value) -> value.size();
+          case Formatted(Bytes format, Bytes text) -> format.size() + text.size();
+          case Array(var elements) -> elements.stream().mapToLong(Reply::heapBytes).sum();
+          case Pairs(var elements) -> heapBytes(new Array(elements));
+          case Members(var elements) -> heapBytes(new Array(elements));
+        };
+  }
+
   static Reply of(long value) {
     return new Int(value);
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import network.wcn.domain.Bytes;
 
 /** Writes replies. Netty's encoder has none of the types of RESP3. */
 public final class ReplyEncoder {
@@ -30,9 +31,8 @@ public final class ReplyEncoder {
 
   private void write(Reply reply) {
     switch (reply) {
-      case Reply.Status(String text) -> line('+', text);
-      // An error may repeat a client's bytes, in which a line break would begin another reply.
-      case Reply.Failure(String text) -> line('-', text.replace('\r', ' ').replace('\n', ' '));
+      case Reply.Status(String text) -> line('+', oneLine(text));
+      case Reply.Failure(String text) -> line('-', oneLine(text));
       case Reply.Int(long value) -> line(':', Long.toString(value));
       case Reply.Bulk(var value) -> sized('$', value.unsafeArray());
       case Reply.Verbatim(String text) when isResp3 -> sized('=', ("txt:" + text).getBytes(UTF_8));
@@ -42,6 +42,34 @@ public final class ReplyEncoder {
       case Reply.Array(var elements) -> aggregate('*', elements.size(), elements);
       case Reply.Pairs(var elements) when isResp3 -> aggregate('%', elements.size() / 2, elements);
       case Reply.Pairs(var elements) -> aggregate('*', elements.size(), elements);
+      case Reply.Members(var elements) -> aggregate(isResp3 ? '~' : '*', elements.size(), elements);
+      case Reply.Bool(boolean value) when isResp3 -> line('#', value ? "t" : "f");
+      case Reply.Bool(boolean value) -> write(Reply.of(value));
+      case Reply.Decimal(String text) -> number(',', text);
+      case Reply.BigNumber(String text) -> number('(', oneLine(text));
+      case Reply.Formatted(var format, var text) when isResp3 ->
+          sized(
+              '=',
+              format
+                  .concat(Bytes.utf8("   "))
+                  .slice(0, 3)
+                  .concat(Bytes.utf8(":"))
+                  .concat(text)
+                  .unsafeArray());
+      case Reply.Formatted(var _, var text) -> write(Reply.of(text));
+    }
+  }
+
+  /** The text may come from a client, and a line break in it would begin another reply. */
+  private static String oneLine(String text) {
+    return text.replace('\r', ' ').replace('\n', ' ');
+  }
+
+  private void number(char type, String text) {
+    if (isResp3) {
+      line(type, text);
+    } else {
+      write(Reply.of(text));
     }
   }
 

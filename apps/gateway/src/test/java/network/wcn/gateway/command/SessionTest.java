@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import network.wcn.client.OperationException;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.resp.ReplyEncoder;
 import network.wcn.gateway.resp.Version;
@@ -35,7 +37,9 @@ class SessionTest {
           client.namespace(Namespace.SHARED),
           network::now,
           new Store.Options(Duration.ofSeconds(500), false, false, false));
-  private Session session = new Session(7, new Accounts.Open(store), new Statistics());
+  private Session session =
+      new Session(
+          7, new Accounts.Open(store), new Scripts(Scripts.Options.DEFAULT, 1), new Statistics());
   private long reservedBytes;
 
   @AfterEach
@@ -47,7 +51,10 @@ class SessionTest {
     var account = new Accounts.Account(Bytes.utf8("secret"), store);
     session =
         new Session(
-            7, new Accounts.Listed(Map.of(Bytes.utf8("default"), account)), new Statistics());
+            7,
+            new Accounts.Listed(Map.of(Bytes.utf8("default"), account)),
+            new Scripts(Scripts.Options.DEFAULT, 1),
+            new Statistics());
   }
 
   private Action accept(String request) {
@@ -207,6 +214,25 @@ class SessionTest {
   }
 
   @Test
+  void eachUserHasItsOwnScripts() {
+    Accounts.Account account = new Accounts.Account(Bytes.utf8("p"), store);
+    session =
+        new Session(
+            7,
+            new Accounts.Listed(Map.of(Bytes.utf8("a"), account, Bytes.utf8("b"), account)),
+            new Scripts(Scripts.Options.DEFAULT, 2),
+            new Statistics());
+    String show = "SCRIPT SHOW " + new Script(Bytes.utf8("return")).sha();
+    expect("AUTH a p => +OK");
+    String _ = call("SCRIPT LOAD return");
+    expect("AUTH b p => +OK");
+    expect(show + " => -NOSCRIPT...");
+    expect("SCRIPT FLUSH => +OK");
+    expect("AUTH a p => +OK");
+    assertTrue(call(show).contains("return"));
+  }
+
+  @Test
   void aTransactionEndsWithExecOrDiscard() {
     expect(
         """
@@ -214,7 +240,7 @@ class SessionTest {
         DISCARD => -ERR DISCARD without MULTI
         MULTI => +OK
         PING => +QUEUED
-        SELECT 1 => -ERR Command not allowed inside a transaction
+        HELLO 3 => -ERR Command not allowed inside a transaction
         DISCARD => +OK
         PING => +PONG
         MULTI => +OK
@@ -303,6 +329,7 @@ class SessionTest {
                     store.records(),
                     clock,
                     new Store.Options(Duration.ofDays(1), false, false, false))),
+            new Scripts(Scripts.Options.DEFAULT, 1),
             new Statistics());
 
     assertEquals("*2 1800000000 250000", call("TIME"));
@@ -348,7 +375,7 @@ class SessionTest {
         EXPIRE k -9223372036854776 => -ERR invalid expire time ...
         EXPIRE k -9223372036854775 => :0
         EXPIREAT k 9223372036854776 => -ERR invalid expire time ...
-        EXPIREAT k 9223372036854775 => -ERR this TTL is not supported...
+        EXPIREAT k 9223372036854775 => -NOPERM this TTL is not supported...
         SET k v EX 0 => -ERR invalid expire time ...
         SET k v EX 09 => -ERR value is not an integer ...
         """);
@@ -383,7 +410,7 @@ class SessionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"INVALID,-ERR", "UNAUTHORIZED,-NOPERM", "TIMEOUT,-TRYAGAIN"})
+  @CsvSource({"INVALID,-NOPERM", "UNAUTHORIZED,-NOPERM", "TIMEOUT,-TRYAGAIN"})
   void aFailureOfTheNetworkGetsTheCodeThatTellsWhetherToRetry(
       OperationException.Kind kind, String code) {
     network.failNext(kind);

@@ -21,6 +21,7 @@ import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.command.Store;
 import network.wcn.harness.Seeds;
 import network.wcn.port.metrics.Metrics;
@@ -48,7 +49,11 @@ class ConnectionTest {
 
   private void serve(Accounts accounts, int maxParallel) {
     new GatewayProtocol(
-            accounts, new ConnectionLimits(maxParallel, 1 << 20), started::add, Metrics.none())
+            accounts,
+            new Scripts(Scripts.Options.DEFAULT, 1),
+            new ConnectionLimits(maxParallel, 1 << 20),
+            started::add,
+            Metrics.none())
         .addHandlers(channel);
   }
 

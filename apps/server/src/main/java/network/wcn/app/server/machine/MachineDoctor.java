@@ -12,6 +12,7 @@ import network.wcn.app.node.service.status.NodeDoctor;
 import network.wcn.app.node.wiring.NodeComponent;
 import network.wcn.app.voter.VoterDoctor;
 import network.wcn.app.voter.VoterSettings;
+import network.wcn.gateway.RefusalCheck;
 
 /** Finds problems for {@code wcn server doctor}, with the checks of the three servers. */
 public final class MachineDoctor {
@@ -60,6 +61,7 @@ public final class MachineDoctor {
           .flatMap(VoterSettings::config)
           .map(VoterDoctor::examineGroup)
           .ifPresent(checkup::addAll);
+      settings.gateway().map(RefusalCheck::examine).ifPresent(checkup::addAll);
       NodeAdapters adapters = NodeComponent.of(settings.node());
       var _ = KnownVoters.load(settings.folder(), adapters.contracts().get());
       NodeDoctor doctor = new NodeDoctor(adapters);

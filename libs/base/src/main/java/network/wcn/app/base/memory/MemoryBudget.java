@@ -71,6 +71,11 @@ public record MemoryBudget(long totalBytes, long heapBytes) {
     return Math.clamp(spareHeapBytes() / 3, 16 * MIB, 128 * MIB);
   }
 
+  /** Returns the limit for a gateway's cached and running Lua scripts. */
+  public long scriptBytes() {
+    return Math.clamp(spareHeapBytes() / 6, 16 * MIB, 64 * MIB);
+  }
+
   /** Returns the limit for the requests that a gateway or relay passes to the network at once. */
   public long runningRequestBytes() {
     return Math.max(4 * MIB, spareHeapBytes() / 24);

@@ -1,0 +1,62 @@
+package network.wcn.gateway;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import network.wcn.app.base.doctor.Checkup;
+import network.wcn.app.base.doctor.MachineChecks;
+import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.metrics.PrometheusText;
+import network.wcn.gateway.command.Unsupported;
+
+/** Shows in {@code doctor} which commands the running gateway has refused. */
+public final class RefusalCheck {
+  private static final String NAME = "refused commands";
+  private static final String METRIC = "wcn_gateway_refusals_total";
+  private static final Pattern COMMAND = Pattern.compile("command=\"(\\w+)\"");
+
+  private RefusalCheck() {}
+
+  /** Reads the gateway's metrics. Finds nothing if the gateway is not running. */
+  public static Checkup examine(GatewaySettings settings) {
+    Checkup checkup = new Checkup();
+    Optional<Integer> metricsPort = settings.app().metricsPort();
+    metricsPort
+        .flatMap(port -> HttpPage.ofLocalPort(port, "/metrics", HttpPage.TIMEOUT))
+        .ifPresent(page -> report(page.body().toUtf8(), checkup));
+    if (metricsPort.isEmpty()
+        && !MachineChecks.takenPorts(settings.app().listener().address().getPort()).isEmpty()) {
+      checkup.add(
+          NAME,
+          Checkup.Verdict.WARN,
+          "unknown",
+          "set METRICS_SERVER_PORT, or search the log for \"Refused a command\"");
+    }
+    return checkup;
+  }
+
+  private static void report(String page, Checkup checkup) {
+    PrometheusText metrics = new PrometheusText(page);
+    List<String> commands =
+        COMMAND.matcher(page).results().map(label -> label.group(1)).distinct().sorted().toList();
+    for (Unsupported cause : Unsupported.values()) {
+      List<String> counts = new ArrayList<>();
+      for (String command : commands) {
+        metrics
+            .values(METRIC, "command", command, "cause", cause.label())
+            .forEach(count -> counts.add("%s (%d)".formatted(command, (long) count)));
+      }
+      if (!counts.isEmpty()) {
+        checkup.add(
+            NAME,
+            Checkup.Verdict.WARN,
+            String.join(", ", counts) + ": " + cause.reason(),
+            cause.remedy());
+      }
+    }
+    if (checkup.findings().isEmpty()) {
+      checkup.add(NAME, Checkup.Verdict.OK, "none since the gateway started", "");
+    }
+  }
+}

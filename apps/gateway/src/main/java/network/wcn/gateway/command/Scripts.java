@@ -1,0 +1,48 @@
+package network.wcn.gateway.command;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import network.wcn.app.base.memory.MemoryBudget;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.lua.ScriptPool;
+import network.wcn.port.time.Ticker;
+
+/** What the scripts of one gateway share. Safe for use by many threads. */
+public final class Scripts {
+  private final boolean isEnabled;
+  private final ScriptPool pool;
+  private final long cacheBytesPerUser;
+  private final Map<Bytes, ScriptCache> caches = new ConcurrentHashMap<>();
+
+  /**
+   * What the gateway's operator has chosen.
+   *
+   * @param timeout of one run of a script
+   * @param memoryBytes a quarter is for the caches, and the rest for running scripts
+   */
+  public record Options(boolean isEnabled, Duration timeout, long memoryBytes) {
+    public static final Options DEFAULT =
+        new Options(
+            /* isEnabled= */ true, Duration.ofSeconds(2), MemoryBudget.ofProcess().scriptBytes());
+  }
+
+  public Scripts(Options options, int userCount) {
+    long cacheBytes = options.memoryBytes / 4;
+    this.isEnabled = options.isEnabled;
+    this.pool = new ScriptPool(Ticker.system(), options.timeout, options.memoryBytes - cacheBytes);
+    this.cacheBytesPerUser = cacheBytes / userCount;
+  }
+
+  boolean isEnabled() {
+    return isEnabled;
+  }
+
+  ScriptPool pool() {
+    return pool;
+  }
+
+  ScriptCache cacheOf(Bytes user) {
+    return caches.computeIfAbsent(user, _ -> new ScriptCache(cacheBytesPerUser));
+  }
+}
