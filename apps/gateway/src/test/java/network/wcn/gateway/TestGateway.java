@@ -18,6 +18,7 @@ final class TestGateway implements AutoCloseable {
   final InMemoryNetwork network;
   final ClientApp app;
   final int port;
+final Map<String, String> variables = AppNetwork.offlineVariables();
 
   private final Lifecycle lifecycle;
 
@@ -27,7 +28,6 @@ final class TestGateway implements AutoCloseable {
 
   TestGateway(Map<String, String> more, Duration maxTtl) {
     this.network = new InMemoryNetwork(maxTtl);
-    Map<String, String> variables = AppNetwork.offlineVariables();
     variables.put("GATEWAY_PORT", "0");
     variables.put("GATEWAY_SCRIPT_TIMEOUT_MS", "60000");
     if (more.containsKey("WCN_PRIVATE_NAMESPACE_KEY")) {

@@ -63,7 +63,7 @@ final class Hash {
     return forEachPage(store.records(), consumer);
   }
 
-  private boolean forEachPage(Records records, Consumer<List<MapEntry>> consumer) {
+  boolean forEachPage(Records records, Consumer<List<MapEntry>> consumer) {
     Optional<Bytes> cursor = Optional.empty();
     MapPage page;
     do {

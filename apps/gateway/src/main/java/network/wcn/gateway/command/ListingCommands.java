@@ -112,7 +112,7 @@ final class ListingCommands {
   }
 
   /** A {@link ReservedKey} that is stored in both of its locations is listed once. */
-  private static Stream<KeyPage.Entry> entriesOf(Store store, List<KeyPage.Entry> stored) {
+  static Stream<KeyPage.Entry> entriesOf(Store store, List<KeyPage.Entry> stored) {
     return stored.stream()
         .flatMap(entry ->
             store

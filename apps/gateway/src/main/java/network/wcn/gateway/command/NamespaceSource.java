@@ -1,0 +1,96 @@
+package network.wcn.gateway.command;
+
+import network.wcn.domain.Bytes;
+import java.util.function.Consumer;
+import network.wcn.gateway.copy.CopyReport;
+import java.util.stream.Gatherers;
+import network.wcn.gateway.copy.Item;
+import network.wcn.client.KeyPage;
+import java.util.List;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.app.base.memory.MemoryBudget;
+import java.util.Optional;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.gateway.copy.Source;
+import network.wcn.wire.encryption.UnreadableValueException;
+/** Reads a namespace as the gateway's clients see it, in one listing for all databases. */
+public final class NamespaceSource implements Source {
+  private static final int PAGE_KEYS = 2000;
+
+  /** Each read may return a value of the largest size. */
+  private static final int MAX_PARALLEL_READS = Math.clamp(MemoryBudget.ofProcess().heapBytes() >> 25, 4, 128);
+
+  private final Store store;
+  private final Optional<Integer> onlyDatabase;
+  private final CopyReport report;
+
+  public NamespaceSource(Store store, Optional<Integer> onlyDatabase, CopyReport report) {
+    this.store = store;
+    this.onlyDatabase = onlyDatabase;
+    this.report = report;
+  }
+
+  @Override
+  public void read(Consumer<Item> consumer) {
+    int cursor = 0;
+    do {
+      KeyPage page = store.records().listKeys(Bytes.empty(), PAGE_KEYS, cursor);
+      for (int index = 0; index < Database.COUNT; index++) {
+        if (onlyDatabase.orElse(index) == index) {
+          readPage(store.in(new Database(index)), page, consumer);
+        }
+      }
+      cursor = page.cursor();
+      report.reached(page.hasNext() ? cursor : ShardId.COUNT, ShardId.COUNT);
+    } while (cursor != 0);
+  }
+
+  /** Strings come first: Redis rejects a hash of the same name, but a string would replace it. */
+  private void readPage(Store database, KeyPage page, Consumer<Item> consumer) {
+    List<KeyPage.Entry> keys = ListingCommands.entriesOf(database, page.keys()).toList();
+    keys.stream()
+        .filter(entry -> !entry.isMap())
+        .gather(Gatherers.mapConcurrent(MAX_PARALLEL_READS, entry -> readString(database, entry.key())))
+        .forEachOrdered(item -> item.ifPresent(consumer));
+    keys.stream().filter(KeyPage.Entry::isMap).forEachOrdered(entry -> readHash(database, entry.key(), consumer));
+  }
+
+  private Optional<Item> readString(Store database, Bytes key) {
+    Item.Name name = new Item.Name(database.database().index(), key);
+    try {
+      Optional<Value> value = database.string(key).get();
+      if (value.isEmpty()) {
+        report.expired(name, Optional.empty());
+      }
+      return value.map(found -> Item.ofString(name, found.bytes(), expiry(found.endUnixMillis())));
+    } catch (UnreadableValueException e) {
+      reportUnreadable(name, e);
+      return Optional.empty();
+    }
+  }
+
+  private void readHash(Store database, Bytes key, Consumer<Item> consumer) {
+    Item.Name name = new Item.Name(database.database().index(), key);
+    Hash hash = database.hash(key);
+    long hashEnd = hash.lifetime().end();
+    boolean exists = hash.forEachPage(
+        store.records().skippingUnreadable(e -> reportUnreadable(name, e)),
+        page -> page.forEach(entry -> consumer.accept(itemOf(name, hashEnd, entry))));
+    if (!exists) {
+      report.expired(name, Optional.empty());
+    }
+  }
+
+  private static Item itemOf(Item.Name name, long hashEnd, MapEntry entry) {
+    Optional<Long> ownExpiry = expiry(Hash.endOf(entry)).filter(end -> end < hashEnd);
+    return new Item(name, Optional.of(entry.field()), entry.record().value(), expiry(hashEnd), ownExpiry);
+  }
+
+  private void reportUnreadable(Item.Name name, UnreadableValueException failure) {
+    report.skipped(name, failure.field(), String.valueOf(failure.getMessage()));
+  }
+
+  private static Optional<Long> expiry(long endUnixMillis) {
+    return Optional.of(endUnixMillis).filter(end -> end < Value.NEVER);
+  }
+}

@@ -1,0 +1,65 @@
+package network.wcn.gateway.copy;
+
+import java.nio.channels.Channels;
+import network.wcn.app.base.command.CommandException;
+import java.util.function.Consumer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.io.IOException;
+import network.wcn.app.base.input.InputException;
+import java.nio.file.LinkOption;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.io.Writer;
+/** Writes an export. The file gets its name only when it is complete and on the disk. */
+public final class FileTarget implements Target {
+  private final Writer out;
+  private final CopyReport report;
+
+  private FileTarget(Writer out, CopyReport report) {
+    this.out = out;
+    this.report = report;
+  }
+
+  /** Creates or replaces {@code file}, readable only by its owner, with what {@code copy} writes. */
+  public static void create(Path file, CopyReport report, Consumer<Target> copy) {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new CommandException(file + " is not a regular file; name a file to create");
+    }
+    Path partial = file.resolveSibling(file.getFileName() + ".partial");
+    try {
+      Files.deleteIfExists(partial);
+      try (FileChannel channel = FileChannel.open(partial, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+          Writer out = Channels.newWriter(channel, UTF_8)) {
+        copy.accept(new FileTarget(out, report));
+        out.flush();
+        channel.force(true);
+      }
+      Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new CommandException("cannot write " + file + ": " + InputException.describe(e), e);
+    }
+  }
+
+  @Override
+  public void write(List<Item> items) {
+    try {
+      for (Item item : items) {
+        out.append(ItemJson.encode(item).toString()).append('\n');
+        report.copied(item);
+      }
+    } catch (IOException e) {
+      throw new CommandException("cannot write the export: " + InputException.describe(e), e);
+    }
+  }
+
+  /** Each line already has the expiration of its hash. */
+  @Override
+  public void expireHashes(Map<Item.Name, Long> expirations) {}
+}

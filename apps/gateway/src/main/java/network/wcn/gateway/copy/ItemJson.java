@@ -1,0 +1,114 @@
+package network.wcn.gateway.copy;
+
+import java.util.Base64;
+import network.wcn.domain.Bytes;
+import java.io.IOException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import java.util.List;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/**
+ * Format 1 of an export: one JSON object for each item. A later format adds a member {@code format}.
+ *
+ * @see "docs/use/moving-data.md#file-format"
+ */
+final class ItemJson {
+  private static final String BASE64 = "_base64";
+  private static final String KEY_EXPIRY = "expires_at_ms";
+  private static final String FIELD_EXPIRY = "field_expires_at_ms";
+  private static final List<String> MEMBERS =
+      List.of("db", "key", "field", "value", "key_base64", "field_base64", "value_base64", KEY_EXPIRY, FIELD_EXPIRY);
+
+  /** In 1973. A smaller number is a TTL or is in seconds, and the item would count as expired. */
+  private static final long MIN_UNIX_MILLIS = 100_000_000_000L;
+
+  private ItemJson() {}
+
+  static ObjectNode identify(Item.Name name, Optional<Bytes> field) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    if (name.database() != 0) {
+      json.put("db", name.database());
+    }
+    put(json, "key", name.key());
+    field.ifPresent(bytes -> put(json, "field", bytes));
+    return json;
+  }
+
+  static ObjectNode encode(Item item) {
+    ObjectNode json = identify(item.name(), item.field());
+    put(json, "value", item.value());
+    item.keyExpiry().ifPresent(expiry -> json.put(KEY_EXPIRY, expiry));
+    item.fieldExpiry().ifPresent(expiry -> json.put(FIELD_EXPIRY, expiry));
+    return json;
+  }
+
+  private static void put(ObjectNode json, String member, Bytes bytes) {
+    String text = bytes.toUtf8();
+    if (text.indexOf(0) < 0 && Bytes.utf8(text).equals(bytes)) {
+      json.put(member, text);
+    } else {
+      json.put(member + BASE64, Base64.getEncoder().encodeToString(bytes.unsafeArray()));
+    }
+  }
+
+  /** Reads the object at the parser's position; throws {@link IllegalArgumentException} if it is no item. */
+  static Item decode(JsonParser parser) throws IOException {
+    require(parser.isExpectedStartObjectToken(), "expected one JSON object per line");
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    for (String member = parser.nextFieldName(); member != null; member = parser.nextFieldName()) {
+      require(!member.equals("format"), "this format needs a newer release");
+      if (!MEMBERS.contains(member)) {
+        throw new IllegalArgumentException("unknown member \"" + member + "\"; expected " + MEMBERS);
+      }
+      require(parser.nextToken().isScalarValue(), member + " must not be an object or an array");
+      json.set(member, parser.readValueAsTree());
+    }
+    Optional<Bytes> field = bytes(json, "field");
+    require(field.isPresent() || !json.hasNonNull(FIELD_EXPIRY), FIELD_EXPIRY + " needs a field");
+    JsonNode database = json.path("db");
+    require(!json.hasNonNull("db") || (database.isInt() && database.intValue() >= 0), "db must be an integer from 0");
+    return new Item(new Item.Name(database.intValue(), required(json, "key")), field, required(json, "value"), expiry(json, KEY_EXPIRY), expiry(json, FIELD_EXPIRY));
+  }
+
+  private static Bytes required(JsonNode json, String member) {
+    return bytes(json, member).orElseThrow(() -> new IllegalArgumentException(member + " is missing"));
+  }
+
+  private static Optional<Bytes> bytes(JsonNode json, String member) {
+    Optional<String> plain = text(json, member);
+    Optional<String> encoded = text(json, member + BASE64);
+    require(plain.isEmpty() || encoded.isEmpty(), member + " is given both as text and in Base64");
+    try {
+      return plain.map(Bytes::utf8).or(() -> encoded.map(text -> Bytes.wrap(Base64.getDecoder().decode(text))));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(member + BASE64 + " is not Base64", e);
+    }
+  }
+
+  private static Optional<String> text(JsonNode json, String member) {
+    if (!json.hasNonNull(member)) {
+      return Optional.empty();
+    }
+    JsonNode value = json.get(member);
+    require(value.isTextual() && UTF_8.newEncoder().canEncode(value.textValue()), member + " must be a string of valid Unicode");
+    return Optional.of(value.textValue());
+  }
+
+  private static Optional<Long> expiry(JsonNode json, String member) {
+    if (!json.hasNonNull(member)) {
+      return Optional.empty();
+    }
+    JsonNode value = json.get(member);
+    require(value.canConvertToLong() && value.longValue() >= MIN_UNIX_MILLIS, member + " must be a number: the Unix time in milliseconds");
+    return Optional.of(value.longValue());
+  }
+
+  private static void require(boolean isMet, String problem) {
+    if (!isMet) {
+      throw new IllegalArgumentException(problem);
+    }
+  }
+}
