@@ -427,6 +427,18 @@ tests:
           - exp_labels: {instance: kv1}
             exp_annotations: {summary: Most push notifications of kv1 fail. Its log says why.}
 
+  - name: an application begins to use sorted sets
+    interval: 1m
+    input_series:
+      - {series: 'wcn_gateway_refusals_total{instance="kv1", command="zadd", cause="type"}', values: 1x50 2x9 2+1x60}
+    alert_rule_test:
+      - {alertname: WcnGatewayRefusesCommands, eval_time: 1h}
+      - alertname: WcnGatewayRefusesCommands
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: {instance: kv1}
+            exp_annotations: {summary: The gateway of kv1 keeps refusing commands. Its doctor lists them.}
+
   - name: a disk fills up
     interval: 1m
     input_series:

@@ -116,6 +116,12 @@ groups:
         annotations:
           summary: "Most push notifications of {{ $labels.instance }} fail. Its log says why."
 
+      - alert: WcnGatewayRefusesCommands
+        expr: sum by (instance) (rate(wcn_gateway_refusals_total[15m])) > 0
+        for: 30m
+        annotations:
+          summary: "The gateway of {{ $labels.instance }} keeps refusing commands. Its doctor lists them."
+
       - alert: WcnRefillWaits
         expr: wcn_node_refill_awaits == 1
         for: 2m

@@ -143,9 +143,25 @@ class HouseTest {
               "io.netty..",
               "org.slf4j..",
               "com.fasterxml.jackson..",
+              "org.luaj..",
               "picocli..")
           .check(HOUSE);
     }
+  }
+
+  /** Scripts reach the store only through the host that they are given. */
+  @Test
+  void luaStaysInItsSandbox() {
+    HouseRules.isUsedOnlyBy("org.luaj..", "network.wcn.gateway.lua..").check(HOUSE);
+    HouseRules.knowsOnly(
+            "network.wcn.gateway.lua..",
+            "network.wcn.gateway.lua..",
+            "network.wcn.gateway.resp",
+            "network.wcn.domain",
+            "network.wcn.port.time",
+            "org.luaj..",
+            "com.fasterxml.jackson..")
+        .check(HOUSE);
   }
 
   @Test

@@ -1,34 +1,47 @@
 package network.wcn.gateway;
 
-import network.wcn.clientapp.NetworkAccess;
-import java.util.function.Function;
-import java.util.function.BiConsumer;
-import network.wcn.app.base.command.CommandException;
-import network.wcn.gateway.copy.CopyReport;
-import java.util.HashMap;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
-import network.wcn.clientapp.NamespaceChoice;
-import org.jspecify.annotations.Nullable;
-import network.wcn.client.OperationException;
-import picocli.CommandLine.Option;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.Output;
-import java.nio.file.Path;
 import network.wcn.app.base.command.ProgressLine;
-import network.wcn.gateway.command.Store;
-import network.wcn.domain.record.TimeToLive;
+import network.wcn.client.OperationException;
 import network.wcn.client.WcnClient;
-/** The options that {@code copy}, {@code export} and {@code import} share, and their common steps. */
+import network.wcn.clientapp.NamespaceChoice;
+import network.wcn.clientapp.NetworkAccess;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.gateway.command.Store;
+import network.wcn.gateway.copy.CopyReport;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options that {@code copy}, {@code export} and {@code import} share, and their common steps.
+ */
 final class CopyOptions extends Output {
-  @Option(names = "--config", paramLabel = "FILE", description = "The client.json of the namespace. Default: WCN_CONFIG and the gateway's other settings.")
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description =
+          "The client.json of the namespace. Default: WCN_CONFIG and the gateway's other settings.")
   private @Nullable Path config;
 
-  @Option(names = "--user", paramLabel = "NAME", description = "Use the namespace of this user of GATEWAY_USERS_FILE.")
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "Use the namespace of this user of GATEWAY_USERS_FILE.")
   private @Nullable String user;
 
   /** Opens the namespace, runs {@code work} with a progress line, and returns the exit status. */
-  int run(Map<String, String> variables, Function<NetworkAccess, WcnClient> connector, BiConsumer<Store, CopyReport> work) {
+  int run(
+      Map<String, String> variables,
+      Function<NetworkAccess, WcnClient> connector,
+      BiConsumer<Store, CopyReport> work) {
     Map<String, String> all = new HashMap<>(variables);
     if (config != null) {
       all.put("WCN_CONFIG", config.toString());
@@ -36,7 +49,12 @@ final class CopyOptions extends Output {
     GatewaySettings settings = GatewaySettings.from(all);
     NamespaceChoice namespace = namespace(settings);
     // A copy adds no TTL of its own, and keeps a string and a hash that share a name.
-    Store.Options options = new Store.Options(TimeToLive.UNLIMITED, settings.store().shortensLifetimes(), /* allowsNonAtomic= */ false, /* separatesTypes= */ true);
+    Store.Options options =
+        new Store.Options(
+            TimeToLive.UNLIMITED,
+            settings.store().shortensLifetimes(),
+            /* allowsNonAtomic= */ false,
+            /* separatesTypes= */ true);
     CopyReport report = new CopyReport(this);
     try (WcnClient client = connector.apply(settings.app().network());
         ProgressLine.Ticking _ = progress().ticking(report::progress)) {
@@ -52,7 +70,11 @@ final class CopyOptions extends Output {
     if (user == null) {
       return settings.app().network().namespace();
     }
-    return settings.users().stream().filter(each -> each.name().equals(user)).findFirst()
-        .orElseThrow(() -> wrongUsage("--user must be one of the gateway's users: " + settings.users())).namespace();
+    return settings.users().stream()
+        .filter(each -> each.name().equals(user))
+        .findFirst()
+        .orElseThrow(
+            () -> wrongUsage("--user must be one of the gateway's users: " + settings.users()))
+        .namespace();
   }
 }

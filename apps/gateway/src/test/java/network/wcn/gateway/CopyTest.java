@@ -1,24 +1,26 @@
 package network.wcn.gateway;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import network.wcn.app.base.command.CommandShell;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import java.util.stream.Stream;
-import java.io.StringWriter;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import network.wcn.domain.record.TimeToLive;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.domain.record.TimeToLive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** A second gateway stands in for Redis; {@link ValkeyComparisonIT} copies from the real one. */
 class CopyTest {
   static final Path FORMAT_1 = Path.of("src/test/resources/gateway/export-1.jsonl");
@@ -34,7 +36,8 @@ class CopyTest {
   /** Runs {@code wcn gateway} on the namespace of a test gateway, and returns the exit status. */
   static int run(TestGateway on, StringWriter printed, Object... words) {
     return CommandShell.of(new GatewayCommand(on.variables, _ -> on.network.connect()))
-        .setOut(new PrintWriter(printed)).setErr(new PrintWriter(printed))
+        .setOut(new PrintWriter(printed))
+        .setErr(new PrintWriter(printed))
         .execute(Stream.of(words).map(String::valueOf).toArray(String[]::new));
   }
 
@@ -43,39 +46,56 @@ class CopyTest {
   }
 
   @Test
-  void formatOneIsImportedForRedisClientsAndExportedUnchanged(@TempDir Path directory) throws IOException {
+  void formatOneIsImportedForRedisClientsAndExportedUnchanged(@TempDir Path directory)
+      throws IOException {
     succeed(gateway, "import", FORMAT_1);
     succeed(gateway, "import", FORMAT_1, "--json");
-    assertThat(printed.toString()).contains("{\"strings\":4,\"fields\":4,\"skipped\":0,\"expired\":0}");
+    assertThat(printed.toString())
+        .contains("{\"strings\":4,\"fields\":4,\"skipped\":0,\"expired\":0}");
     try (RespClient client = gateway.connect()) {
-      assertThat(client.pipeline(List.of("GET %ffwcn%01", "EXPIRETIME cart", "HEXPIRETIME cart FIELDS 2 a b", "SELECT 3", "GET greeting")))
+      assertThat(
+              client.pipeline(
+                  List.of(
+                      "GET %ffwcn%01",
+                      "EXPIRETIME cart",
+                      "HEXPIRETIME cart FIELDS 2 a b",
+                      "SELECT 3",
+                      "GET greeting")))
           .containsExactly("$%00%ff", ":4000000000", "*[:-1 :3900000000]", "+OK", "$other");
     }
     assertExports(gateway, directory, Files.readAllLines(FORMAT_1));
   }
 
-  private void assertExports(TestGateway from, Path directory, List<String> lines) throws IOException {
+  private void assertExports(TestGateway from, Path directory, List<String> lines)
+      throws IOException {
     Path file = directory.resolve("out.jsonl");
     Files.writeString(directory.resolve("out.jsonl.partial"), "left by an interrupted export");
     succeed(from, "export", file);
-    assertEquals(lines.stream().sorted().toList(), Files.readAllLines(file).stream().sorted().toList());
+    assertEquals(
+        lines.stream().sorted().toList(), Files.readAllLines(file).stream().sorted().toList());
   }
 
   @Test
   void dataGoesToAServerAndComesBackUnchanged(@TempDir Path directory) throws IOException {
     List<String> lines = new ArrayList<>(Files.readAllLines(FORMAT_1));
     for (int i = 0; i < 2100; i++) {
-      lines.add("{\"key\":\"large\",\"field\":\"" + i + "\",\"value\":\"v\",\"expires_at_ms\":4000000000000}");
+      lines.add(
+          "{\"key\":\"large\",\"field\":\""
+              + i
+              + "\",\"value\":\"v\",\"expires_at_ms\":4000000000000}");
     }
     succeed(gateway, "import", Files.write(directory.resolve("in.jsonl"), lines));
-    try (TestGateway server = new TestGateway(Map.of("GATEWAY_PASSWORD", "sixteen-characters"), TimeToLive.UNLIMITED);
+    try (TestGateway server =
+            new TestGateway(
+                Map.of("GATEWAY_PASSWORD", "sixteen-characters"), TimeToLive.UNLIMITED);
         TestGateway empty = TestGateway.likeRedis()) {
       assertEquals(1, run(gateway, printed, "copy", "--to", "127.0.0.1:" + server.port));
       assertThat(printed.toString()).contains("NOAUTH", "REDISCLI_AUTH");
       String url = "redis://:sixteen-characters@127.0.0.1:" + server.port;
       succeed(gateway, "copy", "--to", url);
       succeed(empty, "copy", "--from", url + "/3");
-      assertExports(empty, directory, List.of("{\"db\":3,\"key\":\"greeting\",\"value\":\"other\"}"));
+      assertExports(
+          empty, directory, List.of("{\"db\":3,\"key\":\"greeting\",\"value\":\"other\"}"));
       succeed(empty, "copy", "--from", url);
       assertExports(empty, directory, lines);
     }
@@ -84,10 +104,12 @@ class CopyTest {
   @Test
   void aKeyOfAnotherTypeOnTheServerIsReportedAndKeepsItsTtl() throws IOException {
     succeed(gateway, "import", FORMAT_1);
-    try (TestGateway server = TestGateway.likeRedis(); RespClient client = server.connect()) {
+    try (TestGateway server = TestGateway.likeRedis();
+        RespClient client = server.connect()) {
       assertEquals("+OK", client.call("SET cart mine"));
       assertEquals(1, run(gateway, printed, "copy", "--to", "127.0.0.1:" + server.port));
-      assertThat(printed.toString()).contains("{\"key\":\"cart\",\"field\":\"a\",\"skipped\":\"WRONGTYPE");
+      assertThat(printed.toString())
+          .contains("{\"key\":\"cart\",\"field\":\"a\",\"skipped\":\"WRONGTYPE");
       assertEquals(":-1", client.call("TTL cart"));
     }
   }
@@ -96,19 +118,27 @@ class CopyTest {
   void aNetworkWithAMaximumTtlReportsWhatItCannotKeep() {
     try (TestGateway limited = new TestGateway(Map.of())) {
       assertEquals(1, run(limited, printed, "import", FORMAT_1));
-      assertThat(printed.toString()).contains("{\"key\":\"session\",\"skipped\":", "GATEWAY_SHORTEN_TTL", "keys without a TTL get", "3 skipped");
+      assertThat(printed.toString())
+          .contains(
+              "{\"key\":\"session\",\"skipped\":",
+              "GATEWAY_SHORTEN_TTL",
+              "keys without a TTL get",
+              "3 skipped");
     }
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {
-    "{\"key\":\"k\"} | value is missing",
-    "{\"key\":\"k\",\"value\":1} | must be a string",
-    "{\"key\":\"k\",\"value\":\"v\",\"ttl\":5} | unknown member",
-    "{\"key\":\"k\",\"value\":\"v\",\"expires_at_ms\":4000000000} | milliseconds",
-    "{\"key_base64\":\"?\",\"value\":\"v\"} | not Base64",
-    "{\"format\":2} | newer release",
-    "{\"key\":\"k\",\"val | invalid JSON"})
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{\"key\":\"k\"} | value is missing",
+        "{\"key\":\"k\",\"value\":1} | must be a string",
+        "{\"key\":\"k\",\"value\":\"v\",\"ttl\":5} | unknown member",
+        "{\"key\":\"k\",\"value\":\"v\",\"expires_at_ms\":4000000000} | milliseconds",
+        "{\"key_base64\":\"?\",\"value\":\"v\"} | not Base64",
+        "{\"format\":2} | newer release",
+        "{\"key\":\"k\",\"val | invalid JSON"
+      })
   void aWrongLineIsNamed(String line, String reason, @TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("in.jsonl"), "\n" + line);
     assertNotEquals(0, run(gateway, printed, "import", file));

@@ -18,7 +18,7 @@ final class TestGateway implements AutoCloseable {
   final InMemoryNetwork network;
   final ClientApp app;
   final int port;
-final Map<String, String> variables = AppNetwork.offlineVariables();
+  final Map<String, String> variables = AppNetwork.offlineVariables();
 
   private final Lifecycle lifecycle;
 

@@ -1,12 +1,12 @@
 package network.wcn.gateway;
 
-import java.io.StringWriter;
-import static org.assertj.core.api.Assertions.assertThat;
 import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -112,21 +112,25 @@ class ValkeyComparisonIT {
   }
 
   @Test
-void dataGoesToValkeyAndBackAndWhatDoesNotFitIsReported(@TempDir Path directory) throws IOException {
-StringWriter printed = new StringWriter();
-Path file = directory.resolve("out.jsonl");
-try (TestGateway first = TestGateway.likeRedis(); TestGateway second = TestGateway.likeRedis(); RespClient valkey = new RespClient(port)) {
-assertEquals(0, CopyTest.run(first, printed, "import", CopyTest.FORMAT_1));
-assertEquals(0, CopyTest.run(first, printed, "copy", "--to", "127.0.0.1:" + port));
-var _ = valkey.pipeline(List.of("LPUSH queue a", "SETRANGE huge 9000000 a"));
-assertEquals(1, CopyTest.run(second, printed, "copy", "--from", "127.0.0.1:" + port));
-assertEquals(0, CopyTest.run(second, printed, "export", file));
-}
-assertThat(printed.toString()).contains("queue", "the type list", "huge", "larger than 8 MiB");
-assertThat(Files.readAllLines(file)).containsExactlyInAnyOrderElementsOf(Files.readAllLines(CopyTest.FORMAT_1));
-}
+  void dataGoesToValkeyAndBackAndWhatDoesNotFitIsReported(@TempDir Path directory)
+      throws IOException {
+    StringWriter printed = new StringWriter();
+    Path file = directory.resolve("out.jsonl");
+    try (TestGateway first = TestGateway.likeRedis();
+        TestGateway second = TestGateway.likeRedis();
+        RespClient valkey = new RespClient(port)) {
+      assertEquals(0, CopyTest.run(first, printed, "import", CopyTest.FORMAT_1));
+      assertEquals(0, CopyTest.run(first, printed, "copy", "--to", "127.0.0.1:" + port));
+      var _ = valkey.pipeline(List.of("LPUSH queue a", "SETRANGE huge 9000000 a"));
+      assertEquals(1, CopyTest.run(second, printed, "copy", "--from", "127.0.0.1:" + port));
+      assertEquals(0, CopyTest.run(second, printed, "export", file));
+    }
+    assertThat(printed.toString()).contains("queue", "the type list", "huge", "larger than 8 MiB");
+    assertThat(Files.readAllLines(file))
+        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(CopyTest.FORMAT_1));
+  }
 
-@Test
+  @Test
   void theyDoSoOnRealNodesAndDatabases(@TempDir Path directory) throws IOException {
     try (RealGateway gateway = new RealGateway(directory, TestGateway.NON_ATOMIC);
         RespClient client = new RespClient(gateway.port)) {

@@ -1,24 +1,26 @@
 package network.wcn.gateway.command;
 
-import network.wcn.domain.Bytes;
-import java.util.function.Consumer;
-import network.wcn.gateway.copy.CopyReport;
-import java.util.stream.Gatherers;
-import network.wcn.gateway.copy.Item;
-import network.wcn.client.KeyPage;
 import java.util.List;
-import network.wcn.domain.operation.MapEntry;
-import network.wcn.app.base.memory.MemoryBudget;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import network.wcn.app.base.memory.MemoryBudget;
+import network.wcn.client.KeyPage;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.gateway.copy.CopyReport;
+import network.wcn.gateway.copy.Item;
 import network.wcn.gateway.copy.Source;
 import network.wcn.wire.encryption.UnreadableValueException;
+
 /** Reads a namespace as the gateway's clients see it, in one listing for all databases. */
 public final class NamespaceSource implements Source {
   private static final int PAGE_KEYS = 2000;
 
   /** Each read may return a value of the largest size. */
-  private static final int MAX_PARALLEL_READS = Math.clamp(MemoryBudget.ofProcess().heapBytes() >> 25, 4, 128);
+  private static final int MAX_PARALLEL_READS =
+      Math.clamp(MemoryBudget.ofProcess().heapBytes() >> 25, 4, 128);
 
   private final Store store;
   private final Optional<Integer> onlyDatabase;
@@ -50,9 +52,12 @@ public final class NamespaceSource implements Source {
     List<KeyPage.Entry> keys = ListingCommands.entriesOf(database, page.keys()).toList();
     keys.stream()
         .filter(entry -> !entry.isMap())
-        .gather(Gatherers.mapConcurrent(MAX_PARALLEL_READS, entry -> readString(database, entry.key())))
+        .gather(
+            Gatherers.mapConcurrent(MAX_PARALLEL_READS, entry -> readString(database, entry.key())))
         .forEachOrdered(item -> item.ifPresent(consumer));
-    keys.stream().filter(KeyPage.Entry::isMap).forEachOrdered(entry -> readHash(database, entry.key(), consumer));
+    keys.stream()
+        .filter(KeyPage.Entry::isMap)
+        .forEachOrdered(entry -> readHash(database, entry.key(), consumer));
   }
 
   private Optional<Item> readString(Store database, Bytes key) {
@@ -73,9 +78,10 @@ public final class NamespaceSource implements Source {
     Item.Name name = new Item.Name(database.database().index(), key);
     Hash hash = database.hash(key);
     long hashEnd = hash.lifetime().end();
-    boolean exists = hash.forEachPage(
-        store.records().skippingUnreadable(e -> reportUnreadable(name, e)),
-        page -> page.forEach(entry -> consumer.accept(itemOf(name, hashEnd, entry))));
+    boolean exists =
+        hash.forEachPage(
+            store.records().skippingUnreadable(e -> reportUnreadable(name, e)),
+            page -> page.forEach(entry -> consumer.accept(itemOf(name, hashEnd, entry))));
     if (!exists) {
       report.expired(name, Optional.empty());
     }
@@ -83,7 +89,8 @@ public final class NamespaceSource implements Source {
 
   private static Item itemOf(Item.Name name, long hashEnd, MapEntry entry) {
     Optional<Long> ownExpiry = expiry(Hash.endOf(entry)).filter(end -> end < hashEnd);
-    return new Item(name, Optional.of(entry.field()), entry.record().value(), expiry(hashEnd), ownExpiry);
+    return new Item(
+        name, Optional.of(entry.field()), entry.record().value(), expiry(hashEnd), ownExpiry);
   }
 
   private void reportUnreadable(Item.Name name, UnreadableValueException failure) {

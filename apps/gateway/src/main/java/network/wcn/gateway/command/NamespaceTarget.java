@@ -1,25 +1,27 @@
 package network.wcn.gateway.command;
 
 import java.util.ArrayList;
-import network.wcn.domain.Bytes;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import network.wcn.gateway.copy.CopyReport;
-import java.util.stream.Gatherers;
-import network.wcn.gateway.copy.Item;
 import java.util.List;
 import java.util.Map;
-import network.wcn.client.OperationException;
 import java.util.Optional;
-import network.wcn.gateway.resp.Reply;
-import network.wcn.gateway.copy.Target;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import network.wcn.client.OperationException;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.gateway.copy.CopyReport;
+import network.wcn.gateway.copy.Item;
+import network.wcn.gateway.copy.Target;
+import network.wcn.gateway.resp.Reply;
+
 /** Writes to a namespace with the gateway's own commands, so no gateway has to run. */
 public final class NamespaceTarget implements Target {
   private static final int MAX_PARALLEL_WRITES = 256;
 
   /** Fields with the same values here are written by one command. */
-  private record Group(Item.Name name, boolean isHash, Optional<Long> keyExpiry, Optional<Long> fieldExpiry) {
+  private record Group(
+      Item.Name name, boolean isHash, Optional<Long> keyExpiry, Optional<Long> fieldExpiry) {
     static Group of(Item item) {
       return new Group(item.name(), item.field().isPresent(), item.keyExpiry(), item.fieldExpiry());
     }
@@ -35,8 +37,11 @@ public final class NamespaceTarget implements Target {
 
   @Override
   public void write(List<Item> items) {
-    if (store.latestEnd() < Value.NEVER && items.stream().anyMatch(item -> item.expiry().isEmpty())) {
-      report.warn("keys without a TTL get this network's maximum, " + TimeToLive.describe(store.records().maxTtl()));
+    if (store.latestEnd() < Value.NEVER
+        && items.stream().anyMatch(item -> item.expiry().isEmpty())) {
+      report.warn(
+          "keys without a TTL get this network's maximum, "
+              + TimeToLive.describe(store.records().maxTtl()));
     }
     items.stream().collect(Collectors.groupingBy(Group::of)).values().stream()
         .gather(Gatherers.mapConcurrent(MAX_PARALLEL_WRITES, this::writeGroup))
@@ -46,13 +51,19 @@ public final class NamespaceTarget implements Target {
   /** Returns the items that were written. */
   private List<Item> writeGroup(List<Item> items) {
     Item first = items.getFirst();
-    Optional<String> refusal = refusalOf(first.name(), database -> {
-      // A hash whose TTL is too long must not be written without it.
-      var _ = first.keyExpiry().map(database::allowedEnd);
-      database.prepareWrite(first.name().key());
-      Arguments arguments = commandFor(items);
-      Reply _ = ((Command.OfRecords) Commands.find(arguments.name()).orElseThrow()).handler().run(database, arguments);
-    });
+    Optional<String> refusal =
+        refusalOf(
+            first.name(),
+            database -> {
+              // A hash whose TTL is too long must not be written without it.
+              var _ = first.keyExpiry().map(database::allowedEnd);
+              database.prepareWrite(first.name().key());
+              Arguments arguments = commandFor(items);
+              Reply _ =
+                  ((Command.OfRecords) Commands.find(arguments.name()).orElseThrow())
+                      .handler()
+                      .run(database, arguments);
+            });
     if (refusal.isEmpty()) {
       return items;
     }
@@ -71,7 +82,9 @@ public final class NamespaceTarget implements Target {
       return first.keyExpiry().map(time -> set.with("pxat").with(time.toString())).orElse(set);
     }
     List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8("hsetex"), key));
-    first.fieldExpiry().ifPresent(time -> words.addAll(List.of(Bytes.utf8("pxat"), Bytes.utf8(time.toString()))));
+    first
+        .fieldExpiry()
+        .ifPresent(time -> words.addAll(List.of(Bytes.utf8("pxat"), Bytes.utf8(time.toString()))));
     words.addAll(List.of(Bytes.utf8("fields"), Bytes.utf8(String.valueOf(items.size()))));
     items.forEach(item -> words.addAll(List.of(item.field().orElseThrow(), item.value())));
     return new Arguments(words);
@@ -84,12 +97,15 @@ public final class NamespaceTarget implements Target {
   }
 
   private void expireHash(Item.Name name, long unixMillis) {
-    refusalOf(name, database -> {
-      Hash hash = database.hash(name.key());
-      if (hash.exists()) {
-        hash.lifetime().expire(database.allowedEnd(unixMillis));
-      }
-    }).ifPresent(reason -> report.skipped(name, Optional.empty(), "its TTL: " + reason));
+    refusalOf(
+            name,
+            database -> {
+              Hash hash = database.hash(name.key());
+              if (hash.exists()) {
+                hash.lifetime().expire(database.allowedEnd(unixMillis));
+              }
+            })
+        .ifPresent(reason -> report.skipped(name, Optional.empty(), "its TTL: " + reason));
   }
 
   /** Runs a write, and returns why this key cannot be stored. An outage is thrown. */

@@ -1,12 +1,12 @@
 package network.wcn.gateway.copy;
 
-import network.wcn.domain.Bytes;
 import java.util.HashMap;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.domain.Bytes;
+
 /**
  * Moves items in batches of limited size. Writing an item twice has the same effect as writing it
  * once, so an interrupted copy can be repeated.
@@ -24,11 +24,16 @@ public final class Copier {
   private Optional<Item> lastField = Optional.empty();
   private long batchBytes;
 
-  private Copier(Target target, CopyReport report) { this.target = target; this.report = report; }
+  private Copier(Target target, CopyReport report) {
+    this.target = target;
+    this.report = report;
+  }
 
-public static void copy(Source source, Target target, CopyReport report) {
-Copier copier = new Copier(target, report);
-source.read(copier::add); copier.completeHash(); copier.flush();
+  public static void copy(Source source, Target target, CopyReport report) {
+    Copier copier = new Copier(target, report);
+    source.read(copier::add);
+    copier.completeHash();
+    copier.flush();
   }
 
   private void add(Item item) {
@@ -49,7 +54,8 @@ source.read(copier::add); copier.completeHash(); copier.flush();
 
   /** A hash gets its TTL last. If it expired halfway, the remaining fields would never expire. */
   private void completeHash() {
-    lastField.ifPresent(last -> last.keyExpiry().ifPresent(expiry -> completeHashes.put(last.name(), expiry)));
+    lastField.ifPresent(
+        last -> last.keyExpiry().ifPresent(expiry -> completeHashes.put(last.name(), expiry)));
   }
 
   private void flush() {

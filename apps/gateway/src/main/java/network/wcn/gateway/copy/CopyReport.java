@@ -1,13 +1,14 @@
 package network.wcn.gateway.copy;
 
-import network.wcn.domain.Bytes;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.Optional;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.WorkProgress;
+import network.wcn.domain.Bytes;
+
 /**
  * Counts what a copy does, and prints a JSON line to standard error for each key that it leaves
  * out. Safe for use by many threads.
@@ -55,12 +56,19 @@ public final class CopyReport {
   }
 
   private String counts() {
-    return "%s strings and %s hash fields copied, %s skipped, %s expired".formatted(strings, fields, skipped, expired);
+    return "%s strings and %s hash fields copied, %s skipped, %s expired"
+        .formatted(strings, fields, skipped, expired);
   }
 
   /** Prints the totals, and returns the exit status. */
   public int finish() {
-    output.answer(counts(), new JsonObject().put("strings", strings.sum()).put("fields", fields.sum()).put("skipped", skipped.sum()).put("expired", expired.sum()));
+    output.answer(
+        counts(),
+        new JsonObject()
+            .put("strings", strings.sum())
+            .put("fields", fields.sum())
+            .put("skipped", skipped.sum())
+            .put("expired", expired.sum()));
     return skipped.sum() == 0 ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 }

@@ -1,22 +1,24 @@
 package network.wcn.gateway.copy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.Writer;
 import java.nio.channels.Channels;
-import network.wcn.app.base.command.CommandException;
-import java.util.function.Consumer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.io.IOException;
-import network.wcn.app.base.input.InputException;
 import java.nio.file.LinkOption;
-import java.util.List;
-import java.util.Map;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.io.Writer;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.input.InputException;
+
 /** Writes an export. The file gets its name only when it is complete and on the disk. */
 public final class FileTarget implements Target {
   private final Writer out;
@@ -27,15 +29,23 @@ public final class FileTarget implements Target {
     this.report = report;
   }
 
-  /** Creates or replaces {@code file}, readable only by its owner, with what {@code copy} writes. */
+  /**
+   * Creates or replaces {@code file}, readable only by its owner, with what {@code copy} writes.
+   */
   public static void create(Path file, CopyReport report, Consumer<Target> copy) {
-    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+        && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new CommandException(file + " is not a regular file; name a file to create");
     }
     Path partial = file.resolveSibling(file.getFileName() + ".partial");
     try {
       Files.deleteIfExists(partial);
-      try (FileChannel channel = FileChannel.open(partial, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      try (FileChannel channel =
+              FileChannel.open(
+                  partial,
+                  Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                  PosixFilePermissions.asFileAttribute(
+                      PosixFilePermissions.fromString("rw-------")));
           Writer out = Channels.newWriter(channel, UTF_8)) {
         copy.accept(new FileTarget(out, report));
         out.flush();

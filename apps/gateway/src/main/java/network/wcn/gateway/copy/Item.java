@@ -1,8 +1,9 @@
 package network.wcn.gateway.copy;
 
-import network.wcn.domain.Bytes;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+
 /**
  * One string, or one field of a hash. Expirations are in Unix milliseconds, so a slow or repeated
  * copy does not extend them.
@@ -10,7 +11,12 @@ import java.util.stream.Stream;
  * @param keyExpiry of the string, or of the whole hash
  * @param fieldExpiry only if the field has a TTL of its own
  */
-public record Item(Name name, Optional<Bytes> field, Bytes value, Optional<Long> keyExpiry, Optional<Long> fieldExpiry) {
+public record Item(
+    Name name,
+    Optional<Bytes> field,
+    Bytes value,
+    Optional<Long> keyExpiry,
+    Optional<Long> fieldExpiry) {
   /** No record of the network is larger, so readers do not load more. */
   static final int MAX_BYTES = 8 << 20;
 

@@ -1,17 +1,20 @@
 package network.wcn.gateway.copy;
 
-import java.util.Base64;
-import network.wcn.domain.Bytes;
-import java.io.IOException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import network.wcn.domain.Bytes;
+
 /**
- * Format 1 of an export: one JSON object for each item. A later format adds a member {@code format}.
+ * Format 1 of an export: one JSON object for each item. A later format adds a member {@code
+ * format}.
  *
  * @see "docs/use/moving-data.md#file-format"
  */
@@ -20,7 +23,16 @@ final class ItemJson {
   private static final String KEY_EXPIRY = "expires_at_ms";
   private static final String FIELD_EXPIRY = "field_expires_at_ms";
   private static final List<String> MEMBERS =
-      List.of("db", "key", "field", "value", "key_base64", "field_base64", "value_base64", KEY_EXPIRY, FIELD_EXPIRY);
+      List.of(
+          "db",
+          "key",
+          "field",
+          "value",
+          "key_base64",
+          "field_base64",
+          "value_base64",
+          KEY_EXPIRY,
+          FIELD_EXPIRY);
 
   /** In 1973. A smaller number is a TTL or is in seconds, and the item would count as expired. */
   private static final long MIN_UNIX_MILLIS = 100_000_000_000L;
@@ -54,14 +66,18 @@ final class ItemJson {
     }
   }
 
-  /** Reads the object at the parser's position; throws {@link IllegalArgumentException} if it is no item. */
+  /**
+   * Reads the object at the parser's position; throws {@link IllegalArgumentException} if it is no
+   * item.
+   */
   static Item decode(JsonParser parser) throws IOException {
     require(parser.isExpectedStartObjectToken(), "expected one JSON object per line");
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     for (String member = parser.nextFieldName(); member != null; member = parser.nextFieldName()) {
       require(!member.equals("format"), "this format needs a newer release");
       if (!MEMBERS.contains(member)) {
-        throw new IllegalArgumentException("unknown member \"" + member + "\"; expected " + MEMBERS);
+        throw new IllegalArgumentException(
+            "unknown member \"" + member + "\"; expected " + MEMBERS);
       }
       require(parser.nextToken().isScalarValue(), member + " must not be an object or an array");
       json.set(member, parser.readValueAsTree());
@@ -69,12 +85,20 @@ final class ItemJson {
     Optional<Bytes> field = bytes(json, "field");
     require(field.isPresent() || !json.hasNonNull(FIELD_EXPIRY), FIELD_EXPIRY + " needs a field");
     JsonNode database = json.path("db");
-    require(!json.hasNonNull("db") || (database.isInt() && database.intValue() >= 0), "db must be an integer from 0");
-    return new Item(new Item.Name(database.intValue(), required(json, "key")), field, required(json, "value"), expiry(json, KEY_EXPIRY), expiry(json, FIELD_EXPIRY));
+    require(
+        !json.hasNonNull("db") || (database.isInt() && database.intValue() >= 0),
+        "db must be an integer from 0");
+    return new Item(
+        new Item.Name(database.intValue(), required(json, "key")),
+        field,
+        required(json, "value"),
+        expiry(json, KEY_EXPIRY),
+        expiry(json, FIELD_EXPIRY));
   }
 
   private static Bytes required(JsonNode json, String member) {
-    return bytes(json, member).orElseThrow(() -> new IllegalArgumentException(member + " is missing"));
+    return bytes(json, member)
+        .orElseThrow(() -> new IllegalArgumentException(member + " is missing"));
   }
 
   private static Optional<Bytes> bytes(JsonNode json, String member) {
@@ -82,7 +106,9 @@ final class ItemJson {
     Optional<String> encoded = text(json, member + BASE64);
     require(plain.isEmpty() || encoded.isEmpty(), member + " is given both as text and in Base64");
     try {
-      return plain.map(Bytes::utf8).or(() -> encoded.map(text -> Bytes.wrap(Base64.getDecoder().decode(text))));
+      return plain
+          .map(Bytes::utf8)
+          .or(() -> encoded.map(text -> Bytes.wrap(Base64.getDecoder().decode(text))));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(member + BASE64 + " is not Base64", e);
     }
@@ -93,7 +119,9 @@ final class ItemJson {
       return Optional.empty();
     }
     JsonNode value = json.get(member);
-    require(value.isTextual() && UTF_8.newEncoder().canEncode(value.textValue()), member + " must be a string of valid Unicode");
+    require(
+        value.isTextual() && UTF_8.newEncoder().canEncode(value.textValue()),
+        member + " must be a string of valid Unicode");
     return Optional.of(value.textValue());
   }
 
@@ -102,7 +130,9 @@ final class ItemJson {
       return Optional.empty();
     }
     JsonNode value = json.get(member);
-    require(value.canConvertToLong() && value.longValue() >= MIN_UNIX_MILLIS, member + " must be a number: the Unix time in milliseconds");
+    require(
+        value.canConvertToLong() && value.longValue() >= MIN_UNIX_MILLIS,
+        member + " must be a number: the Unix time in milliseconds");
     return Optional.of(value.longValue());
   }
 

@@ -1,20 +1,23 @@
 package network.wcn.gateway.copy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.net.URLDecoder;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * A Redis server, from a URL.
  *
  * @param credentials the arguments of {@code AUTH}, if any
  * @param database the only database to copy, if any
  */
-public record RedisAddress(String host, int port, boolean usesTls, List<String> credentials, Optional<Integer> database) {
+public record RedisAddress(
+    String host, int port, boolean usesTls, List<String> credentials, Optional<Integer> database) {
   private static final int DEFAULT_PORT = 6379;
 
   /** {@link java.net.URI} rejects host names with an underscore, which containers often have. */
@@ -31,15 +34,23 @@ public record RedisAddress(String host, int port, boolean usesTls, List<String> 
   public static RedisAddress parse(String url, Optional<String> password) {
     Matcher parts = URL.matcher(url);
     if (!parts.matches() || number(parts, "port").orElse(0) > 0xffff) {
-      throw new IllegalArgumentException("expected redis://[USER:PASSWORD@]HOST[:PORT][/DB], or rediss:// for TLS");
+      throw new IllegalArgumentException(
+          "expected redis://[USER:PASSWORD@]HOST[:PORT][/DB], or rediss:// for TLS");
     }
-    List<String> credentials = new ArrayList<>(List.of(Objects.requireNonNullElse(parts.group("login"), "").split(":", 2)));
+    List<String> credentials =
+        new ArrayList<>(
+            List.of(Objects.requireNonNullElse(parts.group("login"), "").split(":", 2)));
     credentials.replaceAll(RedisAddress::unescape);
     password.filter(_ -> credentials.size() == 1).ifPresent(credentials::add);
     if (credentials.getFirst().isEmpty()) {
       credentials.removeFirst();
     }
-    return new RedisAddress(parts.group("host"), number(parts, "port").orElse(DEFAULT_PORT), parts.group("tls") != null, List.copyOf(credentials), number(parts, "db"));
+    return new RedisAddress(
+        parts.group("host"),
+        number(parts, "port").orElse(DEFAULT_PORT),
+        parts.group("tls") != null,
+        List.copyOf(credentials),
+        number(parts, "db"));
   }
 
   private static Optional<Integer> number(Matcher parts, String group) {

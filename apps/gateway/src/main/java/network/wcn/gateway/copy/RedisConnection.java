@@ -2,25 +2,26 @@ package network.wcn.gateway.copy;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import network.wcn.domain.Bytes;
-import network.wcn.app.base.command.CommandException;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
-import java.io.OutputStream;
-import network.wcn.gateway.resp.Reply;
-import network.wcn.gateway.resp.ReplyEncoder;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import java.net.Socket;
-import java.util.stream.Stream;
+import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.environment.SystemTrust;
-import java.net.UnknownHostException;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.resp.Reply;
+import network.wcn.gateway.resp.ReplyEncoder;
 import network.wcn.gateway.resp.Version;
+
 /**
  * A blocking RESP2 client. Unlike the usual libraries, it reads a reply element by element and
  * drops oversized values, so its memory does not depend on the server's data. A failure of the
@@ -51,13 +52,21 @@ public final class RedisConnection implements AutoCloseable {
     try {
       connection = new RedisConnection(address, connect(address));
     } catch (IOException e) {
-      throw new CommandException("cannot connect to %s: %s".formatted(address, e instanceof UnknownHostException ? "unknown host" : e.getMessage()), e);
+      throw new CommandException(
+          "cannot connect to %s: %s"
+              .formatted(
+                  address, e instanceof UnknownHostException ? "unknown host" : e.getMessage()),
+          e);
     }
-    Stream<String> greeting = address.credentials().isEmpty() ? Stream.of("PING") : Stream.concat(Stream.of("AUTH"), address.credentials().stream());
+    Stream<String> greeting =
+        address.credentials().isEmpty()
+            ? Stream.of("PING")
+            : Stream.concat(Stream.of("AUTH"), address.credentials().stream());
     if (connection.call(greeting.toArray()) instanceof Reply.Failure(String text)) {
       connection.close();
       // An "unknown command" error would go on to repeat the password.
-      throw connection.rejection(text.split(",", 2)[0] + " (a password goes in the URL or in REDISCLI_AUTH)");
+      throw connection.rejection(
+          text.split(",", 2)[0] + " (a password goes in the URL or in REDISCLI_AUTH)");
     }
     return connection;
   }
@@ -72,7 +81,9 @@ public final class RedisConnection implements AutoCloseable {
     }
     SystemTrust.install();
     SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
-    SSLSocket secure = (SSLSocket) factory.createSocket(plain, address.host(), address.port(), /* autoClose= */ true);
+    SSLSocket secure =
+        (SSLSocket)
+            factory.createSocket(plain, address.host(), address.port(), /* autoClose= */ true);
     SSLParameters parameters = secure.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     secure.setSSLParameters(parameters);
@@ -82,7 +93,10 @@ public final class RedisConnection implements AutoCloseable {
 
   /** Queues a command, whose words are bytes, strings or numbers. The next read sends it. */
   void send(Object... words) {
-    List<Reply> strings = Stream.of(words).map(word -> word instanceof Bytes bytes ? Reply.of(bytes) : Reply.of(word.toString())).toList();
+    List<Reply> strings =
+        Stream.of(words)
+            .map(word -> word instanceof Bytes bytes ? Reply.of(bytes) : Reply.of(word.toString()))
+            .toList();
     try {
       out.write(ReplyEncoder.encode(new Reply.Array(strings), Version.RESP2));
     } catch (IOException e) {
@@ -155,11 +169,16 @@ public final class RedisConnection implements AutoCloseable {
   }
 
   private CommandException notRedis() {
-    return new CommandException(address + " does not answer like Redis; check the port, and use rediss:// for TLS");
+    return new CommandException(
+        address + " does not answer like Redis; check the port, and use rediss:// for TLS");
   }
 
   private CommandException broken(IOException cause) {
-    return new CommandException("lost the connection to %s (%s); it is safe to repeat the command".formatted(address, Objects.requireNonNullElse(cause.getMessage(), "closed by the server")), cause);
+    return new CommandException(
+        "lost the connection to %s (%s); it is safe to repeat the command"
+            .formatted(
+                address, Objects.requireNonNullElse(cause.getMessage(), "closed by the server")),
+        cause);
   }
 
   @Override

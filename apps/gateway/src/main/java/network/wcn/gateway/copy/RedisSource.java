@@ -1,18 +1,19 @@
 package network.wcn.gateway.copy;
 
 import java.util.ArrayList;
-import network.wcn.domain.Bytes;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import network.wcn.gateway.resp.Reply;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.resp.Reply;
+
 /** Reads a running Redis or Valkey with {@code SCAN}, and changes nothing there. */
 public final class RedisSource implements Source {
   private static final int PAGE_SIZE = 256;
@@ -34,7 +35,11 @@ public final class RedisSource implements Source {
   private long keysRead;
 
   /** Takes two connections to one server: the second is used while the first reads a hash. */
-  public RedisSource(RedisConnection values, RedisConnection fieldTtls, Optional<Integer> onlyDatabase, CopyReport report) {
+  public RedisSource(
+      RedisConnection values,
+      RedisConnection fieldTtls,
+      Optional<Integer> onlyDatabase,
+      CopyReport report) {
     this.values = values;
     this.fieldTtls = fieldTtls;
     this.onlyDatabase = onlyDatabase;
@@ -45,7 +50,8 @@ public final class RedisSource implements Source {
 
   /** Without arguments, a known command fails for another reason. */
   static boolean knows(RedisConnection server, String command) {
-    return !(server.call(command) instanceof Reply.Failure(String text) && text.contains("unknown command"));
+    return !(server.call(command) instanceof Reply.Failure(String text)
+        && text.contains("unknown command"));
   }
 
   @Override
@@ -77,7 +83,12 @@ public final class RedisSource implements Source {
     if (info.contains("cluster_enabled:1")) {
       report.warn("this server is one shard of a cluster; copy from each of its primaries");
     }
-    return KEY_COUNT.matcher(info).results().collect(Collectors.toMap(line -> Integer.valueOf(line.group(1)), line -> Long.valueOf(line.group(2))));
+    return KEY_COUNT
+        .matcher(info)
+        .results()
+        .collect(
+            Collectors.toMap(
+                line -> Integer.valueOf(line.group(1)), line -> Long.valueOf(line.group(2))));
   }
 
   private void readDatabase(int database, Consumer<Item> consumer) {
@@ -163,7 +174,8 @@ public final class RedisSource implements Source {
   }
 
   private List<Item> withFieldTtls(List<Item> fields) {
-    fields.forEach(item -> fieldTtls.send("HPEXPIRETIME", item.name().key(), "FIELDS", 1, item.field().orElseThrow()));
+    fields.forEach(item ->
+        fieldTtls.send("HPEXPIRETIME", item.name().key(), "FIELDS", 1, item.field().orElseThrow()));
     List<Item> present = new ArrayList<>();
     for (Item item : fields) {
       boolean hasElement = fieldTtls.read(Reply.Int.class).value() > 0;
@@ -171,7 +183,13 @@ public final class RedisSource implements Source {
       if (time == MISSING) {
         report.expired(item.name(), item.field());
       } else {
-        present.add(new Item(item.name(), item.field(), item.value(), item.keyExpiry(), Optional.of(time).filter(_ -> time != NO_TTL)));
+        present.add(
+            new Item(
+                item.name(),
+                item.field(),
+                item.value(),
+                item.keyExpiry(),
+                Optional.of(time).filter(_ -> time != NO_TTL)));
       }
     }
     return present;

@@ -1,15 +1,16 @@
 package network.wcn.gateway.copy;
 
 import java.util.ArrayList;
-import network.wcn.domain.Bytes;
 import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
+
 /** Writes to Redis 6.2 or newer, or to Valkey, in pipelines. */
 public final class RedisTarget implements Target {
   /** Other errors, such as OOM, READONLY and MOVED, would recur for most keys. */
@@ -43,7 +44,8 @@ public final class RedisTarget implements Target {
     Bytes key = item.name().key();
     if (item.field().isPresent()) {
       server.send("HSET", key, item.field().get(), item.value());
-      item.fieldExpiry().ifPresent(time -> server.send("HPEXPIREAT", key, time, "FIELDS", 1, item.field().get()));
+      item.fieldExpiry()
+          .ifPresent(time -> server.send("HPEXPIREAT", key, time, "FIELDS", 1, item.field().get()));
     } else if (item.keyExpiry().isPresent()) {
       server.send("SET", key, item.value(), "PXAT", item.keyExpiry().get());
     } else {
@@ -55,32 +57,48 @@ public final class RedisTarget implements Target {
     Optional<String> error = readError();
     // HPEXPIREAT returns an error, or an array of one element.
     Optional<String> ttlError = item.fieldExpiry().flatMap(_ -> readError().or(this::readError));
-    error.or(() -> ttlError).ifPresentOrElse(text -> report.skipped(item.name(), item.field(), text), () -> report.copied(item));
+    error
+        .or(() -> ttlError)
+        .ifPresentOrElse(
+            text -> report.skipped(item.name(), item.field(), text), () -> report.copied(item));
   }
 
   /** A key of another type has rejected the fields, and must keep its own TTL. */
   @Override
   public void expireHashes(Map<Item.Name, Long> expirations) {
     List<Map.Entry<Item.Name, Long>> hashes = new ArrayList<>();
-    pipeline(expirations.entrySet(), Map.Entry::getKey, hash -> server.send("HEXISTS", hash.getKey().key(), ""), hash -> {
-      if (readError().filter(text -> text.startsWith("WRONGTYPE")).isEmpty()) {
-        hashes.add(hash);
-      }
-    });
-    pipeline(hashes, Map.Entry::getKey,
+    pipeline(
+        expirations.entrySet(),
+        Map.Entry::getKey,
+        hash -> server.send("HEXISTS", hash.getKey().key(), ""),
+        hash -> {
+          if (readError().filter(text -> text.startsWith("WRONGTYPE")).isEmpty()) {
+            hashes.add(hash);
+          }
+        });
+    pipeline(
+        hashes,
+        Map.Entry::getKey,
         hash -> server.send("PEXPIREAT", hash.getKey().key(), hash.getValue()),
-        hash -> readError().ifPresent(text -> report.skipped(hash.getKey(), Optional.empty(), "its TTL: " + text)));
+        hash ->
+            readError()
+                .ifPresent(
+                    text -> report.skipped(hash.getKey(), Optional.empty(), "its TTL: " + text)));
   }
 
-  private <T> void pipeline(Collection<T> all, Function<T, Item.Name> nameOf, Consumer<T> send, Consumer<T> receive) {
-    all.stream().collect(Collectors.groupingBy(each -> nameOf.apply(each).database())).forEach((database, group) -> {
-      if (database != selected && server.call("SELECT", database) instanceof Reply.Failure(String text)) {
-        throw server.rejection(text + " (to SELECT " + database + ")");
-      }
-      selected = database;
-      group.forEach(send);
-      group.forEach(receive);
-    });
+  private <T> void pipeline(
+      Collection<T> all, Function<T, Item.Name> nameOf, Consumer<T> send, Consumer<T> receive) {
+    all.stream()
+        .collect(Collectors.groupingBy(each -> nameOf.apply(each).database()))
+        .forEach((database, group) -> {
+          if (database != selected
+              && server.call("SELECT", database) instanceof Reply.Failure(String text)) {
+            throw server.rejection(text + " (to SELECT " + database + ")");
+          }
+          selected = database;
+          group.forEach(send);
+          group.forEach(receive);
+        });
   }
 
   private Optional<String> readError() {

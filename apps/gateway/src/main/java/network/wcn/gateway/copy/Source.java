@@ -1,6 +1,7 @@
 package network.wcn.gateway.copy;
 
 import java.util.function.Consumer;
+
 /** Where a copy reads from. It tells the {@link CopyReport} about everything that it leaves out. */
 public interface Source {
   /** Passes on all items, on the calling thread. The fields of a hash follow each other. */

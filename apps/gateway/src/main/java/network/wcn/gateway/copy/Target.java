@@ -2,6 +2,7 @@ package network.wcn.gateway.copy;
 
 import java.util.List;
 import java.util.Map;
+
 /**
  * Where a copy writes to. It tells the {@link CopyReport} about each item, and throws if it cannot
  * take any more.
