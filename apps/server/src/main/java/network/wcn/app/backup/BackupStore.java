@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import network.wcn.app.base.command.WorkProgress;
 
 /** Where backups are kept: a folder, or a bucket. Its {@code toString} names it for people. */
 public interface BackupStore extends AutoCloseable {
@@ -13,12 +14,18 @@ public interface BackupStore extends AutoCloseable {
     void writeTo(OutputStream out) throws IOException;
   }
 
+  /** A file that is being read. */
+  record OpenFile(InputStream content, long sizeBytes) {
+    /** Returns the content, whose reading {@code progress} shows as {@code step}. */
+    public InputStream reporting(WorkProgress progress, String step) {
+      return progress.reading(step, content, sizeBytes);
+    }
+  }
+
   /** Stores a file durably. If that fails, none is left. */
   void write(String name, Content content) throws IOException;
 
-  InputStream read(String name) throws IOException;
-
-  long sizeBytes(String name) throws IOException;
+  OpenFile open(String name) throws IOException;
 
   List<String> names() throws IOException;
 

@@ -1,7 +1,6 @@
 package network.wcn.app.backup;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -51,12 +50,12 @@ public record FolderStore(Path folder) implements BackupStore {
   }
 
   @Override
-  public InputStream read(String name) throws IOException {
-    return Files.newInputStream(folder.resolve(name));
+  public OpenFile open(String name) throws IOException {
+    long sizeBytes = sizeBytes(name);
+    return new OpenFile(Files.newInputStream(folder.resolve(name)), sizeBytes);
   }
 
-  @Override
-  public long sizeBytes(String name) throws IOException {
+  long sizeBytes(String name) throws IOException {
     return Files.size(folder.resolve(name));
   }
 

@@ -51,8 +51,7 @@ public record NetworkBackup(
   private static InputStream open(BackupStore store, String name, WorkProgress progress)
       throws IOException {
     try {
-      long sizeBytes = store.sizeBytes(name);
-      return progress.reading("Verifying the backup", store.read(name), sizeBytes);
+      return store.open(name).reporting(progress, "Verifying the backup");
     } catch (IOException e) {
       throw new UnreadableBackupException(e);
     }

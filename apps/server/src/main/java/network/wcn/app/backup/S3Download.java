@@ -29,6 +29,11 @@ final class S3Download extends InputStream {
     this.object = body.response();
   }
 
+  /** Returns 0 if the server has not stated the size. */
+  long sizeBytes() {
+    return Objects.requireNonNullElse(object.contentLength(), 0L);
+  }
+
   @Override
   public int read() throws IOException {
     byte[] one = new byte[1];
@@ -52,7 +57,7 @@ final class S3Download extends InputStream {
 
   private int readOnce(byte[] bytes, int offset, int length) throws IOException {
     int count = body.read(bytes, offset, length);
-    if (count < 0 && position < Objects.requireNonNullElse(object.contentLength(), 0L)) {
+    if (count < 0 && position < sizeBytes()) {
       throw new EOFException("the connection was closed early");
     }
     position += Math.max(0, count);

@@ -1,7 +1,6 @@
 package network.wcn.app.backup;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 
 /** Keeps backups in a bucket of S3, or of a compatible server, without a local copy. */
@@ -19,17 +18,9 @@ record S3Store(S3Settings settings, S3Calls calls) implements BackupStore {
   }
 
   @Override
-  public InputStream read(String name) throws IOException {
-    return new S3Download(calls, settings.bucket(), settings.prefix() + name);
-  }
-
-  @Override
-  public long sizeBytes(String name) throws IOException {
-    return calls
-        .call(
-            "download of " + name,
-            s3 -> s3.headObject(of -> of.bucket(settings.bucket()).key(settings.prefix() + name)))
-        .contentLength();
+  public OpenFile open(String name) throws IOException {
+    S3Download download = new S3Download(calls, settings.bucket(), settings.prefix() + name);
+    return new OpenFile(download, download.sizeBytes());
   }
 
   @Override

@@ -3,7 +3,6 @@ package network.wcn.app.backup;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +39,7 @@ record SharedDiskStore(
     long spare = spareBytes.getAsLong();
     for (BackupName old : deletable.apply(names())) {
       if (spare < bytes) {
-        spare += sizeBytes(old.file());
+        spare += folder.sizeBytes(old.file());
         delete(old.marker());
         delete(old.file());
         deletedEarly.increment();
@@ -85,13 +84,8 @@ record SharedDiskStore(
   }
 
   @Override
-  public InputStream read(String name) throws IOException {
-    return folder.read(name);
-  }
-
-  @Override
-  public long sizeBytes(String name) throws IOException {
-    return folder.sizeBytes(name);
+  public OpenFile open(String name) throws IOException {
+    return folder.open(name);
   }
 
   @Override

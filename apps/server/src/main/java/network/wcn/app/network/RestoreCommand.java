@@ -116,10 +116,8 @@ final class RestoreCommand implements Callable<Integer> {
   private void restore(BackupStore store, String name, Account owner, NetworkPlan empty)
       throws IOException {
     WorkProgress progress = new WorkProgress();
-    try (InputStream file = store.read(name)) {
-      BackupReader backup =
-          new BackupReader(
-              progress.reading("Writing the machines' records", file, store.sizeBytes(name)));
+    try (InputStream file = store.open(name).reporting(progress, "Writing the machines' records")) {
+      BackupReader backup = new BackupReader(file);
       ContractView view = backup.header().view().view();
       NetworkPlan sealed =
           SealedPlan.open(view, owner)

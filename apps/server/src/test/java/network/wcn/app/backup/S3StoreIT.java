@@ -96,7 +96,7 @@ class S3StoreIT {
                     throw new IOException("a replica is gone");
                   }));
       assertEquals(List.of("whole"), store.names());
-      try (InputStream in = store.read("whole")) {
+      try (InputStream in = store.open("whole").content()) {
         assertTrue(Arrays.equals(content, in.readAllBytes()));
       }
       assertThatThrownBy(stranger::names).hasMessageContaining("403");

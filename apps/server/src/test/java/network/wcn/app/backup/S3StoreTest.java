@@ -87,7 +87,7 @@ class S3StoreTest {
     bucket.objects.put("backup", random(1_000));
     bucket.bytesPerDownload = 90;
     try (BackupStore store = settings().open();
-        InputStream in = store.read("backup")) {
+        InputStream in = store.open("backup").content()) {
       assertEquals(random(1_000), Bytes.wrap(in.readAllBytes()));
     }
   }
@@ -97,7 +97,7 @@ class S3StoreTest {
     bucket.objects.put("backup", BackupHeader.MAGIC.concat(Bytes.fromHex("0100000100")));
     bucket.bytesPerDownload = BackupHeader.MAGIC.size() + 2;
     try (BackupStore store = settings().open();
-        InputStream in = store.read("backup")) {
+        InputStream in = store.open("backup").content()) {
       bucket.bytesPerDownload = 0;
       assertThrows(UnreadableBackupException.class, () -> new BackupReader(in));
     }
