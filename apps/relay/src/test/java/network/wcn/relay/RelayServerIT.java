@@ -219,6 +219,35 @@ class RelayServerIT {
   }
 
   @Test
+  void aRequestThatWaitsHoldsUpNoOtherTopic() throws InterruptedException {
+    TestClient app = new TestClient(start("RELAY_MAX_MESSAGE_BYTES=5").url(), APP);
+    network.setAvailable(false);
+    app.sendPublish(TOPIC, "held");
+
+    assertEquals("PayloadSizeExceeded", error(app.publish(OTHER, "too long")));
+    network.setAvailable(true);
+    assertEquals("", error(app.nextAnswer()));
+  }
+
+  @Test
+  void theSdkInNodeJsGetsNoErrorThatWouldEndItsProgram() throws InterruptedException {
+    TestRelay relay = start("RELAY_MAX_MESSAGE_BYTES=5", "RELAY_MAX_REQUESTS_PER_SEC=2");
+    TestClient app =
+        new TestClient(
+            relay.url()
+                + "?ua=wc-2/js-2.21.8/linux-node-22.1.0/node&auth="
+                + TestTokens.of(APP, relay.url()),
+            Map.of());
+
+    app.sendPublish(TOPIC, "too long");
+
+    for (int count = 0; count < 23; count++) {
+      assertEquals("", error(app.call("irn_unsubscribe", "{'topic':'" + TOPIC + "'}")));
+    }
+    assertEquals(1, log.count("a message can have at most 5 bytes"));
+  }
+
+  @Test
   void aFailingNetworkIsAnErrorAndEndsAResubscribingConnection() throws InterruptedException {
     TestClient app = new TestClient(start("RELAY_MAX_HOLD_SECS=0").url(), APP);
     network.setAvailable(false);

@@ -91,10 +91,14 @@ final class TestClient implements WebSocket.Listener {
     return answers.take();
   }
 
-  JsonNode call(String method, String params) throws InterruptedException {
+  private void send(String method, String params) {
     send(
         "{'id':'1766755200000123456','jsonrpc':'2.0','method':'%s','params':%s}"
             .formatted(method, params));
+  }
+
+  JsonNode call(String method, String params) throws InterruptedException {
+    send(method, params);
     return nextAnswer();
   }
 
@@ -103,7 +107,12 @@ final class TestClient implements WebSocket.Listener {
   }
 
   JsonNode publish(String topic, String text) throws InterruptedException {
-    return call(
+    sendPublish(topic, text);
+    return nextAnswer();
+  }
+
+  void sendPublish(String topic, String text) {
+    send(
         "irn_publish", "{'topic':'%s','message':'%s','ttl':300,'tag':1108}".formatted(topic, text));
   }
 

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import network.wcn.relay.rules.Backlog;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
+import network.wcn.relay.rules.Position;
 import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.Topic;
 
@@ -19,6 +21,9 @@ import network.wcn.relay.rules.Topic;
  */
 final class Cursors {
   static final Duration WRITE_DELAY = Duration.ofSeconds(1);
+
+  /** Reading a few messages again is cheaper than storing that a cursor has passed them. */
+  private static final int PASSED_MESSAGES_PER_WRITE = 8;
 
   private final Context context;
   private final Map<Key, Entry> entries = new HashMap<>();
@@ -54,6 +59,7 @@ final class Cursors {
     /** For messages of relays of 0.4.0, which have no position. */
     private final List<Receipt> receipts = new ArrayList<>(0);
 
+    private final List<Position> overtaking = new ArrayList<>(0);
     private Cursor cursor;
 
     /** Whether it includes the stored cursor, which a write replaces. */
@@ -61,6 +67,7 @@ final class Cursors {
 
     private boolean isWriting;
     private int changes;
+    private int passedSinceWrite;
     private int users;
 
     private Entry(Key key) {
@@ -78,14 +85,16 @@ final class Cursors {
 
     /** Returns the scan for a read that begins now. */
     Backlog newBacklog(int maxMessages) {
-      return new Backlog(cursor, context.nowMicros(), maxMessages);
+      return new Backlog(cursor, context.nowMicros(), maxMessages, Set.copyOf(overtaking));
     }
 
     /** Takes what a read has found, and returns the messages that still wait. */
     List<Message> take(Backlog backlog) {
       cursor = cursor.merge(backlog.cursor());
       isRead = true;
-      if (backlog.hasMoved()) {
+      backlog.overtaking().ifPresentOrElse(overtaking::add, overtaking::clear);
+      passedSinceWrite += backlog.passedCount();
+      if (passedSinceWrite >= PASSED_MESSAGES_PER_WRITE) {
         changed();
       }
       return backlog.waiting().stream().filter(message -> !cursor.covers(message)).toList();
@@ -130,6 +139,7 @@ final class Cursors {
       }
       isWriting = true;
       changes = 0;
+      passedSinceWrite = 0;
       List<Receipt> taken = List.copyOf(receipts);
       receipts.clear();
       var _ =

@@ -39,6 +39,10 @@ final class Mailboxes {
         .read(topic)
         .thenCompose(page -> store.scan(topic, page, List.of(backlog)))
         .thenApply(_ -> cursor.take(backlog))
+        .thenCompose(found ->
+            backlog.end() == Backlog.End.OVERTAKEN
+                ? waiting(client, topic)
+                : CompletableFuture.completedFuture(found))
         .whenComplete((_, _) -> cursor.release());
   }
 

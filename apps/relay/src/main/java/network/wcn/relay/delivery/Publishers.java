@@ -20,7 +20,7 @@ import network.wcn.relay.rules.Topic;
  * used.
  */
 final class Publishers {
-  private static final int MAX_TOPICS = 16;
+  private static final int MAX_TOPICS = 64;
   private static final Duration IDLE_TIME = Duration.ofSeconds(30);
 
   private final Context context;
@@ -37,7 +37,7 @@ final class Publishers {
     this.caller = caller;
   }
 
-  /** Stores publications in their order. If a limit refuses one, none is stored. */
+  /** Stores publications, in order within each topic. If a limit refuses one, none is stored. */
   CompletableFuture<?> publish(List<Publication> publications, long sinceNanos) {
     Hold hold = new Hold(context, sinceNanos);
     Map<Topic, List<Publication>> grouped =
@@ -53,9 +53,12 @@ final class Publishers {
         .thenRun(() ->
             context.options().budgets().publish(caller, publications, context.timers().nanos()))
         .thenCompose(_ ->
-            Futures.inOrder(
-                publications,
-                each -> hold.repeat(() -> publisher.apply(each.topic()).publish(each))));
+            Futures.inParallel(
+                grouped.values(),
+                ofTopic ->
+                    Futures.inOrder(
+                        ofTopic,
+                        each -> hold.repeat(() -> publisher.apply(each.topic()).publish(each)))));
   }
 
   private Publisher publisherOf(Topic topic) {

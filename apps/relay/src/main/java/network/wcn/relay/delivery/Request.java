@@ -1,10 +1,10 @@
 package network.wcn.relay.delivery;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.wcn.relay.rules.Publication;
 import network.wcn.relay.rules.Topic;
 
@@ -13,23 +13,29 @@ public sealed interface Request {
   /** Topics of a batch that count as one request. */
   int TOPICS_PER_REQUEST = 10;
 
+  /** Returns the topics that it reads or changes. */
+  List<Topic> topics();
+
   /** Returns how many requests this counts as in the rate limit. */
   default int cost() {
-    return switch (this) {
-      case Publish publish -> Math.max(1, publish.publications().size());
-      case Subscribe(var topics) -> costOf(topics);
-      case Unsubscribe(var topics) -> costOf(topics);
-      case Fetch(var topics) -> costOf(topics);
-      case Receive(var pushIds) -> costOf(pushIds.keySet());
-    };
+    return Math.ceilDiv(topics().size(), TOPICS_PER_REQUEST);
   }
 
-  private static int costOf(Collection<Topic> topics) {
-    return Math.ceilDiv(topics.size(), TOPICS_PER_REQUEST);
-  }
+  /**
+   * Publishes in order within each topic, after subscribing the caller to a topic if one is given.
+   */
+  record Publish(Optional<Topic> subscription, List<Publication> publications) implements Request {
+    @Override
+    public List<Topic> topics() {
+      return Stream.concat(subscription.stream(), publications.stream().map(Publication::topic))
+          .toList();
+    }
 
-  /** Publishes in order, after subscribing the caller to a topic if one is given. */
-  record Publish(Optional<Topic> subscription, List<Publication> publications) implements Request {}
+    @Override
+    public int cost() {
+      return Math.max(1, publications.size());
+    }
+  }
 
   record Subscribe(List<Topic> topics) implements Request {}
 
@@ -39,5 +45,10 @@ public sealed interface Request {
   record Fetch(List<Topic> topics) implements Request {}
 
   /** Acknowledges pushes, also those of earlier connections. */
-  record Receive(Map<Topic, Set<Long>> pushIds) implements Request {}
+  record Receive(Map<Topic, Set<Long>> pushIds) implements Request {
+    @Override
+    public List<Topic> topics() {
+      return List.copyOf(pushIds.keySet());
+    }
+  }
 }

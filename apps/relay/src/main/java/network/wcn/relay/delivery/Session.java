@@ -1,6 +1,7 @@
 package network.wcn.relay.delivery;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,8 @@ public final class Session {
   private boolean isOpen = true;
   private boolean isReadingContents;
 
-  /** Holds pushes back, so that a client knows a subscription before its first message. */
-  private boolean isSubscribing;
+  /** Their pushes are held back, so that a client knows a subscription before its first message. */
+  private final Set<Topic> subscribing = new HashSet<>(0);
 
   Session(
       Context context,
@@ -55,20 +56,21 @@ public final class Session {
   }
 
   /**
-   * Runs a request, and gives its answer to {@code reply}. The next request may begin when the
-   * returned future ends, which never fails.
+   * Runs a request, and gives its answer to {@code reply}. The next request that shares a topic
+   * with it may begin after that call has returned.
    *
    * @param sinceNanos when it arrived
    */
-  public CompletableFuture<?> handle(Request request, long sinceNanos, Consumer<Answer> reply) {
-    return Futures.done()
-        .thenCompose(_ -> run(request, sinceNanos))
-        .exceptionally(failure -> new Answer.Refused(Futures.refusalOf(failure)))
-        .thenAccept(answer -> {
-          reply.accept(answer);
-          isSubscribing = false;
-          resume();
-        });
+  public void handle(Request request, long sinceNanos, Consumer<Answer> reply) {
+    var _ =
+        Futures.done()
+            .thenCompose(_ -> run(request, sinceNanos))
+            .exceptionally(failure -> new Answer.Refused(Futures.refusalOf(failure)))
+            .thenAccept(answer -> {
+              reply.accept(answer);
+              request.topics().forEach(subscribing::remove);
+              resume();
+            });
   }
 
   private CompletableFuture<Answer> run(Request request, long sinceNanos) {
@@ -93,7 +95,7 @@ public final class Session {
 
   private CompletableFuture<?> publish(Request.Publish request, Hold hold, long sinceNanos) {
     request.publications().forEach(context.limits()::check);
-    isSubscribing = request.subscription().isPresent();
+    request.subscription().ifPresent(subscribing::add);
     return Futures.inOrder(
             request.subscription().stream().toList(),
             topic -> hold.repeat(() -> subscriptions.subscribe(this, topic)))
@@ -102,7 +104,7 @@ public final class Session {
 
   /** A limit refuses single topics. A failure of the network ends the whole request. */
   private CompletableFuture<Answer> subscribe(List<Topic> named, Hold hold) {
-    isSubscribing = true;
+    subscribing.addAll(named);
     Map<Topic, RefusedException> refusals = new HashMap<>();
     return Futures.inParallel(
             new LinkedHashSet<>(named),
@@ -158,10 +160,10 @@ public final class Session {
 
   /** Pushes what is queued. Call it when the connection has become writable. */
   public void resume() {
-    if (isReadingContents || isSubscribing || !connection.isWritable()) {
+    if (isReadingContents || !connection.isWritable()) {
       return;
     }
-    List<Message> batch = outbox.nextBatch();
+    List<Message> batch = outbox.nextBatch(subscribing);
     if (batch.isEmpty()) {
       return;
     }
@@ -219,7 +221,7 @@ public final class Session {
     return isOpen;
   }
 
-  boolean isSubscribing() {
-    return isSubscribing;
+  boolean isSubscribing(Topic topic) {
+    return subscribing.contains(topic);
   }
 }

@@ -224,7 +224,7 @@ final class Subscriptions {
   private CompletableFuture<?> renewRoutes(Topic topic, Subscribers subscribers, TopicState page) {
     List<ClientId> withoutRoute =
         subscribers.sessions.keySet().stream()
-            .filter(session -> !session.isSubscribing() && !hasRoute(session.client(), page))
+            .filter(session -> !session.isSubscribing(topic) && !hasRoute(session.client(), page))
             .map(Session::client)
             .distinct()
             .toList();

@@ -5,18 +5,22 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Finds the messages that wait for one client in a read of a topic, and moves its cursor on. */
 public final class Backlog implements TopicScan {
   private final long beganAtMicros;
   private final int maxMessages;
+  private final Set<Position> seenEarlier;
   private final Map<Long, Message> waiting = new LinkedHashMap<>();
 
   /** The number of the latest message that was read of each stream. */
   private final Map<Long, Integer> numbers = new HashMap<>();
 
   private Cursor cursor;
+  private int passedCount;
   private long passedUntilMicros;
   private long passedExpireAtMicros;
 
@@ -24,6 +28,7 @@ public final class Backlog implements TopicScan {
   private long stopMicros;
 
   private End end = End.WHOLE;
+  private Optional<Position> overtaking = Optional.empty();
 
   /** Why no further message is found. */
   public enum End {
@@ -37,8 +42,10 @@ public final class Backlog implements TopicScan {
   /**
    * @param known what this relay knows beyond the stored cursors
    * @param beganAtMicros no later than the read begins
+   * @param seenEarlier the messages that earlier reads have found {@link #overtaking}
    */
-  public Backlog(Cursor known, long beganAtMicros, int maxMessages) {
+  public Backlog(Cursor known, long beganAtMicros, int maxMessages, Set<Position> seenEarlier) {
+    this.seenEarlier = seenEarlier;
     this.cursor = known;
     this.beganAtMicros = beganAtMicros;
     this.maxMessages = maxMessages;
@@ -55,6 +62,7 @@ public final class Backlog implements TopicScan {
       if (!cursor.covers(message) && page.waits(message, cursor.client())) {
         keep(message);
       } else if (message.position().isPresent() && message.publishedAtMicros() < stopMicros) {
+        passedCount += message.publishedAtMicros() < cursor.untilMicros() ? 0 : 1;
         passedUntilMicros = message.publishedAtMicros() + 1;
         passedExpireAtMicros = Math.max(passedExpireAtMicros, message.expiresAtMicros());
       }
@@ -68,20 +76,21 @@ public final class Backlog implements TopicScan {
       end = End.FULL;
     } else if (mayHaveOvertaken(message)) {
       end = End.OVERTAKEN;
+      overtaking = message.position();
     } else {
       waiting.putIfAbsent(message.id().pushId(), message);
     }
   }
 
   /**
-   * A read is no snapshot. A time far ahead is of a wrong clock, and must not hold the topic up.
+   * A read is not a snapshot: of two messages that are written during it, it may see only the
+   * second. The next read sees both.
    */
   private boolean mayHaveOvertaken(Message message) {
-    long lateMicros = message.publishedAtMicros() - beganAtMicros;
-    return lateMicros > 0
-        && lateMicros < Message.SETTLING_MICROS
+    return !message.isPublishedBefore(beganAtMicros)
         && message
             .position()
+            .filter(at -> !seenEarlier.contains(at))
             .filter(at -> at.number() > numbers.getOrDefault(at.stream(), -1) + 1)
             .isPresent();
   }
@@ -102,9 +111,14 @@ public final class Backlog implements TopicScan {
     return end;
   }
 
-  /** Returns whether {@link #cursor} is beyond those that were known or stored. */
-  public boolean hasMoved() {
-    return untilMicros() > cursor.untilMicros();
+  /** Returns the message at which the read ended as {@link End#OVERTAKEN}. */
+  public Optional<Position> overtaking() {
+    return overtaking;
+  }
+
+  /** Returns by how many messages {@link #cursor} is beyond those that were known or stored. */
+  public int passedCount() {
+    return passedCount;
   }
 
   public Cursor cursor() {

@@ -25,6 +25,9 @@ public final class Budgets {
   /** No SDK gives a request or its answer a longer lifetime, unless its program asks for one. */
   private static final long DAY_SECONDS = 86_400;
 
+  /** A client is light until it has stored the budget of an address divided by this. */
+  private static final int LIGHT_CLIENT_DIVISOR = 256;
+
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private final Map<Scope, Allowance> allowances;
@@ -87,7 +90,7 @@ public final class Budgets {
         publications.stream().filter(Budgets::isLasting).mapToLong(Budgets::sizeBytes).sum();
     List<Account> all = accountsOf(caller, nowNanos);
     for (Account account : all) {
-      long max = account.allowance.storedBytes;
+      long max = maxBytes(account, caller, bytes, nowNanos);
       check(account, account.stored.total(now) + bytes, max, Refusal.MAILBOX_LIMIT, "");
       check(
           account,
@@ -119,7 +122,7 @@ public final class Budgets {
         check(
             account,
             account.stored.total(now) + RECORD_BYTES,
-            account.allowance.storedBytes,
+            maxBytes(account, caller, RECORD_BYTES, nowNanos),
             Refusal.SUBSCRIBER_LIMIT,
             ""));
     all.forEach(account -> account.stored.add(RECORD_BYTES, Route.LIFETIME.toSeconds(), now));
@@ -130,6 +133,23 @@ public final class Budgets {
     return account(Scope.RELAY, "", nowNanos)
         .map(account -> account.stored.total(nowNanos / NANOS_PER_SECOND))
         .orElse(0L);
+  }
+
+  /**
+   * Returns an account's limit for a caller. Strangers share an address behind NAT, so an address
+   * has a second budget that only light clients can use. Delivered messages cannot be refunded
+   * instead: they stay on disk until they expire.
+   */
+  private long maxBytes(Account account, Caller caller, long moreBytes, long nowNanos) {
+    long max = account.allowance.storedBytes();
+    boolean hasReserve =
+        account.scope == Scope.ADDRESS
+            && account(Scope.CLIENT, caller.client(), nowNanos)
+                .filter(own ->
+                    own.stored.total(nowNanos / NANOS_PER_SECOND) + moreBytes
+                        <= max / LIGHT_CLIENT_DIVISOR)
+                .isPresent();
+    return hasReserve ? max + Math.min(max, Long.MAX_VALUE - max) : max;
   }
 
   private static void check(

@@ -18,7 +18,7 @@ public record Limits(
   private static final long MIN_TTL_SECONDS = 30;
   public static final int MAX_TTL_SECONDS = 30 * 86_400;
 
-  public static final Limits DEFAULT = new Limits(1 << 20, 1000, 100, 2000, MAX_TTL_SECONDS);
+  public static final Limits DEFAULT = new Limits(1 << 20, 1000, 100, 10_000, MAX_TTL_SECONDS);
 
   /**
    * Checks the size and the lifetime of a publication.

@@ -27,8 +27,11 @@ public record Message(
   /** A message that took longer to store is stored again, with a later time. */
   public static final long MAX_WRITE_MICROS = 10_000_000;
 
-  /** So long after its time, every read finds a message: also if clocks differ by 10 s. */
-  static final long SETTLING_MICROS = 2 * MAX_WRITE_MICROS;
+  /** How much the clocks of two relays may differ. */
+  static final long MAX_CLOCK_SKEW_MICROS = 10_000_000;
+
+  /** Every read that begins this long after a message's time finds the message. */
+  static final long SETTLING_MICROS = MAX_WRITE_MICROS + MAX_CLOCK_SKEW_MICROS;
 
   /** The SDKs repeat an unanswered publication for a minute. */
   private static final long REPEAT_WINDOW_MICROS = 120_000_000L;
@@ -46,6 +49,11 @@ public record Message(
         content.sizeBytes(),
         Optional.of(content).filter(small -> small.sizeBytes() <= MAX_INLINE_BYTES),
         Optional.of(position));
+  }
+
+  /** Returns whether it was certainly published before a time on another relay's clock. */
+  boolean isPublishedBefore(long otherMicros) {
+    return publishedAtMicros + MAX_CLOCK_SKEW_MICROS < otherMicros;
   }
 
   public boolean isExpired(long nowMicros) {

@@ -104,15 +104,17 @@ public final class Outbox {
   }
 
   /** Returns the next messages to push: few enough to hold their contents in memory. */
-  public List<Message> nextBatch() {
+  public List<Message> nextBatch(Set<Topic> heldBack) {
     List<Message> batch = new ArrayList<>();
     long bytes = 0;
     for (Message message : queued.values()) {
       if (batch.size() == MAX_BATCH_MESSAGES || bytes >= MAX_BATCH_BYTES) {
         break;
       }
-      batch.add(message);
-      bytes += message.sizeBytes();
+      if (!heldBack.contains(message.topic())) {
+        batch.add(message);
+        bytes += message.sizeBytes();
+      }
     }
     return batch;
   }

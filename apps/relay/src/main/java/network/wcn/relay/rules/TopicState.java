@@ -13,7 +13,7 @@ import java.util.Set;
  * One page of a topic as it was read from the network: some messages, and all routes and cursors.
  *
  * <p>A message waits for every client but its publisher, until that client has received it. Once
- * somebody has, it no longer waits for those who subscribe later.
+ * somebody has, it no longer waits for those who subscribe later by more than clocks may differ.
  *
  * <p>The network has no transactions. Instead, every party writes first and reads then: a publisher
  * its message, a subscriber its route. Of two that act at the same time, at least one sees what the
@@ -94,7 +94,7 @@ public final class TopicState {
     return !message.publisher().equals(client)
         && !cursorOf(client).covers(message)
         && !receivers.getOrDefault(message.id().pushId(), Set.of()).contains(client)
-        && (subscribers.getOrDefault(client, Long.MAX_VALUE) <= message.publishedAtMicros()
+        && (!message.isPublishedBefore(subscribers.getOrDefault(client, Long.MAX_VALUE))
             || !isReceived(message));
   }
 

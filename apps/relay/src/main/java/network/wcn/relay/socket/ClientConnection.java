@@ -15,22 +15,21 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.relay.delivery.Answer;
 import network.wcn.relay.delivery.Connection;
 import network.wcn.relay.delivery.Delivery;
+import network.wcn.relay.delivery.Relay;
 import network.wcn.relay.delivery.Session;
 import network.wcn.relay.protocol.Inbound;
 import network.wcn.relay.protocol.InboundParser;
 import network.wcn.relay.protocol.Method;
 import network.wcn.relay.protocol.Outbound;
+import network.wcn.relay.protocol.UserAgent;
 import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Refusal;
@@ -43,8 +42,8 @@ import org.slf4j.event.Level;
  * The WebSocket of an admitted client. It lives on its event loop, and hands requests and
  * acknowledgements to its {@link Session} on the relay's thread.
  *
- * <p>Requests run one after the other, in their order. While many wait, or the client does not read
- * what it gets, the socket is not read. So a connection's memory is bounded.
+ * <p>While many requests wait, or the client does not read what it gets, the socket is not read. So
+ * a connection's memory is bounded.
  */
 final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     implements Connection {
@@ -63,6 +62,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   private final RelayProtocol shared;
   private final Caller caller;
+  private final UserAgent agent;
   private final Channel channel;
   private final Closing closing;
   private final Buffers.Meter meter;
@@ -70,23 +70,24 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
   private final SignsOfLife signsOfLife = new SignsOfLife();
   private final ScheduledFuture<?> pings;
 
-  /** The first one is running if {@link #isRunning}. */
-  private final Deque<Waiting> requests = new ArrayDeque<>(2);
+  private final RequestQueue requests = new RequestQueue();
 
   /** Acknowledgements beyond this number are dropped before they cost the relay's thread. */
   private final AtomicLong unacknowledged = new AtomicLong();
 
-  private long waitingBytes;
-  private boolean isRunning;
   private boolean isDraining;
   private int unansweredPings;
 
-  private record Waiting(Inbound.Call call, int sizeBytes, long sinceNanos) {}
-
   ClientConnection(
-      RelayProtocol shared, Caller caller, Channel channel, Closing closing, Buffers.Meter meter) {
+      RelayProtocol shared,
+      Caller caller,
+      UserAgent agent,
+      Channel channel,
+      Closing closing,
+      Buffers.Meter meter) {
     this.shared = shared;
     this.caller = caller;
+    this.agent = agent;
     this.channel = channel;
     this.closing = closing;
     this.meter = meter;
@@ -99,7 +100,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   private void ping() {
     // While the relay holds requests up, the pongs wait behind them.
-    if (signsOfLife.take(channel) || (isRunning && !channel.config().isAutoRead())) {
+    if (signsOfLife.take(channel) || (requests.isRunning() && !channel.config().isAutoRead())) {
       unansweredPings = 0;
     }
     if (unansweredPings++ < MAX_UNANSWERED_PINGS) {
@@ -145,13 +146,12 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
       return; // The client repeats it on its next connection.
     }
     long now = shared.ticker.nanos();
-    if (waitingBytes + sizeBytes > ASSURED_BYTES
+    if (requests.sizeBytes() + sizeBytes > ASSURED_BYTES
         && shared.requestBytes.get() > shared.maxRequestBytes) {
       refuse(call, "the relay is overloaded");
     } else {
       shared.requestBytes.addAndGet(sizeBytes);
-      waitingBytes += sizeBytes;
-      requests.add(new Waiting(call, sizeBytes, now));
+      requests.add(new RequestQueue.Entry(call, sizeBytes, now));
       proceed();
     }
   }
@@ -160,50 +160,60 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     reply(call, new Answer.Refused(new RefusedException(Refusal.TOO_MANY_REQUESTS, reason)));
   }
 
-  /** Begins the next request if it may. Those of a client that has left still run. */
+  /** Begins the requests that may run. Those of a client that has left still run. */
   private void proceed() {
-    if (!isRunning && !requests.isEmpty() && (channel.isWritable() || !channel.isActive())) {
-      isRunning = true;
-      Waiting next = requests.getFirst();
-      shared.relayThread.execute(() -> run(next));
+    if (channel.isWritable() || !channel.isActive()) {
+      requests.beginNext().forEach(this::begin);
     }
     if (isDraining && requests.isEmpty()) {
       closing.begin(Closing.GOING_AWAY, "this relay is shutting down; connect again");
     }
-    channel.config().setAutoRead(channel.isWritable() && waitingBytes < MAX_WAITING_BYTES);
+    channel.config().setAutoRead(channel.isWritable() && requests.sizeBytes() < MAX_WAITING_BYTES);
+  }
+
+  private void begin(RequestQueue.Entry request) {
+    shared.relayThread.execute(() ->
+        session.handle(
+            request.call.request(), request.sinceNanos, answer -> answered(request, answer)));
   }
 
   /** Runs on the relay's thread. */
-  private void run(Waiting request) {
-    Inbound.Call call = request.call();
-    Consumer<Answer> reply =
-        answer -> {
-          shared.metrics.answered(call.method(), shared.ticker.nanos() - request.sinceNanos());
-          reply(call, answer);
-        };
-    var _ =
-        session
-            .handle(call.request(), request.sinceNanos(), reply)
-            .whenCompleteAsync((_, _) -> finish(), channel.eventLoop());
+  private void answered(RequestQueue.Entry request, Answer answer) {
+    if (answer instanceof Answer.Refused(var refusal)
+        && agent.waitsOut(refusal.kind())
+        && isOpen()) {
+      shared.refusals.add(caller.address(), caller.project(), refusal.getMessage());
+      var _ =
+          channel
+              .eventLoop()
+              .schedule(() -> begin(request), Relay.TICK.toMillis(), TimeUnit.MILLISECONDS);
+      return;
+    }
+    try {
+      shared.metrics.answered(request.call.method(), shared.ticker.nanos() - request.sinceNanos);
+      reply(request.call, answer);
+    } finally {
+      channel.eventLoop().execute(() -> finish(request));
+    }
   }
 
-  private void finish() {
-    int sizeBytes = requests.removeFirst().sizeBytes();
-    shared.requestBytes.addAndGet(-sizeBytes);
-    waitingBytes -= sizeBytes;
-    isRunning = false;
+  private void finish(RequestQueue.Entry request) {
+    requests.finish(request);
+    shared.requestBytes.addAndGet(-request.sizeBytes);
     proceed();
   }
 
   private void reply(Inbound.Call call, Answer answer) {
+    Optional<RefusedException> refusal = Outbound.refusal(call.method(), answer);
     WebSocketFrame frame =
         new TextWebSocketFrame(Outbound.answer(caller.client(), call.id(), call.method(), answer));
     if (answer instanceof Answer.Fetched(var deliveries, _) && !deliveries.isEmpty() && isOpen()) {
       sendFetched(frame, deliveries.stream().map(each -> each.message().withoutContent()).toList());
-    } else {
+    } else if (refusal.isEmpty() || agent.takesErrorFor(call.request())) {
       send(frame);
+    } else {
+      frame.release();
     }
-    Optional<RefusedException> refusal = Outbound.refusal(call.method(), answer);
     refusal.ifPresent(refused -> {
       shared.metrics.refused(refused.kind());
       shared.refusals.add(caller.address(), caller.project(), refused.getMessage());

@@ -33,6 +33,7 @@ import network.wcn.clientapp.Subnet;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.relay.protocol.NotAdmittedException;
 import network.wcn.relay.protocol.NotAdmittedException.Reason;
+import network.wcn.relay.protocol.UserAgent;
 import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.ClientId;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +124,7 @@ final class Handshake extends SimpleChannelInboundHandler<FullHttpRequest> {
               new ClientConnection(
                   shared,
                   new Caller(client, subnet, RefusalLog.shown(project)),
+                  UserAgent.parse(parameter(query, "ua")),
                   context.channel(),
                   closing,
                   meter))

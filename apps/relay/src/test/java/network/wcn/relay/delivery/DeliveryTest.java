@@ -88,6 +88,30 @@ class DeliveryTest {
   }
 
   @Test
+  void aSweepStoresNoCursorForASingleMessage() {
+    publish("sign");
+    settle();
+    world.store.operationCount = 0;
+
+    world.run(SWEEP);
+
+    assertEquals(2, world.store.operationCount, "one read by each relay");
+  }
+
+  @Test
+  void aSlowSubscriptionHoldsBackNoPushOfAnotherTopic() {
+    app.setReading(false);
+    wallet.publish("signature");
+    settle();
+    world.isDown = true;
+    app.request(new Request.Subscribe(List.of(new Topic("b".repeat(64)))));
+
+    app.setReading(true);
+
+    assertEquals(List.of("signature"), app.pushed);
+  }
+
+  @Test
   void aLostWakeUpDelaysAMessageUntilTheNextSweep() {
     world.isCut = true;
     publish("sign");

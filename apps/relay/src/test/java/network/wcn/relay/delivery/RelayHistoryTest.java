@@ -30,7 +30,7 @@ class RelayHistoryTest {
         .forEach(seed -> {
           Simulation world = new Simulation(seed, RELAYS, Duration.ofSeconds(15));
           world.hasFaults = true;
-          world.maxSkewMicros = seed % 2 == 0 ? 0 : 4_000_000;
+          world.maxSkewMicros = seed % 2 == 0 ? 0 : 5_000_000;
           check(seed, world, play(world));
         });
   }
@@ -124,9 +124,7 @@ class RelayHistoryTest {
         // What a third client has received need not wait for one that subscribes later.
         List<String> owed =
             peer.published.entrySet().stream()
-                .filter(sent ->
-                    peers.size() == 1
-                        || sent.getValue() - 2L * world.maxSkewMicros > receiver.subscribedAtMicros)
+                .filter(sent -> peers.size() == 1 || sent.getValue() > receiver.subscribedAtMicros)
                 .map(Map.Entry::getKey)
                 .toList();
         assertEquals(owed, got.stream().filter(owed::contains).toList(), where);

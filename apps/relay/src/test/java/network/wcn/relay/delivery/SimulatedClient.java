@@ -97,13 +97,14 @@ final class SimulatedClient {
           isSubscribed
               ? publication(unsent.firstEntry().getKey())
               : new Request.Subscribe(List.of(topic));
-      var _ =
-          session
-              .handle(request, world.nanos(), this::take)
-              .thenRun(() -> {
-                isBusy = false;
-                world.soon(this::proceed);
-              });
+      session.handle(
+          request,
+          world.nanos(),
+          answer -> {
+            take(answer);
+            isBusy = false;
+            world.soon(this::proceed);
+          });
     }
 
     private void take(Answer answer) {
@@ -162,6 +163,6 @@ final class SimulatedClient {
   }
 
   void request(Request request) {
-    var _ = Objects.requireNonNull(link).session.handle(request, world.nanos(), answers::add);
+    Objects.requireNonNull(link).session.handle(request, world.nanos(), answers::add);
   }
 }

@@ -5,11 +5,10 @@ import static network.wcn.relay.rules.Examples.WALLET;
 import static network.wcn.relay.rules.Examples.numbered;
 import static network.wcn.relay.rules.Examples.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ class BacklogTest {
   private static final Cursor NONE = Cursor.empty(WALLET);
 
   private static Backlog read(Cursor stored, int atSeconds, int... numbers) {
-    Backlog backlog = new Backlog(NONE, atSeconds * SECOND, 2);
+    Backlog backlog = new Backlog(NONE, atSeconds * SECOND, 2, Set.of());
     backlog.add(page(IntStream.of(numbers).mapToObj(Examples::numbered).toList(), stored));
     return backlog;
   }
@@ -28,8 +27,8 @@ class BacklogTest {
 
     assertEquals(List.of(numbered(1)), backlog.waiting());
     assertEquals(1, backlog.cursor().untilMicros());
-    assertTrue(backlog.hasMoved());
-    assertFalse(read(backlog.cursor(), 100, 0, 1, 2).hasMoved());
+    assertEquals(1, backlog.passedCount());
+    assertEquals(0, read(backlog.cursor(), 100, 0, 1, 2).passedCount());
     assertEquals(OptionalLong.of(1), read(backlog.cursor(), 100).fromMicros());
   }
 
@@ -52,7 +51,16 @@ class BacklogTest {
   void aMessageThatCameDuringTheReadWaitsForTheOneBeforeIt() {
     assertEquals(Backlog.End.OVERTAKEN, read(NONE, 1, 0, 2).end());
     assertEquals(Backlog.End.WHOLE, read(NONE, 0, 0, 1).end());
-    assertEquals(Backlog.End.WHOLE, read(NONE, 2, 0, 2).end());
-    assertEquals(Backlog.End.WHOLE, read(NONE, 1, 0, 21).end());
+    assertEquals(Backlog.End.OVERTAKEN, read(NONE, 12, 0, 2).end(), "our clock may be ahead");
+    assertEquals(Backlog.End.WHOLE, read(NONE, 13, 0, 2).end());
+  }
+
+  @Test
+  void aGapThatTheNextReadStillShowsHoldsNothingUpWhateverTheClocksSay() {
+    Backlog next =
+        new Backlog(NONE, SECOND, 2, Set.of(read(NONE, 1, 0, 21).overtaking().orElseThrow()));
+    next.add(page(List.of(numbered(0), numbered(21))));
+
+    assertEquals(List.of(numbered(0), numbered(21)), next.waiting());
   }
 }

@@ -62,6 +62,23 @@ class BudgetsTest {
   }
 
   @Test
+  void heavyClientsDoNotLockOutALightOneAtTheirAddress() {
+    Budgets.Allowance allowance = new Budgets.Allowance(1, 512_000);
+    Budgets budgets =
+        new Budgets(
+            Map.of(Budgets.Scope.CLIENT, allowance, Budgets.Scope.ADDRESS, allowance), false);
+    Caller neighbour = new Caller(WALLET, CALLER.address(), "ours");
+    budgets.publish(CALLER, messages(512, 86_400), 0);
+
+    budgets.subscribe(neighbour, 0);
+    budgets.publish(neighbour, messages(1, 300), 0);
+
+    assertEquals(
+        "this address may store at most 512000 bytes",
+        refusal(() -> budgets.publish(neighbour, messages(1, 300), 0)));
+  }
+
+  @Test
   void messagesForAMonthLeaveHalfOfABudgetToThoseOfADay() {
     Budgets budgets = only(Budgets.Scope.RELAY, false);
     budgets.publish(CALLER, messages(2, 86_401), 0);

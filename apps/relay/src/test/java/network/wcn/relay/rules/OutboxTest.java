@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,9 @@ class OutboxTest {
 
   private List<Message> pushAll() {
     List<Message> pushed = new ArrayList<>();
-    for (List<Message> batch = outbox.nextBatch(); !batch.isEmpty(); batch = outbox.nextBatch()) {
+    for (List<Message> batch = outbox.nextBatch(Set.of());
+        !batch.isEmpty();
+        batch = outbox.nextBatch(Set.of())) {
       batch.stream().filter(message -> outbox.push(message, now)).forEach(pushed::add);
     }
     return pushed;
@@ -153,7 +156,7 @@ class OutboxTest {
   void aBatchHasAtMost16Messages() {
     outbox.offerAll(TOPIC, messages(20), now);
 
-    assertEquals(messages(16), outbox.nextBatch());
+    assertEquals(messages(16), outbox.nextBatch(Set.of()));
   }
 
   @Test
@@ -162,7 +165,7 @@ class OutboxTest {
     Message otherHalf = message("y".repeat(128 << 10), START);
     read(half, otherHalf, FIRST);
 
-    assertEquals(List.of(half, otherHalf), outbox.nextBatch());
+    assertEquals(List.of(half, otherHalf), outbox.nextBatch(Set.of()));
   }
 
   @Test

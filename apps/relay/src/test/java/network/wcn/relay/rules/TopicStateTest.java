@@ -76,10 +76,10 @@ class TopicStateTest {
   }
 
   @Test
-  void whatSomebodyHasReceivedWaitsOnlyForEarlierSubscribers() {
+  void whatSomebodyHasReceivedWaitsOnlyForThoseWhoMayHaveSubscribedEarlier() {
     route(APP, 1, 0);
     route(WALLET, 1, 0);
-    route(THIRD, 1, LATER.publishedAtMicros());
+    route(THIRD, 1, LATER.publishedAtMicros() + Message.MAX_CLOCK_SKEW_MICROS);
     assertEquals(Set.of(WALLET, THIRD), Set.copyOf(state().awaiting(FIRST)));
 
     receipts.addAll(List.of(FIRST.receiptOf(WALLET), LATER.receiptOf(WALLET)));
