@@ -1,5 +1,7 @@
 package network.wcn.adapter.rocksdb;
 
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +33,12 @@ final class Rows implements MergeBatch.Stored<RowKey> {
   private final RocksDB database;
   private final ReadOptions options;
   private final Map<RowTable, ColumnFamilyHandle> handles;
-  private final ThreadLocal<Buffers> buffers = ThreadLocal.withInitial(Buffers::new);
+  
+/** Not per thread, because a virtual thread may read only once. */
+private final Queue<Buffers> idleBuffers = new ConcurrentLinkedQueue<>();
 
   /** Memory outside the heap that RocksDB copies keys from, and values from and to. */
-  private static final class Buffers {
+  private final class Buffers implements AutoCloseable {
     private ByteBuffer key = ByteBuffer.allocateDirect(KEY_BUFFER_BYTES);
     private final ByteBuffer value = ByteBuffer.allocateDirect(VALUE_BUFFER_BYTES);
 
@@ -46,8 +50,9 @@ final class Rows implements MergeBatch.Stored<RowKey> {
     }
 
     ByteBuffer value(int limit) {
-      return value.clear().limit(limit);
-    }
+      return value.clear().limit(limit); }
+
+@Override public void close() { idleBuffers.add(this); }
   }
 
   Rows(RocksDB database, ReadOptions options, Map<RowTable, ColumnFamilyHandle> handles) {
@@ -56,7 +61,11 @@ final class Rows implements MergeBatch.Stored<RowKey> {
     this.handles = handles;
   }
 
-  ColumnFamilyHandle handle(RowTable table) {
+  private Buffers takeBuffers() {
+Buffers idle = idleBuffers.poll();
+return idle == null ? new Buffers() : idle; }
+
+ColumnFamilyHandle handle(RowTable table) {
     ColumnFamilyHandle handle = handles.get(table);
     if (handle == null) {
       throw new IllegalStateException("no handle of " + table);
@@ -66,7 +75,7 @@ final class Rows implements MergeBatch.Stored<RowKey> {
 
   @Override
   public Optional<StoredRecord> read(RowKey key) {
-    Buffers mine = buffers.get();
+    try (Buffers mine = takeBuffers()) {
     ByteBuffer value = mine.value(VALUE_BUFFER_BYTES);
     int size = get(key, mine, value);
     if (size == RocksDB.NOT_FOUND) {
@@ -75,22 +84,22 @@ final class Rows implements MergeBatch.Stored<RowKey> {
     return size <= VALUE_BUFFER_BYTES
         ? Optional.of(RowCodec.decode(value))
         : readWhole(key).map(whole -> RowCodec.decode(ByteBuffer.wrap(whole)));
-  }
+  }}
 
   @Override
   public Optional<RecordHeader> readHeader(RowKey key) {
-    Buffers mine = buffers.get();
+    try (Buffers mine = takeBuffers()) {
     ByteBuffer value = mine.value(RowCodec.HEADER_BYTES);
     return get(key, mine, value) == RocksDB.NOT_FOUND
         ? Optional.empty()
         : Optional.of(RowCodec.header(value));
-  }
+  }}
 
   /**
    * Returns whether a read of {@code key} may need the disk. Only a hint; it never uses the disk.
    */
   boolean needsDisk(RowKey key) {
-    Buffers mine = buffers.get();
+    try (Buffers mine = takeBuffers()) {
     KeyMayExist found =
         database.keyMayExist(
             handle(key.table()),
@@ -103,18 +112,18 @@ final class Rows implements MergeBatch.Stored<RowKey> {
       // No row is empty: RocksDB answers so if the index of a file is not in the cache.
       case kExistsWithValue -> found.valueLength == 0;
     };
-  }
+  }}
 
   void put(WriteBatch batch, RowKey key, StoredRecord row) {
     ColumnFamilyHandle handle = handle(key.table());
     int size = RowCodec.size(row);
     try {
       if (size <= VALUE_BUFFER_BYTES) {
-        Buffers mine = buffers.get();
+        try (Buffers mine = takeBuffers()) {
         ByteBuffer value = mine.value(size);
         RowCodec.put(value, row);
         batch.put(handle, mine.key(key.content()), value.flip());
-      } else {
+      }} else {
         batch.put(handle, key.content(), RowCodec.encode(row));
       }
     } catch (RocksDBException e) {

@@ -1,5 +1,8 @@
 package network.wcn.gateway;
 
+import network.wcn.clientapp.NetworkAccess;
+import network.wcn.client.WcnClient;
+import java.util.function.Function;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,16 +39,16 @@ public final class GatewayServer {
 
   /** Connects to the network of the settings, and begins to serve. */
   static TcpListener start(GatewaySettings settings, Lifecycle lifecycle, Readiness readiness) {
-    return start(settings, lifecycle, readiness, new ServedPorts(lifecycle));
+    return start(settings, NetworkAccess::connect, lifecycle, readiness, new ServedPorts(lifecycle));
   }
 
   /** Does the same as a part of a process. */
   @CanIgnoreReturnValue
   public static TcpListener start(
-      GatewaySettings settings, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
+      GatewaySettings settings, Function<NetworkAccess, WcnClient> connector, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
     ClientApp app =
         new ClientApp(
-            settings.app(), settings.app().network()::connect, lifecycle, readiness, ports);
+            settings.app(), () -> connector.apply(settings.app().network()), lifecycle, readiness, ports);
     InstantSource clock = () -> Instant.now().plus(app.client().clockCorrection());
     return new GatewayServer(settings, app, clock).listen();
   }

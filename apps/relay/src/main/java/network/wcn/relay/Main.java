@@ -1,5 +1,6 @@
 package network.wcn.relay;
 
+import network.wcn.clientapp.NetworkAccess;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.EntryPoint;
@@ -21,7 +22,7 @@ public final class Main {
     }
     ServerProcess.run((lifecycle, readiness) ->
         RelayServer.start(
-            RelaySettings.from(ProcessText.environment()),
+            RelaySettings.from(ProcessText.environment()), NetworkAccess::connect,
             lifecycle,
             readiness,
             new ServedPorts(lifecycle)));

@@ -1,5 +1,7 @@
 package network.wcn.relay;
 
+import network.wcn.clientapp.NetworkAccess;
+import java.util.function.Function;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -105,12 +107,12 @@ public final class RelayServer {
 
   /** Connects to the network of the settings, and begins to serve. */
   public static void start(
-      RelaySettings settings, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
+      RelaySettings settings, Function<NetworkAccess, WcnClient> connector, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
     ClientAppSettings common = settings.app();
     var _ =
         new RelayServer(
             settings,
-            new ClientApp(common, common.network()::connect, lifecycle, readiness, ports),
+            new ClientApp(common, () -> connector.apply(common.network()), lifecycle, readiness, ports),
             lifecycle);
   }
 

@@ -141,7 +141,10 @@ public record NetworkAccess(
    *
    * @throws OperationException if no node accepts the client
    */
-  public WcnClient connect() {
+  public WcnClient connect() { return builder().connect(); }
+
+/** Returns a builder with these settings. */
+public WcnClientBuilder builder() {
     WcnClientBuilder builder =
         WcnClient.builder()
             .secretKey(key)
@@ -150,6 +153,6 @@ public record NetworkAccess(
             .sharedSignatures(sharesSignatures)
             .operationTimeout(operationTimeout);
     clusterKey.ifPresent(builder::clusterKey);
-    return builder.connect();
+    return builder;
   }
 }

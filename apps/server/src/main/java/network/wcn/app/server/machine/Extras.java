@@ -1,5 +1,8 @@
 package network.wcn.app.server.machine;
 
+import network.wcn.clientapp.NetworkAccess;
+import network.wcn.client.WcnClient;
+import java.util.function.Function;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,21 +37,21 @@ final class Extras implements AutoCloseable {
   @GuardedBy("this")
   private boolean isClosed;
 
-  Extras(MachineSettings settings, NodeAdapters node, DatabaseServer database) {
+  Extras(MachineSettings settings, NodeAdapters node, DatabaseServer database, Function<NetworkAccess, WcnClient> connector) {
     settings
         .relay()
         .ifPresent(relay ->
             starters.put(
                 "relay",
                 (lifecycle, readiness, ports) ->
-                    RelayServer.start(relay, lifecycle, readiness, ports)));
+                    RelayServer.start(relay, connector, lifecycle, readiness, ports)));
     settings
         .gateway()
         .ifPresent(gateway ->
             starters.put(
                 "gateway",
                 (lifecycle, readiness, ports) ->
-                    GatewayServer.start(gateway, lifecycle, readiness, ports)));
+                    GatewayServer.start(gateway, connector, lifecycle, readiness, ports)));
     settings
         .backup()
         .ifPresent(backup ->

@@ -1,5 +1,8 @@
 package network.wcn.app.server.machine;
 
+import network.wcn.clientapp.NetworkAccess;
+import network.wcn.client.WcnClient;
+import java.util.function.Function;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -42,14 +45,17 @@ public final class MachineServer {
   private final MachineSettings settings;
   private final DatabaseServer databaseServer;
   private final NodeAdapters nodeAdapters;
-  private final FoundingGuard founding;
+  private final Function<NetworkAccess, WcnClient> connector;
+private final FoundingGuard founding;
   private final Part database = new Part("database");
   private final Part node = new Part("node");
 
-  public MachineServer(MachineSettings settings, DatabaseServer database, NodeAdapters node) {
+  /** Relay and gateway get their clients from {@code connector}. */
+public MachineServer(MachineSettings settings, DatabaseServer database, NodeAdapters node, Function<NetworkAccess, WcnClient> connector) {
     this.settings = settings;
     this.databaseServer = database;
     this.nodeAdapters = node;
+this.connector = connector;
     this.founding = new FoundingGuard(settings, node);
   }
 
@@ -72,7 +78,7 @@ public final class MachineServer {
     }
     createDataDirectory();
     settings.folder().trustCertificates();
-    Extras extras = new Extras(settings, nodeAdapters, databaseServer);
+    Extras extras = new Extras(settings, nodeAdapters, databaseServer, connector);
     WorkProgress loading = new WorkProgress();
     new MachinePages(
             readiness, database, node, () -> voter.map(VoterSupervisor::current), extras, loading)

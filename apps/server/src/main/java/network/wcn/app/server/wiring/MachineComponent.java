@@ -17,28 +17,7 @@ import network.wcn.port.time.Ticker;
 public record MachineComponent(MachineServer machine) {
 
   public static MachineComponent of(MachineSettings settings) {
-    MemoryNetwork network = new MemoryNetwork();
-    PeerId database = settings.database().common().secretKey().peerId();
-    PeerId node = settings.node().common().secretKey().peerId();
-    return new MachineComponent(
-        new MachineServer(
-            settings,
-            DatabaseComponent.of(
-                    settings.database(),
-                    (quic, metrics) ->
-                        new DatabaseTransport(quic, inMemory(network, database, metrics)))
-                .server(),
-            NodeComponent.of(
-                settings.node(),
-                (quic, metrics) ->
-                    new NodeTransport(
-                        quic, inMemory(network, node, metrics), settings.node().database()))));
-  }
-
-  private static RpcTransport inMemory(MemoryNetwork network, PeerId identity, Metrics metrics) {
-    // The node holds the same bytes, and all of its peers share this one connection.
-    long waitingBytes = 2 * MemoryBudget.ofProcess().transportBytes();
-    return new MemoryTransport(
-        network, new MemorySettings(identity, waitingBytes, metrics, Ticker.system()));
+    InProcessLinks links = new InProcessLinks(settings);
+return new MachineComponent(new MachineServer(settings, DatabaseComponent.of(settings.database(), links::ofDatabase).server(), NodeComponent.of(settings.node(), links::ofNode), links::connect));
   }
 }

@@ -1,5 +1,6 @@
 package network.wcn.app.server.wiring;
 
+import java.util.function.Predicate;
 import java.util.List;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.port.rpc.LinkSettings;
@@ -10,11 +11,8 @@ import network.wcn.port.rpc.RpcService;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
 
-/**
- * The transport of a machine's node: its own database is called in memory, all else over the
- * network.
- */
-record NodeTransport(RpcTransport network, RpcTransport memory, NodeSettings.Database database)
+/** Calls targets that are in this process in memory, and all others over the network. */
+record DialingInMemory(RpcTransport network, RpcTransport memory, Predicate<LinkTarget> isLocal)
     implements RpcTransport {
   @Override
   public RpcServer serve(ServerSettings settings, List<RpcService> services) {
@@ -32,10 +30,7 @@ record NodeTransport(RpcTransport network, RpcTransport memory, NodeSettings.Dat
   }
 
   private RpcTransport transportTo(LinkTarget target) {
-    boolean isDatabase =
-        target.equals(database.primary(target.api()))
-            || target.equals(database.secondary(target.api()));
-    return isDatabase ? memory : network;
+    return isLocal.test(target) ? memory : network;
   }
 
   @Override

@@ -10,11 +10,8 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
 import network.wcn.port.time.Deadline;
 
-/**
- * The transport of a machine's database: each port is served in memory, for the node, and over the
- * network, for commands such as {@code wcn node doctor}.
- */
-record DatabaseTransport(RpcTransport network, RpcTransport memory) implements RpcTransport {
+/** Serves each port both over the network and, for the other servers of the process, in memory. */
+record ServingInMemory(RpcTransport network, RpcTransport memory) implements RpcTransport {
   @Override
   public RpcServer serve(ServerSettings settings, List<RpcService> services) {
     RpcServer overNetwork = network.serve(settings, services);
@@ -38,7 +35,9 @@ record DatabaseTransport(RpcTransport network, RpcTransport memory) implements R
   }
 
   @Override
-  public void close() {
+public RpcLink dialPerThread(LinkTarget target, LinkSettings settings) { return network.dialPerThread(target, settings); }
+
+@Override public void close() {
     memory.close();
     network.close();
   }
