@@ -1,5 +1,6 @@
 package network.wcn.bench;
 
+import network.wcn.bench.compare.Cassandra;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Option;
       "Compares wcn server, separate node and database processes, and etcd. Starts a"
           + " five-member cluster of each on this machine in turn, and measures it cold and"
           + " warm under the same workloads.",
-      "The WCN servers run with the Java options of the packages. The defaults take about 25 minutes."
+      "With --stores, also compares the gateway of one machine with Valkey, and of three with Cassandra.",
+"The WCN servers run with the Java options of the packages. The defaults take about 25 minutes."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit status: 0 success, 1 failure, 2 usage error."})
@@ -43,7 +45,7 @@ final class CompareCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description =
-          "What to measure, of: ${COMPLETION-CANDIDATES} (default: all, the reference only with"
+          "What to measure, of: ${COMPLETION-CANDIDATES} (default: server, separate, etcd, and the reference with"
               + " --reference).")
   private List<Contender> stores = List.of();
 
@@ -84,6 +86,18 @@ final class CompareCommand implements Callable<Integer> {
       description = "How long to measure each workload (default ${DEFAULT-VALUE}).")
   private int duration;
 
+@Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Divide that time into N rounds, and report their median and range (default ${DEFAULT-VALUE}).")
+private int rounds;
+
+@Option(names = "--valkey", paramLabel = "PROGRAM", defaultValue = "valkey-server", description = "The Valkey server (default: the one on PATH).")
+private String valkey = "";
+
+@Option(names = "--cassandra", paramLabel = "DIR", description = "The lib directory of Cassandra 5.")
+private Optional<Path> cassandra = Optional.empty();
+
+@Option(names = "--cassandra-java", paramLabel = "PROGRAM", defaultValue = "java", description = "Java 17, for Cassandra (default: the one on PATH).")
+private String cassandraJava = "";
+
   @Option(
       names = "--etcd",
       paramLabel = "PROGRAM",
@@ -115,18 +129,18 @@ final class CompareCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     output.requireRange("--base-port", basePort, 1_024, 65_000);
+output.requireRange("--rounds", rounds, 1, 100);
     Schedule schedule =
         new Schedule(
             loads.isEmpty() ? List.of(Load.values()) : loads,
             seconds("--first-minute", firstMinute, 1),
             seconds("--warm-up", warmUp, 0),
             seconds("--lead-in", leadIn, 0),
-            seconds("--duration", duration, 1));
+            seconds("--duration", duration, 1), rounds);
     Comparison.Setup setup =
         new Comparison.Setup(
             directory.orElseGet(ProjectDirectory::buildDirectory).toAbsolutePath(),
-            basePort,
-            etcd,
+            basePort, etcd, valkey, cassandra.map(jars -> new Cassandra(jars.toAbsolutePath(), cassandraJava)),
             reference.map(this::checkedReference));
     Comparison.Clients clients =
         new Comparison.Clients(CompareCommand::connectLibrary, BenchCommand::connect);
@@ -160,8 +174,8 @@ final class CompareCommand implements Callable<Integer> {
   }
 
   private List<Contender> contenders() {
-    if (stores.isEmpty()) {
-      return Stream.of(Contender.values())
+    if (!stores.contains(Contender.CASSANDRA)) { output.warnUnused("--cassandra", "unless --stores names cassandra"); } else if (cassandra.isEmpty()) { throw output.wrongUsage("to measure Cassandra, name its lib directory with --cassandra"); }
+if (stores.isEmpty()) { return Stream.of(Contender.SERVER, Contender.SEPARATE, Contender.ETCD, Contender.REFERENCE)
           .filter(each -> each != Contender.REFERENCE || reference.isPresent())
           .toList();
     }

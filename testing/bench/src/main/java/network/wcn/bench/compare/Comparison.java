@@ -35,9 +35,10 @@ public final class Comparison {
    *
    * @param directory gets a new folder for their data
    * @param etcd name or path of etcd's program
+   * @param valkey name or path of Valkey's server
    * @param reference folder of the reference's programs
    */
-  public record Setup(Path directory, int basePort, String etcd, Optional<Path> reference) {}
+  public record Setup(Path directory, int basePort, String etcd, String valkey, Optional<Cassandra> cassandra, Optional<Path> reference) {}
 
   private final Setup setup;
   private final Schedule schedule;
@@ -57,9 +58,7 @@ public final class Comparison {
     Path directory =
         Files.createTempDirectory(Files.createDirectories(setup.directory()), "compare-");
     JsonObject report = new JsonObject().put("cores", Runtime.getRuntime().availableProcessors());
-    if (contenders.contains(Contender.ETCD)) {
-      report.put("etcd", prepareEtcd(directory));
-    }
+    prepare(contenders, directory, report);
     long seconds =
         contenders.stream()
             .flatMap(each -> schedule.roundsOf(each).stream())
@@ -77,23 +76,27 @@ public final class Comparison {
         "\n" + new Table(rows), report.put("rows", rows.stream().map(Row::json).toList()));
   }
 
-  /** Returns etcd's version. What is missing shows now, and not after the other contenders. */
-  private String prepareEtcd(Path directory) throws IOException, InterruptedException {
-    try (Workplace place = new Workplace(directory);
-        ProgressLine.Ticking _ = showing("building the load generator for etcd")) {
-      String version =
-          place.run(new ProcessBuilder(setup.etcd(), "--version")).lines().findFirst().orElse("");
-      output.printText(version);
-      EtcdStore.buildGenerator(place);
-      return version;
-    } catch (IOException e) {
-      throw new CommandException(
-          "to measure etcd, put etcd (or name it with --etcd) and Go on PATH; or leave it out with"
-              + " --stores server,separate. "
-              + e.getMessage(),
-          e);
-    }
-  }
+  /** Reports the versions of other stores. What is missing shows now, and not after a long run. */
+private void prepare(List<Contender> contenders, Path directory, JsonObject report) throws InterruptedException {
+try (Workplace place = new Workplace(directory); ProgressLine.Ticking _ = showing("building the load generator")) {
+if (contenders.contains(Contender.ETCD)) { report.put("etcd", printVersion(place, setup.etcd())); }
+if (contenders.contains(Contender.VALKEY)) { report.put("valkey", printVersion(place, setup.valkey())); }
+if (contenders.contains(Contender.CASSANDRA)) {
+Cassandra cassandra = setup.cassandra().orElseThrow();
+Path _ = cassandra.memoryAgent();
+report.put("cassandra_java", printVersion(place, cassandra.java()));
+}
+if (contenders.stream().anyMatch(Contender::hasGoClient)) { GoClientStore.buildGenerator(place); }
+} catch (IOException e) {
+throw new CommandException("put Go and the other stores on PATH (or name them with --etcd, --valkey and --cassandra); or leave them out with" + " --stores server,separate. " + e.getMessage(), e);
+}
+}
+
+private String printVersion(Workplace place, String program) throws IOException, InterruptedException {
+String version = place.run(new ProcessBuilder(program, "--version")).lines().findFirst().orElse("");
+output.printText(version);
+return version;
+}
 
   private void measure(Contender contender, Path directory)
       throws IOException, InterruptedException {
@@ -109,7 +112,7 @@ public final class Comparison {
         String task =
             "%s, %s: %d s of load".formatted(contender, round.measured().load(), round.seconds());
         try (ProgressLine.Ticking _ = showing(task)) {
-          rows.add(meter.measure(round));
+          rows.add(meter.measure(round, schedule.samples()));
         }
         output.printText(rows.getLast().text());
       }
@@ -123,7 +126,11 @@ public final class Comparison {
         case SERVER -> WcnStore.startServers(place, setup.basePort(), clients);
         case SEPARATE -> WcnStore.startDevnet(place, Optional.empty(), setup.basePort(), clients);
         case REFERENCE -> WcnStore.startDevnet(place, setup.reference(), setup.basePort(), clients);
-        case ETCD -> EtcdStore.start(place, setup.etcd(), setup.basePort());
+        case ETCD -> new EtcdCluster(place, setup.etcd(), setup.basePort()).start();
+case GATEWAY_1 -> new RedisServers(place, setup.basePort()).startGateways(1);
+case GATEWAY_3 -> new RedisServers(place, setup.basePort()).startGateways(3);
+case VALKEY -> new RedisServers(place, setup.basePort()).startValkey(setup.valkey());
+case CASSANDRA -> setup.cassandra().orElseThrow().start(place, setup.basePort());
       };
     }
   }

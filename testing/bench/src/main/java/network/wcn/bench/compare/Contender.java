@@ -2,7 +2,7 @@ package network.wcn.bench.compare;
 
 import java.util.Locale;
 
-/** A column of the comparison: a store with five replicas on this machine. */
+/** A column of the comparison: a store on this machine. */
 public enum Contender {
   /** Five of {@code wcn server}. */
   SERVER,
@@ -14,20 +14,34 @@ public enum Contender {
   ETCD,
 
   /** Five operators with a database and two nodes of the reference each. */
-  REFERENCE;
+  REFERENCE,
+/** One {@code wcn server}, called through its gateway. */
+GATEWAY_1,
+/** One Valkey server. */
+VALKEY,
+/** Three of {@code wcn server}, called through their gateways. */
+GATEWAY_3,
+/** Three nodes of Cassandra. */
+CASSANDRA;
 
-  boolean takes(Load load) {
-    return this != ETCD || !load.hasMaps();
-  }
+boolean takes(Load load) {
+return switch (this) {
+case SERVER, SEPARATE, REFERENCE -> load != Load.LOCKS_100;
+case ETCD -> load != Load.LOCKS_100 && !load.hasMaps();
+case GATEWAY_1, VALKEY, GATEWAY_3, CASSANDRA -> !load.hasMaps();
+};
+}
+
+boolean hasGoClient() { return this != SERVER && this != SEPARATE && this != REFERENCE; }
 
   /** Returns whether it compiles its code while it runs, and so needs a warm-up. */
   boolean isJava() {
-    return this == SERVER || this == SEPARATE;
+    return this != ETCD && this != REFERENCE && this != VALKEY;
   }
 
   /** Returns the name on the command line. */
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

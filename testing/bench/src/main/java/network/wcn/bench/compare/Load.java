@@ -11,6 +11,8 @@ public enum Load {
   RECORDS_100(100),
   RECORDS_400(400),
   WRITES_100(100),
+/** Writes a new key if it is absent. */
+LOCKS_100(100),
   FIELDS_100(100),
   MAPS_16(16),
   MAPS_400(400);
@@ -28,7 +30,7 @@ public enum Load {
   Mix mix() {
     return switch (this) {
       case FIRST_MINUTE, RECORDS_1, RECORDS_100, RECORDS_400 -> Mix.RECORDS;
-      case WRITES_100 -> Mix.WRITES;
+      case WRITES_100, LOCKS_100 -> Mix.WRITES;
       case FIELDS_100 -> Mix.FIELDS;
       case MAPS_16, MAPS_400 -> Mix.MAPS;
     };

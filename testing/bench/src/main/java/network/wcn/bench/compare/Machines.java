@@ -53,13 +53,14 @@ public final class Machines {
   }
 
   /** Makes the network's folders, and starts nothing. */
-  public static Machines create(Workplace place, int count, int basePort)
+  public static Machines create(Workplace place, int count, int basePort, String... initOptions)
       throws IOException, InterruptedException {
     Machines machines = new Machines(place, count, basePort);
     ProcessBuilder init =
         place.wcn("network", "init", "--out=" + machines.directory, "--base-port=" + basePort);
     IntStream.range(0, count).forEach(machine -> init.command().add("--host=" + host(machine)));
-    String _ = place.run(init);
+    init.command().addAll(List.of(initOptions));
+String _ = place.run(init);
     return machines;
   }
 

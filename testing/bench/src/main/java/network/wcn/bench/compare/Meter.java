@@ -1,5 +1,6 @@
 package network.wcn.bench.compare;
 
+import java.util.ArrayList;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ final class Meter {
     this.place = place;
   }
 
-  Row measure(Schedule.Round round) throws IOException, InterruptedException {
+  Row measure(Schedule.Round round, int sampleCount) throws IOException, InterruptedException {
     for (Schedule.Step step : round.preparation()) {
       fillOnce(step.load());
       Outcome _ = store.run(step.load(), step.duration());
@@ -36,7 +37,9 @@ final class Meter {
     place.requireAlive(servers);
     ResourceUse before = ResourceUse.of(servers);
     ResourceUse compilersBefore = ResourceUse.ofCompilers(servers);
-    Outcome outcome = store.run(load, round.measured().duration());
+    int count = load == Load.FIRST_MINUTE ? 1 : sampleCount; // Servers are new only once.
+List<Outcome> samples = new ArrayList<>();
+while (samples.size() < count) { samples.add(store.run(load, round.measured().duration().dividedBy(count))); }
     place.requireAlive(servers);
     double cpuMicros = ResourceUse.of(servers).cpuMicrosSince(before);
     double compilerMicros = ResourceUse.ofCompilers(servers).cpuMicrosSince(compilersBefore);
@@ -49,8 +52,7 @@ final class Meter {
     return new Row(
         contender,
         load,
-        outcome,
-        cpuMicros / Math.max(1, outcome.answered()),
+        samples, cpuMicros / Math.max(1, samples.stream().mapToLong(Outcome::answered).sum()),
         100 * compilerMicros / Math.max(1, cpuMicros),
         residentBytes,
         proportionalBytes);

@@ -4,7 +4,7 @@ import java.util.Map;
 import network.wcn.bench.load.LoadStatistics;
 
 /**
- * What the callers of one load saw. The load generator for etcd prints it as JSON.
+ * What the callers of one load saw. The load generator in Go prints it as JSON.
  *
  * @param seconds from the first operation's start to the last one's end
  * @param answered how many operations succeeded; only they count in the latencies

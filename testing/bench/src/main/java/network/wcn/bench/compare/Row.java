@@ -1,5 +1,9 @@
 package network.wcn.bench.compare;
 
+import java.util.Map;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import network.wcn.app.base.command.JsonObject;
@@ -15,7 +19,7 @@ import network.wcn.app.base.command.JsonObject;
 record Row(
     Contender contender,
     Load load,
-    Outcome outcome,
+    List<Outcome> samples,
     double cpuMicros,
     double compilerPercent,
     long residentBytes,
@@ -33,8 +37,24 @@ record Row(
               "compiling %",
               "memory MB");
 
-  /** Returns the row, and below it why operations failed. */
-  String text() {
+  Row { samples = samples.stream().sorted(Comparator.comparingDouble(Outcome::perSecond)).toList(); }
+
+/** Returns the median sample, the slower one if there are two, with the errors of all. */
+Outcome outcome() {
+Outcome median = samples.get((samples.size() - 1) / 2);
+Map<String, Long> errors = new TreeMap<>();
+samples.forEach(sample -> sample.errors().forEach((reason, count) -> errors.merge(reason, count, Long::sum)));
+return new Outcome(median.seconds(), median.answered(), errors, median.p50Millis(), median.p99Millis());
+}
+
+/** Returns the median rate, and the range if there are several samples. */
+String rateText() {
+String median = String.format(Locale.ROOT, "%,.0f", outcome().perSecond());
+return samples.size() == 1 ? median : String.format(Locale.ROOT, "%s (%,.0f–%,.0f)", median, samples.getFirst().perSecond(), samples.getLast().perSecond());
+}
+
+/** Returns the row, and below it why operations failed. */
+  String text() { Outcome outcome = outcome();
     return String.format(
             Locale.ROOT,
             "%-10s %-13s %8.0f %8.2f %8.1f %7d %10.0f %12.0f %10d",
@@ -52,13 +72,13 @@ record Row(
             .collect(Collectors.joining());
   }
 
-  JsonObject json() {
+  JsonObject json() { Outcome outcome = outcome();
     return new JsonObject()
         .put("store", contender)
         .put("load", load)
-        .put("seconds", outcome.seconds())
+        .put("seconds", samples.stream().mapToDouble(Outcome::seconds).sum())
         .put("operations_per_second", outcome.perSecond())
-        .put("p50_ms", outcome.p50Millis())
+        .put("min_operations_per_second", samples.getFirst().perSecond()).put("max_operations_per_second", samples.getLast().perSecond()).put("p50_ms", outcome.p50Millis())
         .put("p99_ms", outcome.p99Millis())
         .put("errors", outcome.errors())
         .put("cpu_us_per_operation", cpuMicros)

@@ -12,9 +12,10 @@ import java.util.List;
  * @param warmUp for how long servers in Java get all other loads in turns, unmeasured
  * @param leadIn for how long each of these loads runs before it is measured
  * @param duration for how long it is measured
+ * @param samples into how many measurements that time is divided
  */
 public record Schedule(
-    List<Load> loads, Duration firstMinute, Duration warmUp, Duration leadIn, Duration duration) {
+    List<Load> loads, Duration firstMinute, Duration warmUp, Duration leadIn, Duration duration, int samples) {
   /** Short, so that the compiler sees all kinds of operations before it optimizes for one. */
   private static final Duration WARM_UP_TURN = Duration.ofSeconds(4);
 

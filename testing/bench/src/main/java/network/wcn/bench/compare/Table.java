@@ -24,17 +24,18 @@ record Table(List<Row> rows) {
   }
 
   private String line(String title, Function<Contender, String> cell) {
-    return rows.stream()
+int width = rows.stream().mapToInt(row -> row.rateText().length()).reduce(9, Math::max);
+return rows.stream()
         .map(Row::contender)
         .distinct()
-        .map(cell.andThen(" %9s |"::formatted))
+        .map(cell.andThen((" %" + width + "s |")::formatted))
         .collect(Collectors.joining("", "| %-21s |".formatted(title), ""));
   }
 
   private String speed(Contender contender, Load load) {
     return rowsOf(contender).stream()
         .filter(row -> row.load() == load)
-        .map(row -> String.format(Locale.ROOT, "%,.0f", row.outcome().perSecond()))
+        .map(Row::rateText)
         .findFirst()
         .orElse("");
   }

@@ -1,5 +1,6 @@
 package network.wcn.bench.compare;
 
+import java.net.Socket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,19 @@ public final class Workplace implements AutoCloseable {
     }
   }
 
-  private Process start(ProcessBuilder command) throws IOException {
+  /** Waits until one of {@code servers} accepts TCP connections, and returns {@code host:port}. */
+String awaitPort(String host, int port, List<ProcessHandle> servers) throws InterruptedException {
+while (true) {
+requireAlive(servers);
+try (Socket _ = new Socket(host, port)) {
+return host + ":" + port;
+} catch (IOException _) {
+Thread.sleep(Duration.ofMillis(200));
+}
+}
+}
+
+private Process start(ProcessBuilder command) throws IOException {
     Process process = command.start();
     started.add(() -> List.of(process.toHandle()));
     return process;

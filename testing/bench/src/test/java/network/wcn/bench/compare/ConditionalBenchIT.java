@@ -52,8 +52,8 @@ class ConditionalBenchIT {
     String program = System.getProperty("wcn.etcd");
     if (program != null) {
       try (Workplace place = new Workplace(directory)) {
-        EtcdStore.buildGenerator(place);
-        EtcdStore etcd = EtcdStore.start(place, program, BASE_PORT);
+        GoClientStore.buildGenerator(place);
+GoClientStore etcd = new EtcdCluster(place, program, BASE_PORT).start();
         Outcome _ = etcd.count(1, Duration.ofSeconds(3));
         System.out.println("etcd, one key: " + etcd.count(RIVALS, Rate.ROUND));
       }

@@ -47,7 +47,7 @@ class MeterTest {
     try (Workplace place = new Workplace(directory)) {
       Schedule.Step step = new Schedule.Step(Load.RECORDS_1, Duration.ofSeconds(1));
       return new Meter(Contender.REFERENCE, store, place)
-          .measure(new Schedule.Round(List.of(), step));
+          .measure(new Schedule.Round(List.of(), step), 3);
     }
   }
 

@@ -1,0 +1,64 @@
+package network.wcn.bench.compare;
+
+import java.util.List;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.util.stream.Stream;
+import java.time.Duration;
+import network.wcn.devnet.ProjectDirectory;
+import network.wcn.bench.load.Mix;
+import network.wcn.bench.load.OperationKind;
+/**
+ * Running servers that a program in Go loads, through the usual client library of their protocol.
+ *
+ * @param protocol {@code etcd}, {@code redis} or {@code cql}
+ */
+record GoClientStore(Workplace place, List<ProcessHandle> processes, String protocol, List<String> endpoints) implements Store {
+  private static final String GENERATOR_SOURCES = "testing/bench/src/main/go/load";
+  private static final Path GENERATOR = ProjectDirectory.buildDirectory().resolve("load");
+
+  /** Builds the load generator, which takes a minute the first time. */
+  static void buildGenerator(Workplace place) throws IOException, InterruptedException {
+    String _ =
+        place.run(
+            new ProcessBuilder("go", "build", "-buildvcs=false", "-o", GENERATOR.toString())
+                .directory(ProjectDirectory.root().resolve(GENERATOR_SOURCES).toFile()));
+  }
+
+  @Override
+  public Outcome fill(Load load) throws IOException, InterruptedException {
+    return generate(load, "-fill");
+  }
+
+  @Override
+  public Outcome run(Load load, Duration duration) throws IOException, InterruptedException {
+    return generate(load, "-duration=" + duration.toMillis() + "ms", "-callers=" + load.callers(), "-lock=" + (load == Load.LOCKS_100));
+  }
+
+  /** Lets callers add to one key, by transactions. */
+  Outcome count(int callers, Duration duration) throws IOException, InterruptedException {
+    return generate(
+        Stream.of("-count", "-duration=" + duration.toMillis() + "ms", "-callers=" + callers));
+  }
+
+  private Outcome generate(Load load, String... options) throws IOException, InterruptedException {
+    return generate(
+        Stream.concat(
+            Stream.of(options),
+            Stream.of(
+                "-keys=" + load.mix().keys().records(),
+                "-reads=" + load.mix().percents().getOrDefault(OperationKind.GET, 0),
+                "-value-size=" + Mix.VALUE_BYTES)));
+  }
+
+  private Outcome generate(Stream<String> options) throws IOException, InterruptedException {
+    ProcessBuilder command =
+        new ProcessBuilder(GENERATOR.toString(), "-protocol=" + protocol, "-endpoints=" + String.join(",", endpoints));
+    options.forEach(command.command()::add);
+    return new ObjectMapper().readValue(place.run(command), Outcome.class);
+  }
+
+  @Override
+  public void close() {}
+}
