@@ -1,11 +1,11 @@
 package network.wcn.adapter.rocksdb;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import network.wcn.domain.record.MergeBatch;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredRecord;
@@ -33,9 +33,9 @@ final class Rows implements MergeBatch.Stored<RowKey> {
   private final RocksDB database;
   private final ReadOptions options;
   private final Map<RowTable, ColumnFamilyHandle> handles;
-  
-/** Not per thread, because a virtual thread may read only once. */
-private final Queue<Buffers> idleBuffers = new ConcurrentLinkedQueue<>();
+
+  /** Not per thread, because a virtual thread may read only once. */
+  private final Queue<Buffers> idleBuffers = new ConcurrentLinkedQueue<>();
 
   /** Memory outside the heap that RocksDB copies keys from, and values from and to. */
   private final class Buffers implements AutoCloseable {
@@ -50,9 +50,13 @@ private final Queue<Buffers> idleBuffers = new ConcurrentLinkedQueue<>();
     }
 
     ByteBuffer value(int limit) {
-      return value.clear().limit(limit); }
+      return value.clear().limit(limit);
+    }
 
-@Override public void close() { idleBuffers.add(this); }
+    @Override
+    public void close() {
+      idleBuffers.add(this);
+    }
   }
 
   Rows(RocksDB database, ReadOptions options, Map<RowTable, ColumnFamilyHandle> handles) {
@@ -62,10 +66,11 @@ private final Queue<Buffers> idleBuffers = new ConcurrentLinkedQueue<>();
   }
 
   private Buffers takeBuffers() {
-Buffers idle = idleBuffers.poll();
-return idle == null ? new Buffers() : idle; }
+    Buffers idle = idleBuffers.poll();
+    return idle == null ? new Buffers() : idle;
+  }
 
-ColumnFamilyHandle handle(RowTable table) {
+  ColumnFamilyHandle handle(RowTable table) {
     ColumnFamilyHandle handle = handles.get(table);
     if (handle == null) {
       throw new IllegalStateException("no handle of " + table);
@@ -76,43 +81,46 @@ ColumnFamilyHandle handle(RowTable table) {
   @Override
   public Optional<StoredRecord> read(RowKey key) {
     try (Buffers mine = takeBuffers()) {
-    ByteBuffer value = mine.value(VALUE_BUFFER_BYTES);
-    int size = get(key, mine, value);
-    if (size == RocksDB.NOT_FOUND) {
-      return Optional.empty();
+      ByteBuffer value = mine.value(VALUE_BUFFER_BYTES);
+      int size = get(key, mine, value);
+      if (size == RocksDB.NOT_FOUND) {
+        return Optional.empty();
+      }
+      return size <= VALUE_BUFFER_BYTES
+          ? Optional.of(RowCodec.decode(value))
+          : readWhole(key).map(whole -> RowCodec.decode(ByteBuffer.wrap(whole)));
     }
-    return size <= VALUE_BUFFER_BYTES
-        ? Optional.of(RowCodec.decode(value))
-        : readWhole(key).map(whole -> RowCodec.decode(ByteBuffer.wrap(whole)));
-  }}
+  }
 
   @Override
   public Optional<RecordHeader> readHeader(RowKey key) {
     try (Buffers mine = takeBuffers()) {
-    ByteBuffer value = mine.value(RowCodec.HEADER_BYTES);
-    return get(key, mine, value) == RocksDB.NOT_FOUND
-        ? Optional.empty()
-        : Optional.of(RowCodec.header(value));
-  }}
+      ByteBuffer value = mine.value(RowCodec.HEADER_BYTES);
+      return get(key, mine, value) == RocksDB.NOT_FOUND
+          ? Optional.empty()
+          : Optional.of(RowCodec.header(value));
+    }
+  }
 
   /**
    * Returns whether a read of {@code key} may need the disk. Only a hint; it never uses the disk.
    */
   boolean needsDisk(RowKey key) {
     try (Buffers mine = takeBuffers()) {
-    KeyMayExist found =
-        database.keyMayExist(
-            handle(key.table()),
-            options,
-            mine.key(key.content()),
-            mine.value(RowCodec.HEADER_BYTES));
-    return switch (found.exists) {
-      case kNotExist -> false;
-      case kExistsWithoutValue -> true;
-      // No row is empty: RocksDB answers so if the index of a file is not in the cache.
-      case kExistsWithValue -> found.valueLength == 0;
-    };
-  }}
+      KeyMayExist found =
+          database.keyMayExist(
+              handle(key.table()),
+              options,
+              mine.key(key.content()),
+              mine.value(RowCodec.HEADER_BYTES));
+      return switch (found.exists) {
+        case kNotExist -> false;
+        case kExistsWithoutValue -> true;
+        // No row is empty: RocksDB answers so if the index of a file is not in the cache.
+        case kExistsWithValue -> found.valueLength == 0;
+      };
+    }
+  }
 
   void put(WriteBatch batch, RowKey key, StoredRecord row) {
     ColumnFamilyHandle handle = handle(key.table());
@@ -120,10 +128,11 @@ ColumnFamilyHandle handle(RowTable table) {
     try {
       if (size <= VALUE_BUFFER_BYTES) {
         try (Buffers mine = takeBuffers()) {
-        ByteBuffer value = mine.value(size);
-        RowCodec.put(value, row);
-        batch.put(handle, mine.key(key.content()), value.flip());
-      }} else {
+          ByteBuffer value = mine.value(size);
+          RowCodec.put(value, row);
+          batch.put(handle, mine.key(key.content()), value.flip());
+        }
+      } else {
         batch.put(handle, key.content(), RowCodec.encode(row));
       }
     } catch (RocksDBException e) {

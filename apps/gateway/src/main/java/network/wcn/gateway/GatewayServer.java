@@ -1,18 +1,18 @@
 package network.wcn.gateway;
 
-import network.wcn.clientapp.NetworkAccess;
-import network.wcn.client.WcnClient;
-import java.util.function.Function;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.client.Records;
+import network.wcn.client.WcnClient;
 import network.wcn.clientapp.ClientApp;
+import network.wcn.clientapp.NetworkAccess;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.command.Accounts;
@@ -39,16 +39,25 @@ public final class GatewayServer {
 
   /** Connects to the network of the settings, and begins to serve. */
   static TcpListener start(GatewaySettings settings, Lifecycle lifecycle, Readiness readiness) {
-    return start(settings, NetworkAccess::connect, lifecycle, readiness, new ServedPorts(lifecycle));
+    return start(
+        settings, NetworkAccess::connect, lifecycle, readiness, new ServedPorts(lifecycle));
   }
 
   /** Does the same as a part of a process. */
   @CanIgnoreReturnValue
   public static TcpListener start(
-      GatewaySettings settings, Function<NetworkAccess, WcnClient> connector, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
+      GatewaySettings settings,
+      Function<NetworkAccess, WcnClient> connector,
+      Lifecycle lifecycle,
+      Readiness readiness,
+      ServedPorts ports) {
     ClientApp app =
         new ClientApp(
-            settings.app(), () -> connector.apply(settings.app().network()), lifecycle, readiness, ports);
+            settings.app(),
+            () -> connector.apply(settings.app().network()),
+            lifecycle,
+            readiness,
+            ports);
     InstantSource clock = () -> Instant.now().plus(app.client().clockCorrection());
     return new GatewayServer(settings, app, clock).listen();
   }

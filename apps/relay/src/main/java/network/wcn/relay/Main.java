@@ -1,11 +1,11 @@
 package network.wcn.relay;
 
-import network.wcn.clientapp.NetworkAccess;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.ServerProcess;
+import network.wcn.clientapp.NetworkAccess;
 
 /** Starts a relay, or runs one of its commands. */
 public final class Main {
@@ -22,7 +22,8 @@ public final class Main {
     }
     ServerProcess.run((lifecycle, readiness) ->
         RelayServer.start(
-            RelaySettings.from(ProcessText.environment()), NetworkAccess::connect,
+            RelaySettings.from(ProcessText.environment()),
+            NetworkAccess::connect,
             lifecycle,
             readiness,
             new ServedPorts(lifecycle)));

@@ -1,7 +1,5 @@
 package network.wcn.relay;
 
-import network.wcn.clientapp.NetworkAccess;
-import java.util.function.Function;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -11,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
@@ -18,6 +17,7 @@ import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.client.WcnClient;
 import network.wcn.clientapp.ClientApp;
 import network.wcn.clientapp.ClientAppSettings;
+import network.wcn.clientapp.NetworkAccess;
 import network.wcn.clientapp.TcpListener;
 import network.wcn.domain.Bytes;
 import network.wcn.port.metrics.Metrics;
@@ -107,12 +107,17 @@ public final class RelayServer {
 
   /** Connects to the network of the settings, and begins to serve. */
   public static void start(
-      RelaySettings settings, Function<NetworkAccess, WcnClient> connector, Lifecycle lifecycle, Readiness readiness, ServedPorts ports) {
+      RelaySettings settings,
+      Function<NetworkAccess, WcnClient> connector,
+      Lifecycle lifecycle,
+      Readiness readiness,
+      ServedPorts ports) {
     ClientAppSettings common = settings.app();
     var _ =
         new RelayServer(
             settings,
-            new ClientApp(common, () -> connector.apply(common.network()), lifecycle, readiness, ports),
+            new ClientApp(
+                common, () -> connector.apply(common.network()), lifecycle, readiness, ports),
             lifecycle);
   }
 

@@ -141,10 +141,12 @@ public record NetworkAccess(
    *
    * @throws OperationException if no node accepts the client
    */
-  public WcnClient connect() { return builder().connect(); }
+  public WcnClient connect() {
+    return builder().connect();
+  }
 
-/** Returns a builder with these settings. */
-public WcnClientBuilder builder() {
+  /** Returns a builder with these settings. */
+  public WcnClientBuilder builder() {
     WcnClientBuilder builder =
         WcnClient.builder()
             .secretKey(key)

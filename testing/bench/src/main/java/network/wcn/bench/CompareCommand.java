@@ -1,6 +1,5 @@
 package network.wcn.bench;
 
-import network.wcn.bench.compare.Cassandra;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.Output;
+import network.wcn.bench.compare.Cassandra;
 import network.wcn.bench.compare.Comparison;
 import network.wcn.bench.compare.Contender;
 import network.wcn.bench.compare.Load;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
           + " five-member cluster of each on this machine in turn, and measures it cold and"
           + " warm under the same workloads.",
       "With --stores, also compares the gateway of one machine with Valkey, and of three with Cassandra.",
-"The WCN servers run with the Java options of the packages. The defaults take about 25 minutes."
+      "The WCN servers run with the Java options of the packages. The defaults take about 25 minutes."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit status: 0 success, 1 failure, 2 usage error."})
@@ -86,17 +86,33 @@ final class CompareCommand implements Callable<Integer> {
       description = "How long to measure each workload (default ${DEFAULT-VALUE}).")
   private int duration;
 
-@Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Divide that time into N rounds, and report their median and range (default ${DEFAULT-VALUE}).")
-private int rounds;
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "3",
+      description =
+          "Divide that time into N rounds, and report their median and range (default ${DEFAULT-VALUE}).")
+  private int rounds;
 
-@Option(names = "--valkey", paramLabel = "PROGRAM", defaultValue = "valkey-server", description = "The Valkey server (default: the one on PATH).")
-private String valkey = "";
+  @Option(
+      names = "--valkey",
+      paramLabel = "PROGRAM",
+      defaultValue = "valkey-server",
+      description = "The Valkey server (default: the one on PATH).")
+  private String valkey = "";
 
-@Option(names = "--cassandra", paramLabel = "DIR", description = "The lib directory of Cassandra 5.")
-private Optional<Path> cassandra = Optional.empty();
+  @Option(
+      names = "--cassandra",
+      paramLabel = "DIR",
+      description = "The lib directory of Cassandra 5.")
+  private Optional<Path> cassandra = Optional.empty();
 
-@Option(names = "--cassandra-java", paramLabel = "PROGRAM", defaultValue = "java", description = "Java 17, for Cassandra (default: the one on PATH).")
-private String cassandraJava = "";
+  @Option(
+      names = "--cassandra-java",
+      paramLabel = "PROGRAM",
+      defaultValue = "java",
+      description = "Java 17, for Cassandra (default: the one on PATH).")
+  private String cassandraJava = "";
 
   @Option(
       names = "--etcd",
@@ -129,18 +145,22 @@ private String cassandraJava = "";
   @Override
   public Integer call() throws InterruptedException {
     output.requireRange("--base-port", basePort, 1_024, 65_000);
-output.requireRange("--rounds", rounds, 1, 100);
+    output.requireRange("--rounds", rounds, 1, 100);
     Schedule schedule =
         new Schedule(
             loads.isEmpty() ? List.of(Load.values()) : loads,
             seconds("--first-minute", firstMinute, 1),
             seconds("--warm-up", warmUp, 0),
             seconds("--lead-in", leadIn, 0),
-            seconds("--duration", duration, 1), rounds);
+            seconds("--duration", duration, 1),
+            rounds);
     Comparison.Setup setup =
         new Comparison.Setup(
             directory.orElseGet(ProjectDirectory::buildDirectory).toAbsolutePath(),
-            basePort, etcd, valkey, cassandra.map(jars -> new Cassandra(jars.toAbsolutePath(), cassandraJava)),
+            basePort,
+            etcd,
+            valkey,
+            cassandra.map(jars -> new Cassandra(jars.toAbsolutePath(), cassandraJava)),
             reference.map(this::checkedReference));
     Comparison.Clients clients =
         new Comparison.Clients(CompareCommand::connectLibrary, BenchCommand::connect);
@@ -174,8 +194,13 @@ output.requireRange("--rounds", rounds, 1, 100);
   }
 
   private List<Contender> contenders() {
-    if (!stores.contains(Contender.CASSANDRA)) { output.warnUnused("--cassandra", "unless --stores names cassandra"); } else if (cassandra.isEmpty()) { throw output.wrongUsage("to measure Cassandra, name its lib directory with --cassandra"); }
-if (stores.isEmpty()) { return Stream.of(Contender.SERVER, Contender.SEPARATE, Contender.ETCD, Contender.REFERENCE)
+    if (!stores.contains(Contender.CASSANDRA)) {
+      output.warnUnused("--cassandra", "unless --stores names cassandra");
+    } else if (cassandra.isEmpty()) {
+      throw output.wrongUsage("to measure Cassandra, name its lib directory with --cassandra");
+    }
+    if (stores.isEmpty()) {
+      return Stream.of(Contender.SERVER, Contender.SEPARATE, Contender.ETCD, Contender.REFERENCE)
           .filter(each -> each != Contender.REFERENCE || reference.isPresent())
           .toList();
     }

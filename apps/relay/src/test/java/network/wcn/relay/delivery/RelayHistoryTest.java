@@ -31,7 +31,7 @@ class RelayHistoryTest {
           Simulation world = new Simulation(seed, RELAYS, Duration.ofSeconds(15));
           world.hasFaults = true;
           world.maxSkewMicros = seed % 2 == 0 ? 0 : 5_000_000;
-          check(seed, world, play(world));
+          check(seed, play(world));
         });
   }
 
@@ -44,7 +44,7 @@ class RelayHistoryTest {
         .forEach(seed -> {
           Simulation world = new Simulation(seed, RELAYS, Duration.ofDays(1));
           List<SimulatedClient> clients = play(world);
-          check(seed, world, clients);
+          check(seed, clients);
           for (Message message : world.store.messages.keySet()) {
             assertEquals(
                 List.of(), world.store.head(message.topic()).awaiting(message), "seed " + seed);
@@ -109,7 +109,7 @@ class RelayHistoryTest {
     return client.id.publicKey().toUtf8();
   }
 
-  private static void check(int seed, Simulation world, List<SimulatedClient> clients) {
+  private static void check(int seed, List<SimulatedClient> clients) {
     for (SimulatedClient receiver : clients) {
       String where = "seed " + seed + ", " + name(receiver);
       assertEquals(List.of(), receiver.violations, where);

@@ -94,7 +94,9 @@ class SingleMachineIT {
                   .toUtf8())
           .contains(
               "wcn_relay_topics{server=\"relay\"}",
-              "wcn_network_backup_verified_timestamp_seconds{server=\"backup\"}");
+              "wcn_network_backup_verified_timestamp_seconds{server=\"backup\"}")
+          .as("gateway and relay call the node in memory")
+          .containsPattern("server=\"node\".*primary_memory.*Coordinator.*} [1-9]");
     }
     assertEquals(
         1,

@@ -38,7 +38,13 @@ public final class Comparison {
    * @param valkey name or path of Valkey's server
    * @param reference folder of the reference's programs
    */
-  public record Setup(Path directory, int basePort, String etcd, String valkey, Optional<Cassandra> cassandra, Optional<Path> reference) {}
+  public record Setup(
+      Path directory,
+      int basePort,
+      String etcd,
+      String valkey,
+      Optional<Cassandra> cassandra,
+      Optional<Path> reference) {}
 
   private final Setup setup;
   private final Schedule schedule;
@@ -77,26 +83,40 @@ public final class Comparison {
   }
 
   /** Reports the versions of other stores. What is missing shows now, and not after a long run. */
-private void prepare(List<Contender> contenders, Path directory, JsonObject report) throws InterruptedException {
-try (Workplace place = new Workplace(directory); ProgressLine.Ticking _ = showing("building the load generator")) {
-if (contenders.contains(Contender.ETCD)) { report.put("etcd", printVersion(place, setup.etcd())); }
-if (contenders.contains(Contender.VALKEY)) { report.put("valkey", printVersion(place, setup.valkey())); }
-if (contenders.contains(Contender.CASSANDRA)) {
-Cassandra cassandra = setup.cassandra().orElseThrow();
-Path _ = cassandra.memoryAgent();
-report.put("cassandra_java", printVersion(place, cassandra.java()));
-}
-if (contenders.stream().anyMatch(Contender::hasGoClient)) { GoClientStore.buildGenerator(place); }
-} catch (IOException e) {
-throw new CommandException("put Go and the other stores on PATH (or name them with --etcd, --valkey and --cassandra); or leave them out with" + " --stores server,separate. " + e.getMessage(), e);
-}
-}
+  private void prepare(List<Contender> contenders, Path directory, JsonObject report)
+      throws InterruptedException {
+    try (Workplace place = new Workplace(directory);
+        ProgressLine.Ticking _ = showing("building the load generator")) {
+      if (contenders.contains(Contender.ETCD)) {
+        report.put("etcd", printVersion(place, setup.etcd()));
+      }
+      if (contenders.contains(Contender.VALKEY)) {
+        report.put("valkey", printVersion(place, setup.valkey()));
+      }
+      if (contenders.contains(Contender.CASSANDRA)) {
+        Cassandra cassandra = setup.cassandra().orElseThrow();
+        Path _ = cassandra.memoryAgent();
+        report.put("cassandra_java", printVersion(place, cassandra.java()));
+      }
+      if (contenders.stream().anyMatch(Contender::hasGoClient)) {
+        GoClientStore.buildGenerator(place);
+      }
+    } catch (IOException e) {
+      throw new CommandException(
+          "put Go and the other stores on PATH (or name them with --etcd, --valkey and --cassandra); or leave them out with"
+              + " --stores server,separate. "
+              + e.getMessage(),
+          e);
+    }
+  }
 
-private String printVersion(Workplace place, String program) throws IOException, InterruptedException {
-String version = place.run(new ProcessBuilder(program, "--version")).lines().findFirst().orElse("");
-output.printText(version);
-return version;
-}
+  private String printVersion(Workplace place, String program)
+      throws IOException, InterruptedException {
+    String version =
+        place.run(new ProcessBuilder(program, "--version")).lines().findFirst().orElse("");
+    output.printText(version);
+    return version;
+  }
 
   private void measure(Contender contender, Path directory)
       throws IOException, InterruptedException {
@@ -127,10 +147,10 @@ return version;
         case SEPARATE -> WcnStore.startDevnet(place, Optional.empty(), setup.basePort(), clients);
         case REFERENCE -> WcnStore.startDevnet(place, setup.reference(), setup.basePort(), clients);
         case ETCD -> new EtcdCluster(place, setup.etcd(), setup.basePort()).start();
-case GATEWAY_1 -> new RedisServers(place, setup.basePort()).startGateways(1);
-case GATEWAY_3 -> new RedisServers(place, setup.basePort()).startGateways(3);
-case VALKEY -> new RedisServers(place, setup.basePort()).startValkey(setup.valkey());
-case CASSANDRA -> setup.cassandra().orElseThrow().start(place, setup.basePort());
+        case GATEWAY_1 -> new RedisServers(place, setup.basePort()).startGateways(1);
+        case GATEWAY_3 -> new RedisServers(place, setup.basePort()).startGateways(3);
+        case VALKEY -> new RedisServers(place, setup.basePort()).startValkey(setup.valkey());
+        case CASSANDRA -> setup.cassandra().orElseThrow().start(place, setup.basePort());
       };
     }
   }

@@ -15,24 +15,26 @@ public enum Contender {
 
   /** Five operators with a database and two nodes of the reference each. */
   REFERENCE,
-/** One {@code wcn server}, called through its gateway. */
-GATEWAY_1,
-/** One Valkey server. */
-VALKEY,
-/** Three of {@code wcn server}, called through their gateways. */
-GATEWAY_3,
-/** Three nodes of Cassandra. */
-CASSANDRA;
+  /** One {@code wcn server}, called through its gateway. */
+  GATEWAY_1,
+  /** One Valkey server. */
+  VALKEY,
+  /** Three of {@code wcn server}, called through their gateways. */
+  GATEWAY_3,
+  /** Three nodes of Cassandra. */
+  CASSANDRA;
 
-boolean takes(Load load) {
-return switch (this) {
-case SERVER, SEPARATE, REFERENCE -> load != Load.LOCKS_100;
-case ETCD -> load != Load.LOCKS_100 && !load.hasMaps();
-case GATEWAY_1, VALKEY, GATEWAY_3, CASSANDRA -> !load.hasMaps();
-};
-}
+  boolean takes(Load load) {
+    return switch (this) {
+      case SERVER, SEPARATE, REFERENCE -> load != Load.LOCKS_100;
+      case ETCD -> load != Load.LOCKS_100 && !load.hasMaps();
+      case GATEWAY_1, VALKEY, GATEWAY_3, CASSANDRA -> !load.hasMaps();
+    };
+  }
 
-boolean hasGoClient() { return this != SERVER && this != SEPARATE && this != REFERENCE; }
+  boolean hasGoClient() {
+    return this != SERVER && this != SEPARATE && this != REFERENCE;
+  }
 
   /** Returns whether it compiles its code while it runs, and so needs a warm-up. */
   boolean isJava() {

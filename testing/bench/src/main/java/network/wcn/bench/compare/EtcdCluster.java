@@ -1,18 +1,21 @@
 package network.wcn.bench.compare;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
 /** A cluster of etcd with its default settings: no TLS, and each write is synced. */
 record EtcdCluster(Workplace place, String program, int basePort) {
-/** Starts the members. The client waits until they have a leader. */
-GoClientStore start() throws IOException {
-List<ProcessHandle> members = new ArrayList<>();
-for (int member = 0; member < Comparison.REPLICAS; member++) { members.add(place.startServer(name(member), command(member))); }
-return new GoClientStore(place, members, "etcd", ofAll(this::clientUrl));
-}
+  /** Starts the members. The client waits until they have a leader. */
+  GoClientStore start() throws IOException {
+    List<ProcessHandle> members = new ArrayList<>();
+    for (int member = 0; member < Comparison.REPLICAS; member++) {
+      members.add(place.startServer(name(member), command(member)));
+    }
+    return new GoClientStore(place, members, "etcd", ofAll(this::clientUrl));
+  }
 
   private ProcessBuilder command(int member) {
     return new ProcessBuilder(
@@ -39,9 +42,6 @@ return new GoClientStore(place, members, "etcd", ofAll(this::clientUrl));
   }
 
   private static List<String> ofAll(IntFunction<String> ofMember) {
-    return IntStream.range(0, Comparison.REPLICAS)
-        .mapToObj(ofMember)
-        .toList();
+    return IntStream.range(0, Comparison.REPLICAS).mapToObj(ofMember).toList();
   }
-
 }

@@ -1,20 +1,23 @@
 package network.wcn.bench.compare;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
 import java.io.IOException;
-import java.util.stream.Stream;
+import java.nio.file.Path;
 import java.time.Duration;
-import network.wcn.devnet.ProjectDirectory;
+import java.util.List;
+import java.util.stream.Stream;
 import network.wcn.bench.load.Mix;
 import network.wcn.bench.load.OperationKind;
+import network.wcn.devnet.ProjectDirectory;
+
 /**
  * Running servers that a program in Go loads, through the usual client library of their protocol.
  *
  * @param protocol {@code etcd}, {@code redis} or {@code cql}
  */
-record GoClientStore(Workplace place, List<ProcessHandle> processes, String protocol, List<String> endpoints) implements Store {
+record GoClientStore(
+    Workplace place, List<ProcessHandle> processes, String protocol, List<String> endpoints)
+    implements Store {
   private static final String GENERATOR_SOURCES = "testing/bench/src/main/go/load";
   private static final Path GENERATOR = ProjectDirectory.buildDirectory().resolve("load");
 
@@ -33,7 +36,11 @@ record GoClientStore(Workplace place, List<ProcessHandle> processes, String prot
 
   @Override
   public Outcome run(Load load, Duration duration) throws IOException, InterruptedException {
-    return generate(load, "-duration=" + duration.toMillis() + "ms", "-callers=" + load.callers(), "-lock=" + (load == Load.LOCKS_100));
+    return generate(
+        load,
+        "-duration=" + duration.toMillis() + "ms",
+        "-callers=" + load.callers(),
+        "-lock=" + (load == Load.LOCKS_100));
   }
 
   /** Lets callers add to one key, by transactions. */
@@ -54,7 +61,10 @@ record GoClientStore(Workplace place, List<ProcessHandle> processes, String prot
 
   private Outcome generate(Stream<String> options) throws IOException, InterruptedException {
     ProcessBuilder command =
-        new ProcessBuilder(GENERATOR.toString(), "-protocol=" + protocol, "-endpoints=" + String.join(",", endpoints));
+        new ProcessBuilder(
+            GENERATOR.toString(),
+            "-protocol=" + protocol,
+            "-endpoints=" + String.join(",", endpoints));
     options.forEach(command.command()::add);
     return new ObjectMapper().readValue(place.run(command), Outcome.class);
   }

@@ -11,8 +11,8 @@ public enum Load {
   RECORDS_100(100),
   RECORDS_400(400),
   WRITES_100(100),
-/** Writes a new key if it is absent. */
-LOCKS_100(100),
+  /** Writes a new key if it is absent. */
+  LOCKS_100(100),
   FIELDS_100(100),
   MAPS_16(16),
   MAPS_400(400);

@@ -60,7 +60,7 @@ public final class Machines {
         place.wcn("network", "init", "--out=" + machines.directory, "--base-port=" + basePort);
     IntStream.range(0, count).forEach(machine -> init.command().add("--host=" + host(machine)));
     init.command().addAll(List.of(initOptions));
-String _ = place.run(init);
+    String _ = place.run(init);
     return machines;
   }
 

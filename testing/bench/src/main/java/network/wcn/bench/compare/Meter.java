@@ -1,7 +1,7 @@
 package network.wcn.bench.compare;
 
-import java.util.ArrayList;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,8 +38,10 @@ final class Meter {
     ResourceUse before = ResourceUse.of(servers);
     ResourceUse compilersBefore = ResourceUse.ofCompilers(servers);
     int count = load == Load.FIRST_MINUTE ? 1 : sampleCount; // Servers are new only once.
-List<Outcome> samples = new ArrayList<>();
-while (samples.size() < count) { samples.add(store.run(load, round.measured().duration().dividedBy(count))); }
+    List<Outcome> samples = new ArrayList<>();
+    while (samples.size() < count) {
+      samples.add(store.run(load, round.measured().duration().dividedBy(count)));
+    }
     place.requireAlive(servers);
     double cpuMicros = ResourceUse.of(servers).cpuMicrosSince(before);
     double compilerMicros = ResourceUse.ofCompilers(servers).cpuMicrosSince(compilersBefore);
@@ -52,7 +54,8 @@ while (samples.size() < count) { samples.add(store.run(load, round.measured().du
     return new Row(
         contender,
         load,
-        samples, cpuMicros / Math.max(1, samples.stream().mapToLong(Outcome::answered).sum()),
+        samples,
+        cpuMicros / Math.max(1, samples.stream().mapToLong(Outcome::answered).sum()),
         100 * compilerMicros / Math.max(1, cpuMicros),
         residentBytes,
         proportionalBytes);

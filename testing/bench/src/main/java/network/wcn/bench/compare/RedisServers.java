@@ -1,37 +1,62 @@
 package network.wcn.bench.compare;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.ArrayList;
-import network.wcn.cli.setup.SettingsText;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import network.wcn.cli.setup.SettingsText;
+
 /** Starts the contenders that speak the Redis protocol. All sync each write before they answer. */
 record RedisServers(Workplace place, int basePort) {
-private static final String HOST = "127.0.0.1";
+  private static final String HOST = "127.0.0.1";
 
-/** Between the ports of the first machine and those of the second. */
-private static final int GATEWAY_OFFSET = 90;
+  /** Between the ports of the first machine and those of the second. */
+  private static final int GATEWAY_OFFSET = 90;
 
-Store startValkey(String program) throws IOException, InterruptedException {
-ProcessBuilder command = new ProcessBuilder(program, "--bind", HOST, "--port", String.valueOf(basePort), "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--dir", place.resolve(".").toString());
-List<ProcessHandle> server = List.of(place.startServer("valkey", command));
-return new GoClientStore(place, server, "redis", List.of(place.awaitPort(HOST, basePort, server)));
-}
+  Store startValkey(String program) throws IOException, InterruptedException {
+    ProcessBuilder command =
+        new ProcessBuilder(
+            program,
+            "--bind",
+            HOST,
+            "--port",
+            String.valueOf(basePort),
+            "--appendonly",
+            "yes",
+            "--appendfsync",
+            "always",
+            "--save",
+            "",
+            "--dir",
+            place.resolve(".").toString());
+    List<ProcessHandle> server = List.of(place.startServer("valkey", command));
+    return new GoClientStore(
+        place, server, "redis", List.of(place.awaitPort(HOST, basePort, server)));
+  }
 
-/** Starts machines that each run a gateway in their {@code wcn server}. */
-Store startGateways(int count) throws IOException, InterruptedException {
-Machines machines = Machines.create(place, count, basePort, "--gateway");
-for (int machine = 0; machine < count; machine++) {
-Path file = machines.folder(machine).resolve("gateway.env");
-Files.writeString(file, new SettingsText().put("GATEWAY_BIND_ADDRESS", HOST).put("GATEWAY_PORT", String.valueOf(gatewayPort(machine))).appliedTo(Files.readString(file)));
-machines.startMachine(machine);
-}
-machines.awaitReady();
-List<String> gateways = new ArrayList<>();
-for (int machine = 0; machine < count; machine++) { gateways.add(place.awaitPort(HOST, gatewayPort(machine), machines.processes())); }
-return new GoClientStore(place, machines.processes(), "redis", gateways);
-}
+  /** Starts machines that each run a gateway in their {@code wcn server}. */
+  Store startGateways(int count) throws IOException, InterruptedException {
+    Machines machines = Machines.create(place, count, basePort, "--gateway");
+    for (int machine = 0; machine < count; machine++) {
+      Path file = machines.folder(machine).resolve("gateway.env");
+      Files.writeString(
+          file,
+          new SettingsText()
+              .put("GATEWAY_BIND_ADDRESS", HOST)
+              .put("GATEWAY_PORT", String.valueOf(gatewayPort(machine)))
+              .appliedTo(Files.readString(file)));
+      machines.startMachine(machine);
+    }
+    machines.awaitReady();
+    List<String> gateways = new ArrayList<>();
+    for (int machine = 0; machine < count; machine++) {
+      gateways.add(place.awaitPort(HOST, gatewayPort(machine), machines.processes()));
+    }
+    return new GoClientStore(place, machines.processes(), "redis", gateways);
+  }
 
-private int gatewayPort(int machine) { return basePort + GATEWAY_OFFSET + machine; }
+  private int gatewayPort(int machine) {
+    return basePort + GATEWAY_OFFSET + machine;
+  }
 }

@@ -1,10 +1,10 @@
 package network.wcn.bench.compare;
 
-import java.util.Map;
-import java.util.List;
-import java.util.TreeMap;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import network.wcn.app.base.command.JsonObject;
 
@@ -37,24 +37,36 @@ record Row(
               "compiling %",
               "memory MB");
 
-  Row { samples = samples.stream().sorted(Comparator.comparingDouble(Outcome::perSecond)).toList(); }
+  Row {
+    samples = samples.stream().sorted(Comparator.comparingDouble(Outcome::perSecond)).toList();
+  }
 
-/** Returns the median sample, the slower one if there are two, with the errors of all. */
-Outcome outcome() {
-Outcome median = samples.get((samples.size() - 1) / 2);
-Map<String, Long> errors = new TreeMap<>();
-samples.forEach(sample -> sample.errors().forEach((reason, count) -> errors.merge(reason, count, Long::sum)));
-return new Outcome(median.seconds(), median.answered(), errors, median.p50Millis(), median.p99Millis());
-}
+  /** Returns the median sample, the slower one if there are two, with the errors of all. */
+  Outcome outcome() {
+    Outcome median = samples.get((samples.size() - 1) / 2);
+    Map<String, Long> errors = new TreeMap<>();
+    samples.forEach(sample ->
+        sample.errors().forEach((reason, count) -> errors.merge(reason, count, Long::sum)));
+    return new Outcome(
+        median.seconds(), median.answered(), errors, median.p50Millis(), median.p99Millis());
+  }
 
-/** Returns the median rate, and the range if there are several samples. */
-String rateText() {
-String median = String.format(Locale.ROOT, "%,.0f", outcome().perSecond());
-return samples.size() == 1 ? median : String.format(Locale.ROOT, "%s (%,.0f–%,.0f)", median, samples.getFirst().perSecond(), samples.getLast().perSecond());
-}
+  /** Returns the median rate, and the range if there are several samples. */
+  String rateText() {
+    String median = String.format(Locale.ROOT, "%,.0f", outcome().perSecond());
+    return samples.size() == 1
+        ? median
+        : String.format(
+            Locale.ROOT,
+            "%s (%,.0f–%,.0f)",
+            median,
+            samples.getFirst().perSecond(),
+            samples.getLast().perSecond());
+  }
 
-/** Returns the row, and below it why operations failed. */
-  String text() { Outcome outcome = outcome();
+  /** Returns the row, and below it why operations failed. */
+  String text() {
+    Outcome outcome = outcome();
     return String.format(
             Locale.ROOT,
             "%-10s %-13s %8.0f %8.2f %8.1f %7d %10.0f %12.0f %10d",
@@ -72,13 +84,16 @@ return samples.size() == 1 ? median : String.format(Locale.ROOT, "%s (%,.0f–%,
             .collect(Collectors.joining());
   }
 
-  JsonObject json() { Outcome outcome = outcome();
+  JsonObject json() {
+    Outcome outcome = outcome();
     return new JsonObject()
         .put("store", contender)
         .put("load", load)
         .put("seconds", samples.stream().mapToDouble(Outcome::seconds).sum())
         .put("operations_per_second", outcome.perSecond())
-        .put("min_operations_per_second", samples.getFirst().perSecond()).put("max_operations_per_second", samples.getLast().perSecond()).put("p50_ms", outcome.p50Millis())
+        .put("min_operations_per_second", samples.getFirst().perSecond())
+        .put("max_operations_per_second", samples.getLast().perSecond())
+        .put("p50_ms", outcome.p50Millis())
         .put("p99_ms", outcome.p99Millis())
         .put("errors", outcome.errors())
         .put("cpu_us_per_operation", cpuMicros)

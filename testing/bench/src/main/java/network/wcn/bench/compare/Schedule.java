@@ -15,7 +15,12 @@ import java.util.List;
  * @param samples into how many measurements that time is divided
  */
 public record Schedule(
-    List<Load> loads, Duration firstMinute, Duration warmUp, Duration leadIn, Duration duration, int samples) {
+    List<Load> loads,
+    Duration firstMinute,
+    Duration warmUp,
+    Duration leadIn,
+    Duration duration,
+    int samples) {
   /** Short, so that the compiler sees all kinds of operations before it optimizes for one. */
   private static final Duration WARM_UP_TURN = Duration.ofSeconds(4);
 

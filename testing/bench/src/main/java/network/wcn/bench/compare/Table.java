@@ -24,8 +24,8 @@ record Table(List<Row> rows) {
   }
 
   private String line(String title, Function<Contender, String> cell) {
-int width = rows.stream().mapToInt(row -> row.rateText().length()).reduce(9, Math::max);
-return rows.stream()
+    int width = rows.stream().mapToInt(row -> row.rateText().length()).reduce(9, Math::max);
+    return rows.stream()
         .map(Row::contender)
         .distinct()
         .map(cell.andThen((" %" + width + "s |")::formatted))

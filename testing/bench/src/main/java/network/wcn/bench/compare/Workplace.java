@@ -1,7 +1,7 @@
 package network.wcn.bench.compare;
 
-import java.net.Socket;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,18 +92,18 @@ public final class Workplace implements AutoCloseable {
   }
 
   /** Waits until one of {@code servers} accepts TCP connections, and returns {@code host:port}. */
-String awaitPort(String host, int port, List<ProcessHandle> servers) throws InterruptedException {
-while (true) {
-requireAlive(servers);
-try (Socket _ = new Socket(host, port)) {
-return host + ":" + port;
-} catch (IOException _) {
-Thread.sleep(Duration.ofMillis(200));
-}
-}
-}
+  String awaitPort(String host, int port, List<ProcessHandle> servers) throws InterruptedException {
+    while (true) {
+      requireAlive(servers);
+      try (Socket _ = new Socket(host, port)) {
+        return host + ":" + port;
+      } catch (IOException _) {
+        Thread.sleep(Duration.ofMillis(200));
+      }
+    }
+  }
 
-private Process start(ProcessBuilder command) throws IOException {
+  private Process start(ProcessBuilder command) throws IOException {
     Process process = command.start();
     started.add(() -> List.of(process.toHandle()));
     return process;

@@ -53,7 +53,7 @@ class ConditionalBenchIT {
     if (program != null) {
       try (Workplace place = new Workplace(directory)) {
         GoClientStore.buildGenerator(place);
-GoClientStore etcd = new EtcdCluster(place, program, BASE_PORT).start();
+        GoClientStore etcd = new EtcdCluster(place, program, BASE_PORT).start();
         Outcome _ = etcd.count(1, Duration.ofSeconds(3));
         System.out.println("etcd, one key: " + etcd.count(RIVALS, Rate.ROUND));
       }

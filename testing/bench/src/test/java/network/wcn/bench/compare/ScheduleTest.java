@@ -16,7 +16,8 @@ class ScheduleTest {
           Duration.ofSeconds(60),
           Duration.ofSeconds(10),
           Duration.ofSeconds(2),
-          Duration.ofSeconds(5), 3);
+          Duration.ofSeconds(5),
+          3);
 
   private static Step step(Load load, int seconds) {
     return new Step(load, Duration.ofSeconds(seconds));

@@ -1,8 +1,5 @@
 package network.wcn.app.server.machine;
 
-import network.wcn.clientapp.NetworkAccess;
-import network.wcn.client.WcnClient;
-import java.util.function.Function;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,12 +7,15 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import network.wcn.app.backup.BackupSchedule;
 import network.wcn.app.backup.NetworkBackup;
 import network.wcn.app.backup.ScheduleSettings;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.node.service.NodeAdapters;
+import network.wcn.client.WcnClient;
+import network.wcn.clientapp.NetworkAccess;
 import network.wcn.gateway.GatewayServer;
 import network.wcn.relay.RelayServer;
 import org.slf4j.Logger;
@@ -37,7 +37,11 @@ final class Extras implements AutoCloseable {
   @GuardedBy("this")
   private boolean isClosed;
 
-  Extras(MachineSettings settings, NodeAdapters node, DatabaseServer database, Function<NetworkAccess, WcnClient> connector) {
+  Extras(
+      MachineSettings settings,
+      NodeAdapters node,
+      DatabaseServer database,
+      Function<NetworkAccess, WcnClient> connector) {
     settings
         .relay()
         .ifPresent(relay ->

@@ -1,8 +1,5 @@
 package network.wcn.app.server.machine;
 
-import network.wcn.clientapp.NetworkAccess;
-import network.wcn.client.WcnClient;
-import java.util.function.Function;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -10,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.adapter.raft.RaftClusterContract;
 import network.wcn.adapter.raft.VoterAddress;
@@ -26,6 +24,8 @@ import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.status.PathsPage;
 import network.wcn.app.voter.VoterServer;
 import network.wcn.app.voter.VoterSettings;
+import network.wcn.client.WcnClient;
+import network.wcn.clientapp.NetworkAccess;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.storage.StoreException;
@@ -46,16 +46,20 @@ public final class MachineServer {
   private final DatabaseServer databaseServer;
   private final NodeAdapters nodeAdapters;
   private final Function<NetworkAccess, WcnClient> connector;
-private final FoundingGuard founding;
+  private final FoundingGuard founding;
   private final Part database = new Part("database");
   private final Part node = new Part("node");
 
   /** Relay and gateway get their clients from {@code connector}. */
-public MachineServer(MachineSettings settings, DatabaseServer database, NodeAdapters node, Function<NetworkAccess, WcnClient> connector) {
+  public MachineServer(
+      MachineSettings settings,
+      DatabaseServer database,
+      NodeAdapters node,
+      Function<NetworkAccess, WcnClient> connector) {
     this.settings = settings;
     this.databaseServer = database;
     this.nodeAdapters = node;
-this.connector = connector;
+    this.connector = connector;
     this.founding = new FoundingGuard(settings, node);
   }
 

@@ -1,8 +1,7 @@
 package network.wcn.app.server.wiring;
 
-import java.util.function.Predicate;
 import java.util.List;
-import network.wcn.app.node.settings.NodeSettings;
+import java.util.function.Predicate;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;

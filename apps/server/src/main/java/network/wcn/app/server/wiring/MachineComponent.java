@@ -1,23 +1,20 @@
 package network.wcn.app.server.wiring;
 
-import network.wcn.adapter.memory.MemoryNetwork;
-import network.wcn.adapter.memory.MemorySettings;
-import network.wcn.adapter.memory.MemoryTransport;
-import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.db.wiring.DatabaseComponent;
 import network.wcn.app.node.wiring.NodeComponent;
 import network.wcn.app.server.machine.MachineServer;
 import network.wcn.app.server.machine.MachineSettings;
-import network.wcn.domain.identity.PeerId;
-import network.wcn.port.metrics.Metrics;
-import network.wcn.port.rpc.RpcTransport;
-import network.wcn.port.time.Ticker;
 
 /** Makes a machine from the components of its database and node, which it connects in memory. */
 public record MachineComponent(MachineServer machine) {
 
   public static MachineComponent of(MachineSettings settings) {
     InProcessLinks links = new InProcessLinks(settings);
-return new MachineComponent(new MachineServer(settings, DatabaseComponent.of(settings.database(), links::ofDatabase).server(), NodeComponent.of(settings.node(), links::ofNode), links::connect));
+    return new MachineComponent(
+        new MachineServer(
+            settings,
+            DatabaseComponent.of(settings.database(), links::ofDatabase).server(),
+            NodeComponent.of(settings.node(), links::ofNode),
+            links::connect));
   }
 }

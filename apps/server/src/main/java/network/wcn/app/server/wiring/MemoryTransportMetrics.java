@@ -1,15 +1,26 @@
 package network.wcn.app.server.wiring;
 
-import network.wcn.port.metrics.Metrics;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
+import network.wcn.port.metrics.Metrics;
+
 /** Labels the gauges of a transport in memory, so that they do not replace those of the network. */
 record MemoryTransportMetrics(Metrics metrics) implements Metrics {
-@Override public Counter counter(String name, String... labels) { return metrics.counter(name, labels); }
+  @Override
+  public Counter counter(String name, String... labels) {
+    return metrics.counter(name, labels);
+  }
 
-@Override public Summary summary(String name, String... labels) { return metrics.summary(name, labels); }
+  @Override
+  public Summary summary(String name, String... labels) {
+    return metrics.summary(name, labels);
+  }
 
-@Override public void gauge(String name, DoubleSupplier value, String... labels) {
-metrics.gauge(name, value, Stream.concat(Stream.of(labels), Stream.of("transport", "memory")).toArray(String[]::new));
-}
+  @Override
+  public void gauge(String name, DoubleSupplier value, String... labels) {
+    metrics.gauge(
+        name,
+        value,
+        Stream.concat(Stream.of(labels), Stream.of("transport", "memory")).toArray(String[]::new));
+  }
 }

@@ -35,9 +35,12 @@ record ServingInMemory(RpcTransport network, RpcTransport memory) implements Rpc
   }
 
   @Override
-public RpcLink dialPerThread(LinkTarget target, LinkSettings settings) { return network.dialPerThread(target, settings); }
+  public RpcLink dialPerThread(LinkTarget target, LinkSettings settings) {
+    return network.dialPerThread(target, settings);
+  }
 
-@Override public void close() {
+  @Override
+  public void close() {
     memory.close();
     network.close();
   }
