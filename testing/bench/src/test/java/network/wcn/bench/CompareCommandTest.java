@@ -24,7 +24,7 @@ class CompareCommandTest {
     CommandRun run = run("--etcd " + directory.resolve("none"));
 
     assertEquals(ExitStatus.FAILED, run.status());
-    assertTrue(run.err().contains("leave it out with --stores server,separate"), run::told);
+    assertTrue(run.err().contains("leave them out with --stores server,separate"), run::told);
     assertEquals("", run.out());
   }
 
