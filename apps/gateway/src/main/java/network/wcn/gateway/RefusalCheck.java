@@ -18,20 +18,26 @@ public final class RefusalCheck {
 
   private RefusalCheck() {}
 
-  /** Reads the gateway's metrics. Finds nothing if the gateway is not running. */
-  public static Checkup examine(GatewaySettings settings) {
+  /** Reads the metrics of a process with a gateway. Finds nothing if it is not running. */
+  public static Checkup examine(int metricsPort) {
     Checkup checkup = new Checkup();
-    Optional<Integer> metricsPort = settings.app().metricsPort();
-    metricsPort
-        .flatMap(port -> HttpPage.ofLocalPort(port, "/metrics", HttpPage.TIMEOUT))
+    HttpPage.ofLocalPort(metricsPort, "/metrics", HttpPage.TIMEOUT)
         .ifPresent(page -> report(page.body().toUtf8(), checkup));
-    if (metricsPort.isEmpty()
-        && !MachineChecks.takenPorts(settings.app().listener().address().getPort()).isEmpty()) {
+    return checkup;
+  }
+
+  static Checkup examine(GatewaySettings settings) {
+    Optional<Integer> metricsPort = settings.app().metricsPort();
+    if (metricsPort.isPresent()) {
+      return examine(metricsPort.get());
+    }
+    Checkup checkup = new Checkup();
+    if (!MachineChecks.takenPorts(settings.app().listener().address().getPort()).isEmpty()) {
       checkup.add(
           NAME,
           Checkup.Verdict.WARN,
           "unknown",
-          "set METRICS_SERVER_PORT, or search the log for \"Refused a command\"");
+          "set METRICS_SERVER_PORT, or run wcn server doctor if the gateway is part of a server");
     }
     return checkup;
   }

@@ -195,6 +195,14 @@ class DifferencesTest {
     expect("MULTI => +OK", "DEL s => +QUEUED", "EXEC => *[]", "GET s => $2");
   }
 
+  /** phpredis drops the text of an error from EXEC, but shows one from a queued command. */
+  @Test
+  void theCommandThatMakesATransactionNonAtomicIsRefusedAtOnce() {
+    assertThat(client.pipeline(List.of("MULTI", "SET s v", "SET t v")).getLast())
+        .startsWith("-NOPERM")
+        .contains("GATEWAY_ALLOW_NON_ATOMIC");
+  }
+
   @Test
   void connectionCommandsRunInsideATransaction() {
     assertThat(

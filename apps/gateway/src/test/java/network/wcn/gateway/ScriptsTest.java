@@ -97,7 +97,7 @@ class ScriptsTest {
             "redis.pcall('hget', 'k', 'f')",
         "redis.pcall('keys', '*')", "redis.pcall('zadd', 'k', 1, 'a')",
             "redis.pcall('publish', 'k', 'a')",
-        "redis.pcall('select', 1)", "redis.pcall('json.get', 'k')",
+        "redis.call('select', 1) redis.pcall('get', 'k')", "redis.pcall('json.get', 'k')",
             "pcall(function() return cmsgpack end)",
         "pcall(string.rep, 'a', 2^30)"
       })
@@ -135,6 +135,13 @@ class ScriptsTest {
                 "SELECT 0",
                 "GET k1"))
         .containsExactly("+OK", ":1", "$1", "+OK", "nil");
+  }
+
+  @Test
+  void aScriptCanSelectADatabaseForItself() {
+    assertThat(
+            send(eval("redis.call('select', 3) " + INCREMENT, "1 k"), "GET k", "SELECT 3", "GET k"))
+        .containsExactly(":1", "nil", "+OK", "$1");
   }
 
   @Test

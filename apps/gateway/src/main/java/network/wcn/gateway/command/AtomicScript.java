@@ -36,7 +36,7 @@ final class AtomicScript {
     if (ofTransaction.isPresent()) {
       try {
         return runOn(
-            new ScriptRecord(declaredKeys.getFirst(), Optional.empty()),
+            new ScriptRecord(store.database(), declaredKeys.getFirst(), Optional.empty()),
             ofTransaction.get(),
             Value.NEVER);
       } catch (ScriptHost.RecordNeededException _) {
@@ -47,7 +47,7 @@ final class AtomicScript {
     for (int tried = 0; tried <= MAX_RECORDS_TRIED; tried++) {
       try {
         return record
-            .map(this::commit)
+            .map(needed -> commit(store.in(needed.database()), needed))
             .orElseGet(() -> runWith(new ScriptHost(store, isReadOnly, Optional.empty())));
       } catch (ScriptHost.RecordNeededException e) {
         record = Optional.of(e.record());
@@ -56,7 +56,8 @@ final class AtomicScript {
     throw Unsupported.SCRIPT_SCOPE.refusalOf("a script that uses another key each time it runs");
   }
 
-  private Reply commit(ScriptRecord record) {
+  /** {@code store} is the database of the record, which the script may have selected itself. */
+  private Reply commit(Store store, ScriptRecord record) {
     Bytes key = record.key();
     if (!isReadOnly) {
       store.prepareWrite(key);

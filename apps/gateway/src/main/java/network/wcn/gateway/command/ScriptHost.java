@@ -17,6 +17,7 @@ final class ScriptHost implements Script.Host {
   private final boolean isReadOnly;
   private final Optional<Loaded> loaded;
   private final long nowUnixMillis;
+  private Database database;
   private boolean hasUsedRecord;
 
   /** The record that has been read for this run. */
@@ -41,6 +42,7 @@ final class ScriptHost implements Script.Host {
   /** If a record is loaded, {@code store} must consist of its draft. */
   ScriptHost(Store store, boolean isReadOnly, Optional<Loaded> loaded) {
     this.store = store;
+    this.database = store.database();
     this.isReadOnly = isReadOnly;
     this.loaded = loaded;
     this.nowUnixMillis = store.nowUnixMillis();
@@ -62,7 +64,11 @@ final class ScriptHost implements Script.Host {
     return switch (command.name()) {
       case "time" -> ServerCommands.time(nowUnixMillis);
       case "ping", "echo" -> ServerCommands.ping(arguments);
-      case "select", "info", "command" -> throw refusal(Unsupported.COMMAND, arguments);
+      case "select" -> {
+        database = SessionCommands.databaseOf(arguments);
+        yield Reply.OK;
+      }
+      case "info", "command" -> throw refusal(Unsupported.COMMAND, arguments);
       default -> throw new ErrorReplyException("ERR This command is not allowed from script");
     };
   }
@@ -83,7 +89,7 @@ final class ScriptHost implements Script.Host {
       throw new ErrorReplyException("ERR Write commands are not allowed from read-only scripts.");
     }
     ScriptRecord needed =
-        ScriptRecord.of(command, arguments)
+        ScriptRecord.of(database, command, arguments)
             .orElseThrow(() -> refusal(Unsupported.SCRIPT_SCOPE, arguments));
     if (loaded.isEmpty() || !loaded.get().record.equals(needed)) {
       throw hasUsedRecord

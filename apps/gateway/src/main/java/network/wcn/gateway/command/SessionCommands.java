@@ -140,12 +140,16 @@ final class SessionCommands {
   }
 
   static Reply select(Session session, Arguments arguments) {
+    session.select(databaseOf(arguments));
+    return Reply.OK;
+  }
+
+  static Database databaseOf(Arguments arguments) {
     long index = arguments.integer(1);
     if (index < 0 || index >= Database.COUNT) {
       throw new ErrorReplyException("ERR DB index is out of range");
     }
-    session.select(new Database((int) index));
-    return Reply.OK;
+    return new Database((int) index);
   }
 
   static Reply reset(Session session, Arguments arguments) {

@@ -23,6 +23,8 @@ final class Transaction {
   private static final int WORD_OVERHEAD_BYTES = 128;
 
   private static final long MAX_BYTES = 32 << 20;
+  private static final String SEVERAL_RECORDS = "a transaction on a hash or on several keys";
+  private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
 
   /** The replies of these commands are much larger than their requests, so they count extra. */
   private static final Set<String> SELF_DESCRIBING = Set.of("info", "command", "script");
@@ -44,7 +46,8 @@ final class Transaction {
   private final List<Watched> watched = new ArrayList<>();
   private final List<Queued> queued = new ArrayList<>();
   private boolean isOpen;
-  private boolean hasFailed;
+  private Optional<String> abortError = Optional.empty();
+  private Optional<Bytes> firstKey = Optional.empty();
   private long sizeBytes;
 
   Transaction(Session session) {
@@ -62,24 +65,47 @@ final class Transaction {
 
   /** Notes that a command was refused. */
   void fail() {
-    hasFailed |= isOpen;
+    if (isOpen && abortError.isEmpty()) {
+      abortError = Optional.of("EXECABORT Transaction discarded because of previous errors.");
+    }
   }
 
   void clear() {
     watched.clear();
     queued.clear();
     isOpen = false;
-    hasFailed = false;
+    abortError = Optional.empty();
+    firstKey = Optional.empty();
     sizeBytes = 0;
   }
 
   Action queue(Command command, Arguments arguments) {
+    if (command instanceof Command.OfRecords ofRecords) {
+      refuseEarly(ofRecords, arguments);
+    }
     count(arguments);
     if (SELF_DESCRIBING.contains(command.name())) {
       reserve(DESCRIPTION_BYTES);
     }
     queued.add(new Queued(command, arguments));
     return new Action.Answer(command.name(), new Reply.Status("QUEUED"));
+  }
+
+  /** Refuses what plainly needs several records, because phpredis hides an error from EXEC. */
+  private void refuseEarly(Command.OfRecords command, Arguments arguments) {
+    List<Bytes> keys = command.keys().keysIn(arguments);
+    firstKey = firstKey.or(() -> keys.stream().findFirst());
+    if (keys.size() == 1
+        && keys.contains(firstKey.orElseThrow())
+        && !command.name().startsWith("h")) {
+      return;
+    }
+    try {
+      session.store().requireNonAtomic(SEVERAL_RECORDS);
+    } catch (ErrorReplyException e) {
+      abortError = Optional.of(ABORTED + e.getMessage());
+      throw e;
+    }
   }
 
   private void count(Arguments arguments) {
@@ -159,10 +185,10 @@ final class Transaction {
     }
     List<Watched> conditions = List.copyOf(watched);
     List<Queued> commands = List.copyOf(queued);
-    boolean isAborted = hasFailed;
+    Optional<String> error = abortError;
     clear();
-    if (isAborted) {
-      throw new ErrorReplyException("EXECABORT Transaction discarded because of previous errors.");
+    if (error.isPresent()) {
+      throw new ErrorReplyException(error.get());
     }
     AtomicBoolean hasRun = new AtomicBoolean();
     Run run = new Run(conditions, session.actionsOf(commands, hasRun::get));
@@ -207,9 +233,9 @@ final class Transaction {
       }
       if (work().findAny().isPresent()) {
         try {
-          store.requireNonAtomic("a transaction on a hash or on several keys");
+          store.requireNonAtomic(SEVERAL_RECORDS);
         } catch (ErrorReplyException e) {
-          return new Reply.Failure("EXECABORT Transaction discarded because of: " + e.getMessage());
+          return new Reply.Failure(ABORTED + e.getMessage());
         }
       }
       boolean isUnchanged =

@@ -54,6 +54,9 @@ final class SandboxGlobals extends Globals {
     super.setmetatable(METATABLE);
   }
 
+  /** Builds the shared libraries, if that has not happened yet. */
+  static void initialize() {}
+
   private static Varargs missing(Call call) {
     String name = call.text(2);
     if (MISSING.contains(name)) {

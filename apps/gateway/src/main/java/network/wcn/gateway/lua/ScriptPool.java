@@ -36,6 +36,8 @@ public final class ScriptPool {
 
   /** Starts to meter one run for a user. The caller must close the result. */
   public Meter open(Bytes user) {
+    // Loading classes must not count towards the time of the first script.
+    SandboxGlobals.initialize();
     return new Meter(this, user, ticker, timeout, maxScriptBytes);
   }
 

@@ -61,7 +61,11 @@ public final class MachineDoctor {
           .flatMap(VoterSettings::config)
           .map(VoterDoctor::examineGroup)
           .ifPresent(checkup::addAll);
-      settings.gateway().map(RefusalCheck::examine).ifPresent(checkup::addAll);
+      settings
+          .gateway()
+          .map(gateway ->
+              RefusalCheck.examine(gateway.app().metricsPort().orElse(node.metricsPort())))
+          .ifPresent(checkup::addAll);
       NodeAdapters adapters = NodeComponent.of(settings.node());
       var _ = KnownVoters.load(settings.folder(), adapters.contracts().get());
       NodeDoctor doctor = new NodeDoctor(adapters);
