@@ -2,33 +2,36 @@ package network.wcn.tck.example;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.zip.CRC32C;
-import network.wcn.port.storage.ExportCursor;
-import network.wcn.port.storage.Merge;
+import network.wcn.domain.Bytes;
+import network.wcn.engine.RowFormat;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.wire.stored.RowCodec;
-import network.wcn.wire.stored.RowKey;
-import network.wcn.wire.stored.RowTable;
 
 /**
- * Keeps the records of a {@link JournalStore} on disk: adds each batch to a file, with its size, a
- * checksum, and for every record the table, the key and the row as all engines store it.
+ * The file of a {@link JournalStore}: a sequence of batches, each with its size and a checksum.
+ *
+ * <p>An entry is a tag, a key and a value. Format 1 has the tags 0 and 1, which are the first byte
+ * of the key, and its records must be merged. Format 2 adds puts and deletes.
  */
-final class Journal implements AutoCloseable {
+final class Journal implements Closeable {
   private static final String FILE = "journal";
+  private static final byte PUT = 2;
+  private static final byte DELETE = 3;
+  private static final int HEAD_BYTES = 2 * Integer.BYTES;
 
   private final FileChannel file;
 
@@ -36,8 +39,8 @@ final class Journal implements AutoCloseable {
     this.file = file;
   }
 
-  /** Replaces the journal in {@code directory}, at once, by one that lists {@code records}. */
-  static Journal make(Path directory, ExportCursor records) throws IOException {
+  /** Atomically replaces the journal in {@code directory} by one that lists {@code rows}. */
+  static Journal create(Path directory, Map<Bytes, Bytes> rows) throws IOException {
     Path partial = directory.resolve(FILE + ".partial");
     Journal journal =
         new Journal(
@@ -46,9 +49,9 @@ final class Journal implements AutoCloseable {
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE));
-    try (records) {
-      for (var row = records.next(); row.isPresent(); row = records.next()) {
-        journal.write(List.of(new Merge(row.get().key(), row.get().record())));
+    try {
+      for (Map.Entry<Bytes, Bytes> row : rows.entrySet()) {
+        journal.write(Map.ofEntries(row), Set.of());
       }
       journal.file.force(true);
       Files.move(partial, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
@@ -60,33 +63,60 @@ final class Journal implements AutoCloseable {
     }
   }
 
-  /** Passes on all batches in {@code directory}, but for a last one that a crash cut short. */
-  static void replay(Path directory, Consumer<List<Merge>> batches) throws IOException {
+  /** Replays all batches in {@code directory}, except a last one that a crash cut short. */
+  static NavigableMap<Bytes, Bytes> read(Path directory) throws IOException {
+    NavigableMap<Bytes, Bytes> rows = new TreeMap<>();
     Path file = directory.resolve(FILE);
-    try (DataInputStream in =
-        new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+    if (Files.notExists(file)) {
+      return rows;
+    }
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       while (true) {
-        ByteBuffer head = ByteBuffer.wrap(in.readNBytes(2 * Integer.BYTES));
-        if (head.remaining() < 2 * Integer.BYTES) {
-          return;
+        ByteBuffer head = ByteBuffer.wrap(in.readNBytes(HEAD_BYTES));
+        if (head.remaining() < HEAD_BYTES) {
+          return rows;
         }
         int size = head.getInt();
         byte[] body = in.readNBytes(Math.max(size, 0));
         if (body.length < size) {
-          return;
+          return rows;
         }
         if (checksum(body) != head.getInt()) {
           throw new StoreException(StoreException.Kind.CORRUPT, file + " is damaged");
         }
-        batches.accept(decode(ByteBuffer.wrap(body)));
+        replay(ByteBuffer.wrap(body), rows);
       }
     }
   }
 
+  private static void replay(ByteBuffer body, Map<Bytes, Bytes> rows) {
+    while (body.hasRemaining()) {
+      byte tag = body.get();
+      Bytes key = next(body);
+      Bytes value = next(body);
+      switch (tag) {
+        case PUT -> rows.put(key, value);
+        case DELETE -> rows.remove(key);
+        default -> rows.merge(Bytes.of(tag).concat(key), value, Journal::merge);
+      }
+    }
+  }
+
+  private static Bytes merge(Bytes stored, Bytes incoming) {
+    return RowFormat.encodeValue(
+        RowFormat.decodeValue(stored).merge(RowFormat.decodeValue(incoming)));
+  }
+
+  private static Bytes next(ByteBuffer body) {
+    byte[] bytes = new byte[body.getInt()];
+    body.get(bytes);
+    return Bytes.wrap(bytes);
+  }
+
   /** Adds a batch, which is on stable storage when this returns. */
-  void append(List<Merge> batch) throws IOException {
+  void append(Map<Bytes, Bytes> puts, Set<Bytes> deletes) throws IOException {
     try {
-      write(batch);
+      write(puts, deletes);
       file.force(false);
     } catch (IOException e) {
       // The end may be half a batch, and what followed it would not be found again.
@@ -95,13 +125,26 @@ final class Journal implements AutoCloseable {
     }
   }
 
-  private void write(List<Merge> batch) throws IOException {
-    byte[] body = encode(batch);
-    ByteBuffer whole = ByteBuffer.allocate(2 * Integer.BYTES + body.length);
+  private void write(Map<Bytes, Bytes> puts, Set<Bytes> deletes) throws IOException {
+    ByteArrayOutputStream entries = new ByteArrayOutputStream();
+    puts.forEach((key, value) -> entries.writeBytes(entry(PUT, key, value)));
+    deletes.forEach(key -> entries.writeBytes(entry(DELETE, key, Bytes.empty())));
+    byte[] body = entries.toByteArray();
+    ByteBuffer whole = ByteBuffer.allocate(HEAD_BYTES + body.length);
     whole.putInt(body.length).putInt(checksum(body)).put(body).flip();
     while (whole.hasRemaining()) {
       file.write(whole);
     }
+  }
+
+  private static byte[] entry(byte tag, Bytes key, Bytes value) {
+    return ByteBuffer.allocate(1 + 2 * Integer.BYTES + key.size() + value.size())
+        .put(tag)
+        .putInt(key.size())
+        .put(key.unsafeArray())
+        .putInt(value.size())
+        .put(value.unsafeArray())
+        .array();
   }
 
   private static int checksum(byte[] body) {
@@ -110,46 +153,8 @@ final class Journal implements AutoCloseable {
     return (int) checksum.getValue();
   }
 
-  private static byte[] encode(List<Merge> batch) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(bytes);
-    for (Merge merge : batch) {
-      RowKey key = RowKey.of(merge.key());
-      byte[] row = RowCodec.encode(merge.incoming());
-      out.writeBoolean(key.table() == RowTable.FIELDS);
-      out.writeInt(key.content().length);
-      out.write(key.content());
-      out.writeInt(row.length);
-      out.write(row);
-    }
-    return bytes.toByteArray();
-  }
-
-  private static List<Merge> decode(ByteBuffer body) {
-    List<Merge> batch = new ArrayList<>();
-    while (body.hasRemaining()) {
-      RowTable table = body.get() == 0 ? RowTable.RECORDS : RowTable.FIELDS;
-      RowKey key = new RowKey(table, next(body));
-      batch.add(new Merge(key.decode(), RowCodec.decode(ByteBuffer.wrap(next(body)))));
-    }
-    return batch;
-  }
-
-  private static byte[] next(ByteBuffer body) {
-    byte[] bytes = new byte[body.getInt()];
-    body.get(bytes);
-    return bytes;
-  }
-
   long sizeBytes() throws IOException {
     return file.size();
-  }
-
-  /** Writes the same journal into {@code directory}, which is made. */
-  static void copy(Path from, Path directory) throws IOException {
-    Files.createDirectory(directory);
-    FileTree.sync(Files.copy(from.resolve(FILE), directory.resolve(FILE)));
-    FileTree.sync(directory);
   }
 
   @Override

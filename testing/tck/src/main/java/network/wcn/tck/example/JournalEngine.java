@@ -1,24 +1,25 @@
 package network.wcn.tck.example;
 
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import network.wcn.engine.KeyValueEngine;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportCursor;
-import network.wcn.port.storage.PositionRange;
-import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.storage.engine.StoreFormat;
 import network.wcn.port.time.WallClock;
-import network.wcn.tck.storage.FakeDisk;
-import network.wcn.tck.storage.FakeRecordStore;
 
 /**
- * Shows how to write a storage engine: opens and examines databases that are kept in one file, a
- * journal.
+ * The engine of {@link JournalStore}. It wraps {@link KeyValueEngine} only because its name differs
+ * from that of its format.
  */
-record JournalEngine(WallClock clock) implements StoreEngine {
+record JournalEngine(KeyValueEngine engine) implements StoreEngine {
   static final String NAME = "journal";
-  static final StoreFormat FORMAT = new StoreFormat("wcn-example-journal", 1);
+  static final StoreFormat FORMAT = new StoreFormat("wcn-example-journal", 2);
+
+  JournalEngine(WallClock clock) {
+    this(new KeyValueEngine(FORMAT, JournalStore::new, /* keepHistory= */ true, clock));
+  }
 
   @Override
   public String name() {
@@ -27,23 +28,21 @@ record JournalEngine(WallClock clock) implements StoreEngine {
 
   @Override
   public int formatVersion() {
-    return FORMAT.number();
+    return engine.formatVersion();
   }
 
   @Override
   public CopyableStore open(Path directory) {
-    return JournalStore.open(directory, clock);
+    return engine.open(directory);
+  }
+
+  @Override
+  public Optional<String> findLoss(Path directory, long commitPosition) {
+    return engine.findLoss(directory, commitPosition);
   }
 
   @Override
   public ExportCursor examine(Path directory) {
-    Path data = StoreDirectory.dataOf(directory, FORMAT);
-    FakeRecordStore records = new FakeRecordStore(new FakeDisk(), clock);
-    try {
-      Journal.replay(data, records::apply);
-    } catch (IOException e) {
-      throw StoreDirectory.failed("examining " + directory, e);
-    }
-    return records.export(PositionRange.ALL);
+    return engine.examine(directory);
   }
 }

@@ -2,133 +2,103 @@ package network.wcn.tck.example;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import network.wcn.domain.record.Retention;
-import network.wcn.port.backup.CopyableStore;
-import network.wcn.port.storage.Merge;
-import network.wcn.port.storage.MergeResult;
-import network.wcn.port.storage.PositionRange;
-import network.wcn.port.storage.engine.RetentionClock;
-import network.wcn.port.storage.engine.StoreDirectory;
-import network.wcn.port.time.WallClock;
-import network.wcn.tck.storage.FakeDisk;
-import network.wcn.tck.storage.FakeRecordStore;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
+import network.wcn.domain.Bytes;
+import network.wcn.engine.KeyValueStore;
 
-/**
- * Shows how to write a storage engine: keeps all records in memory, and a {@link Journal} of all
- * batches on disk.
- *
- * <p>Memory answers reads. A merge that is repeated changes nothing. So opening a database means to
- * apply its journal again, and no crash between journal and memory can do harm.
- */
-final class JournalStore extends FakeRecordStore implements CopyableStore {
-  private final StoreDirectory directory;
-  private final RetentionClock clock;
-  private Journal journal;
-  private long forgotten;
+/** A minimal store: keeps all rows in memory, and a {@link Journal} of all batches on disk. */
+final class JournalStore implements KeyValueStore {
+  private static final int MAX_KEY_BYTES = (1 << 20) + 64;
+  private static final long MIN_COMPACTION_BYTES = 16 << 20;
 
-  private JournalStore(StoreDirectory directory, WallClock clock) throws IOException {
-    super(new FakeDisk(), clock);
+  private final Path directory;
+  private NavigableMap<Bytes, Bytes> rows;
+
+  /** Counts the snapshots that share {@link #rows}. A write copies the map while there are any. */
+  private AtomicInteger readers = new AtomicInteger();
+
+  private Optional<Journal> journal = Optional.empty();
+  private long compactionBytes;
+
+  JournalStore(Path directory, boolean readOnly) throws IOException {
     this.directory = directory;
-    this.clock = RetentionClock.load(directory.root(), clock);
-    if (!directory.isFresh()) {
-      Journal.replay(directory.data(), super::apply);
-    }
-    journal = Journal.make(directory.data(), export(PositionRange.ALL));
-    directory.confirm();
-  }
-
-  static JournalStore open(Path path, WallClock clock) {
-    return StoreDirectory.open(
-        path, JournalEngine.FORMAT, directory -> new JournalStore(directory, clock));
-  }
-
-  @Override
-  public synchronized List<MergeResult> apply(List<Merge> merges) {
-    append(merges);
-    return super.apply(merges);
-  }
-
-  private void append(List<Merge> merges) {
-    super.probe(); // Refuses if this store was closed.
-    try {
-      journal.append(merges);
-    } catch (IOException e) {
-      throw StoreDirectory.failed("writing to " + directory.root(), e);
+    this.rows = Journal.read(directory);
+    if (!readOnly) {
+      compact();
     }
   }
 
-  @Override
-  public synchronized void probe() {
-    append(List.of());
+  private void compact() throws IOException {
+    close();
+    Journal compacted = Journal.create(directory, rows);
+    journal = Optional.of(compacted);
+    compactionBytes = Math.max(MIN_COMPACTION_BYTES, 2 * compacted.sizeBytes());
   }
 
   @Override
-  public synchronized void forget(List<PositionRange> ranges) {
-    removing(() -> super.forget(ranges));
+  public synchronized Snapshot snapshot() {
+    readers.incrementAndGet();
+    return new SharedRows(rows, readers);
   }
 
   @Override
-  public synchronized void purge() {
-    removing(() -> {
-      if (clock.now() != Retention.FORGET_NOTHING) {
-        super.purge();
+  public void write(Map<Bytes, Bytes> puts, Set<Bytes> deletes) throws IOException {
+    if (journal.orElseThrow().sizeBytes() > compactionBytes) {
+      compact();
+    }
+    journal.orElseThrow().append(puts, deletes);
+    synchronized (this) {
+      if (readers.get() > 0) {
+        rows = new TreeMap<>(rows);
+        readers = new AtomicInteger();
       }
-    });
-  }
-
-  /** Removes records from memory, and then from the journal. */
-  private void removing(Runnable removal) {
-    int before = size();
-    removal.run();
-    forgotten += before - size();
-    try {
-      Journal old = journal;
-      journal = Journal.make(directory.data(), export(PositionRange.ALL));
-      old.close();
-    } catch (IOException e) {
-      throw StoreDirectory.failed("rewriting " + directory.root(), e);
+      rows.putAll(puts);
+      deletes.forEach(rows::remove);
     }
   }
 
   @Override
-  public synchronized void copyTo(Path target) {
-    super.probe();
-    StoreDirectory.make(
-        target,
-        JournalEngine.FORMAT,
-        data -> {
-          try {
-            Journal.copy(directory.data(), data);
-          } catch (IOException e) {
-            throw StoreDirectory.failed("copying to " + target, e);
-          }
-        });
+  public int maxKeyBytes() {
+    return MAX_KEY_BYTES;
   }
 
   @Override
-  public synchronized long copyBytes() {
-    super.probe();
-    try {
-      return journal.sizeBytes();
-    } catch (IOException e) {
-      throw StoreDirectory.failed("measuring " + directory.root(), e);
+  public boolean hasChecksums() {
+    return true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (journal.isPresent()) {
+      journal.get().close();
     }
   }
 
-  @Override
-  public synchronized long forgotten() {
-    return forgotten;
-  }
+  private record SharedRows(NavigableMap<Bytes, Bytes> rows, AtomicInteger readers)
+      implements Snapshot {
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      return Optional.ofNullable(rows.get(key));
+    }
 
-  @Override
-  public synchronized void close() {
-    super.close();
-    clock.save();
-    try (directory) {
-      journal.close();
-    } catch (IOException e) {
-      throw StoreDirectory.failed("closing " + directory.root(), e);
+    @Override
+    public void scan(Bytes first, BiPredicate<Bytes, Bytes> visitor) {
+      for (Map.Entry<Bytes, Bytes> row : rows.tailMap(first).entrySet()) {
+        if (!visitor.test(row.getKey(), row.getValue())) {
+          return;
+        }
+      }
+    }
+
+    @Override
+    public void close() {
+      readers.decrementAndGet();
     }
   }
 }

@@ -2,10 +2,14 @@ package network.wcn.tck.storage;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import network.wcn.port.storage.RecordStore;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -13,8 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Another process writes numbered batches and is killed (SIGKILL). Then the store is opened
  * here, and the last batch must be there completely or not at all. This repeats in one directory. A
- * kill loses what the process had in memory, not what the operating system had: a loss of power is
- * not tried here.
+ * kill loses what the process had in memory, not what the operating system had. So a second test
+ * watches the system calls with {@code strace}, and fails if a batch is acknowledged before it is
+ * synced. Without {@code strace} that test is skipped, with a warning.
  *
  * <p>The seed decides how many acknowledgements a kill waits for; where in the next batches it
  * strikes differs from run to run, and must not matter. {@code -Dwcn.seed=N} runs another seed.
@@ -34,6 +39,9 @@ public abstract class CrashSuite {
 
   private final StoreFactory factory;
   private final Start start;
+
+  /** What a child process instantiates; empty if crashes are simulated. */
+  private final Optional<Class<?>> childFactory;
 
   /** Applies {@link NumberedBatches} to a store until it is killed. */
   interface Writer extends AutoCloseable {
@@ -56,13 +64,26 @@ public abstract class CrashSuite {
 
   /** {@code factory} has a constructor without parameters, so that another process can make it. */
   protected CrashSuite(Class<? extends StoreFactory> factory) {
-    this(WriterProcess.make(factory), (place, last) -> WriterProcess.start(factory, place, last));
+    this(WriterProcess.make(factory), factory);
+  }
+
+  CrashSuite(StoreFactory factory, Class<?> childFactory) {
+    this.factory = factory;
+    this.start = (place, last) -> WriterProcess.start(childFactory, place, last);
+    this.childFactory = Optional.of(childFactory);
   }
 
   /** Makes the suite of an engine that simulates its crashes. */
   CrashSuite(StoreFactory factory, Start start) {
     this.factory = factory;
     this.start = start;
+    this.childFactory = Optional.empty();
+  }
+
+  @TestFactory
+  Stream<DynamicTest> everyBatchIsSyncedBeforeItIsAcknowledged() {
+    return childFactory.stream()
+        .map(type -> DynamicTest.dynamicTest("system calls", () -> SyncCheck.run(type, directory)));
   }
 
   @Test

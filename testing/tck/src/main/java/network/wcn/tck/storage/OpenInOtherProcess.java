@@ -1,8 +1,9 @@
 package network.wcn.tck.storage;
 
 import java.io.IOException;
-import java.lang.reflect.Constructor;
 import java.nio.file.Path;
+import network.wcn.port.backup.StoreEngine;
+import network.wcn.port.backup.StoreEngineProvider;
 import network.wcn.port.storage.StoreException;
 import network.wcn.tck.process.ChildProcess;
 
@@ -14,8 +15,7 @@ final class OpenInOtherProcess {
   private OpenInOtherProcess() {}
 
   /** Returns {@code OPENED}, the kind of the fault, or whatever else the process said. */
-  static String run(Class<? extends StoreEngineSuite> suite, Path place)
-      throws IOException, InterruptedException {
+  static String run(Class<?> suite, Path place) throws IOException, InterruptedException {
     try (ChildProcess process =
         ChildProcess.start(OpenInOtherProcess.class, suite.getName(), place.toString())) {
       int status = process.awaitExit();
@@ -27,15 +27,17 @@ final class OpenInOtherProcess {
     }
   }
 
-  /** Opens {@code arguments[1]} with the engine of the suite {@code arguments[0]}. */
+  /** Opens {@code arguments[1]} with the engine of the suite or provider {@code arguments[0]}. */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     ChildExit.onFailure();
-    Constructor<?> suite = Class.forName(arguments[0]).getDeclaredConstructor();
-    suite.setAccessible(true);
-    StoreEngineSuite made = (StoreEngineSuite) suite.newInstance();
+    Object made = ProvidedEngine.instantiate(Class.forName(arguments[0]));
+    StoreEngine engine =
+        made instanceof StoreEngineProvider provider
+            ? new ProvidedEngine(provider).engine(new SettableClock(StoreEngineSuite.NOW))
+            : ((StoreEngineSuite) made).engine();
     String result = "OPENED";
     try {
-      made.engine().open(Path.of(arguments[1])).close();
+      engine.open(Path.of(arguments[1])).close();
     } catch (StoreException fault) {
       result = fault.kind().name();
     }

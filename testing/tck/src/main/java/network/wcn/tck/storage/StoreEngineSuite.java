@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 public abstract class StoreEngineSuite {
   private static final Namespace NAMESPACE =
       Namespace.parse("0x00000000000000000000000000000000000000a1/3");
-  private static final long NOW = 1_760_000_000;
+  static final long NOW = 1_760_000_000;
   private static final Expiration LATER = new Expiration(NOW + 86_400);
 
   @TempDir Path directory; // set by JUnit
@@ -195,10 +195,15 @@ public abstract class StoreEngineSuite {
     Path place = directory.resolve("store");
     try (CopyableStore store = engine.open(place)) {
       fill(store, 0, 10);
-      assertEquals("LOCKED", OpenInOtherProcess.run(getClass(), place));
+      assertEquals("LOCKED", OpenInOtherProcess.run(classForChild(), place));
       assertEquals(10, recordsOf(store).size());
     }
-    assertEquals("OPENED", OpenInOtherProcess.run(getClass(), place));
+    assertEquals("OPENED", OpenInOtherProcess.run(classForChild(), place));
+  }
+
+  /** Returns the suite or provider from which another process gets the engine. */
+  Class<?> classForChild() {
+    return getClass();
   }
 
   StoreEngine engine() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import network.wcn.port.backup.StoreEngineProvider;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.tck.process.ChildProcess;
@@ -30,15 +31,21 @@ final class WriterProcess implements CrashSuite.Writer {
   }
 
   /** Starts one behind batch {@code last}, and waits until it is about to open the store. */
-  static WriterProcess start(Class<? extends StoreFactory> factory, Path place, int last)
+  static WriterProcess start(Class<?> factory, Path place, int last)
       throws IOException, InterruptedException {
     WriterProcess writer =
-        new WriterProcess(
-            ChildProcess.start(
-                WriterProcess.class, factory.getName(), place.toString(), Integer.toString(last)),
-            last);
+        new WriterProcess(ChildProcess.start(command(factory, place, last, BATCHES)), last);
     writer.next();
     return writer;
+  }
+
+  static ProcessBuilder command(Class<?> factory, Path place, int last, int batches) {
+    return ChildProcess.java(
+        WriterProcess.class,
+        factory.getName(),
+        place.toString(),
+        Integer.toString(last),
+        Integer.toString(batches));
   }
 
   @Override
@@ -64,19 +71,17 @@ final class WriterProcess implements CrashSuite.Writer {
     process.close();
   }
 
-  static StoreFactory make(Class<?> factory) {
-    try {
-      var constructor = factory.getDeclaredConstructor();
-      constructor.setAccessible(true);
-      return (StoreFactory) constructor.newInstance();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException(factory + " has no constructor without parameters", e);
-    }
+  /** Creates a {@link StoreFactory}, or one for a {@link StoreEngineProvider}. */
+  static StoreFactory make(Class<?> type) {
+    Object made = ProvidedEngine.instantiate(type);
+    return made instanceof StoreEngineProvider provider
+        ? new ProvidedEngine(provider)
+        : (StoreFactory) made;
   }
 
   /**
-   * Opens the store of the factory {@code arguments[0]} in {@code arguments[1]} and applies {@link
-   * #BATCHES} behind number {@code arguments[2]}, until its output is closed.
+   * Opens the store of the factory {@code arguments[0]} in {@code arguments[1]} and applies {@code
+   * arguments[3]} batches after number {@code arguments[2]}, until its output is closed.
    */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
     ChildExit.onFailure();
@@ -84,7 +89,9 @@ final class WriterProcess implements CrashSuite.Writer {
     int last = Integer.parseInt(arguments[2]);
     // Made before, so that nearly every moment is one in which a batch is applied.
     List<List<Merge>> batches =
-        IntStream.rangeClosed(last + 1, last + BATCHES).mapToObj(NumberedBatches::batch).toList();
+        IntStream.rangeClosed(last + 1, last + Integer.parseInt(arguments[3]))
+            .mapToObj(NumberedBatches::batch)
+            .toList();
     // Not System.out, which ignores that its reader is gone.
     try (OutputStream output = new FileOutputStream(FileDescriptor.out)) {
       report(output, last);
@@ -97,6 +104,7 @@ final class WriterProcess implements CrashSuite.Writer {
         }
       }
     }
+    System.exit(0); // The engine may have left threads running.
   }
 
   /** One write to the pipe: a kill leaves all of it or nothing, and it has a line of its own. */
