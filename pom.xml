@@ -38,7 +38,9 @@
     <module>apps/gateway</module>
     <module>apps/relay</module>
     <module>apps/server</module>
+    <module>packaging/bom</module>
     <module>packaging/client-apps</module>
+    <module>testing/embedded</module>
     <module>testing/devnet</module>
     <module>testing/simulator</module>
     <module>arch-tests</module>
@@ -81,6 +83,9 @@
     <wcn.it.alone>none</wcn.it.alone>
     <!-- True in modules with few but long tests, which then start before the others. -->
     <wcn.test.first>false</wcn.test.first>
+    <!-- The profile "harness" makes Javadoc jars only for the client, to save time. -->
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+    <wcn.javadoc.skip>${maven.javadoc.skip}</wcn.javadoc.skip>
     <!-- False in the modules that become packages. An SBOM hashes every library, which is slow. -->
     <cyclonedx.skip>true</cyclonedx.skip>
 
@@ -677,6 +682,21 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
+          <configuration>
+            <skip>${wcn.javadoc.skip}</skip>
+            <doclint>none</doclint>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalOptions>--no-fonts</additionalOptions>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            <quiet>true</quiet>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -697,6 +717,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -889,7 +916,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
-              <include>packaging/*.java</include>
+              <include>packaging/assemble/*.java</include>
               <include>examples/*/src/**/*.java</include>
             </includes>
           </java>
@@ -931,6 +958,7 @@
       <properties>
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
+        <wcn.javadoc.skip>true</wcn.javadoc.skip>
         <!-- JavaLintTest runs these instead, in a fraction of the time. -->
         <wcn.compiler.checks>-Xdiags:compact</wcn.compiler.checks>
         <spotless.check.skip>true</spotless.check.skip>

@@ -123,6 +123,19 @@
       <groupId>network.wcn</groupId>
       <artifactId>wcn-engine-kit</artifactId>
     </dependency>
+    <!-- Without the shaded client, which repeats the classes of other modules. -->
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-embedded</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Optional for the client, but its public types show them. -->
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -159,14 +172,15 @@
             </goals>
             <configuration>
               <compileSourceRoots>
-                <root>${project.basedir}/../packaging</root>
+                <root>${project.basedir}/../packaging/assemble</root>
                 <!-- Below its module-info.java, which needs the bundled client. -->
                 <root>${project.basedir}/../examples/mailbox/src/main/java/com</root>
                 <root>${project.basedir}/../examples/mailbox/src/test/java</root>
+                <root>${project.basedir}/../examples/sqlite-engine/src/main/java</root>
+                <root>${project.basedir}/../examples/sqlite-engine/src/test/java</root>
+                <root>${project.basedir}/../examples/folder-chain/src/main/java</root>
+                <root>${project.basedir}/../examples/folder-chain/src/test/java</root>
               </compileSourceRoots>
-              <testExcludes>
-                <exclude>target/**</exclude>
-              </testExcludes>
               <outputDirectory>${project.build.directory}/other-classes</outputDirectory>
             </configuration>
           </execution>

@@ -23,12 +23,38 @@
 
   <dependencies>
     <dependency>
-      <!-- Only so that it is built first. -->
+      <!-- Only so that it and the next two are built first. -->
       <groupId>network.wcn</groupId>
       <artifactId>wcn-client</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-bom</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-embedded</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
@@ -68,6 +94,27 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Installs what the examples need, and leaves the user's own repository alone. -->
+            <goals>
+              <goal>install</goal>
+            </goals>
+            <configuration>
+              <localRepositoryPath>${project.basedir}/../bundle/target/repository</localRepositoryPath>
+              <skipInstallation>${maven.test.skip}</skipInstallation>
+              <extraArtifacts>
+                <artifact>network.wcn:wcn-bom:${project.version}:pom</artifact>
+                <artifact>network.wcn:wcn-embedded:${project.version}</artifact>
+                <artifact>network.wcn:wcn-adapter-tck:${project.version}</artifact>
+              </extraArtifacts>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -133,11 +133,7 @@
               </sourceFileIncludes>
               <doctitle>wcn-client ${project.version}</doctitle>
               <windowtitle>wcn-client ${project.version}</windowtitle>
-              <doclint>none</doclint>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <additionalOptions>--no-fonts</additionalOptions>
-              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-              <quiet>true</quiet>
+              <skip>${maven.javadoc.skip}</skip>
             </configuration>
           </execution>
         </executions>

@@ -2,6 +2,7 @@ package network.wcn.arch;
 
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -60,6 +61,46 @@ class HouseTest {
   @Test
   void portsKnowTheDomainOnly() {
     HouseRules.knowsOnly("network.wcn.port..", "network.wcn.port..", "network.wcn.domain..")
+        .check(HOUSE);
+  }
+
+  /** The listed helpers were released in this artifact. New ones belong in the engine kit. */
+  @Test
+  void portsGainNoImplementationsThatUseFilesOrNativeCode() {
+    noClasses()
+        .that()
+        .resideInAPackage("network.wcn.port..")
+        .and()
+        .haveNameNotMatching(
+            ".*\\.(DirectoryLock|FileTree|ProcessLock|RetentionClock|StoreDirectory)(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("java\\.(lang\\.foreign\\..*|nio\\.channels\\..*|nio\\.file\\.Files)")
+        .check(HOUSE);
+  }
+
+  @Test
+  void theEngineKitKnowsNoAdapterAndNoApplication() {
+    HouseRules.knowsOnly(
+            "network.wcn.engine..",
+            "network.wcn.engine..",
+            "network.wcn.port..",
+            "network.wcn.wire..",
+            "network.wcn.domain..")
+        .check(HOUSE);
+  }
+
+  /** An application has only the client's jar. */
+  @Test
+  void theEmbeddedServerLinksToNoServerClass() {
+    HouseRules.knowsOnly(
+            "network.wcn.embedded..",
+            "network.wcn.embedded..",
+            "network.wcn.client",
+            "network.wcn.port..",
+            "network.wcn.wire..",
+            "network.wcn.domain..",
+            "org.junit..")
         .check(HOUSE);
   }
 

@@ -48,7 +48,7 @@ class LauncherTest {
     Files.copy(Path.of("../packaging/tuning.options"), home.resolve("tuning.options"));
     Files.writeString(
         Files.createDirectory(home.resolve("bin")).resolve("wcn-db"),
-        Files.readString(Path.of("../packaging/launcher"))
+        Files.readString(Path.of("../packaging/bin/launcher"))
             .replace("@program@", "wcn-db")
             .replace("@main@", Main.class.getName()));
     Manifest manifest = new Manifest();
@@ -125,7 +125,7 @@ class LauncherTest {
     Path script = home.resolve("bin/wcn");
     Files.writeString(
         script,
-        Files.readString(Path.of("../packaging/launcher"))
+        Files.readString(Path.of("../packaging/bin/launcher"))
             .replace("@program@", "wcn")
             .replace("@main@", "Unused"));
     ProcessBuilder builder = new ProcessBuilder("sh", script.toString(), "network", command);

@@ -103,7 +103,7 @@ class SelectionTest {
 
   @Test
   void aScriptRunsTheTestsThatNameItAndAllOfArchTests() throws IOException {
-    assertThat(chosen("packaging/launcher")).containsExactly("PageTest", "HouseTest", "LintIT");
+    assertThat(chosen("packaging/bin/launcher")).containsExactly("PageTest", "HouseTest", "LintIT");
   }
 
   @Test

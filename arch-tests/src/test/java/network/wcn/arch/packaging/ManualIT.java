@@ -28,7 +28,7 @@ class ManualIT {
     Shell shell = new Shell(directory);
     String _ =
         shell.run(
-            "'%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' \"$project/packaging/Manual.java\" . 1.2.3"
+            "'%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' \"$project/packaging/assemble/Manual.java\" . 1.2.3"
                 .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
 
     String page = Files.readString(directory.resolve("wcn/share/man/man1/wcn.1"));

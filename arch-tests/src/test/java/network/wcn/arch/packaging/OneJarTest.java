@@ -51,7 +51,7 @@ class OneJarTest {
     String _ =
         new Shell(directory)
             .run(
-                "'%s/bin/java' \"$project/packaging/OneJar.java\" \"$(ls *.jar | paste -sd :)\" all.jar native licences"
+                "'%s/bin/java' \"$project/packaging/assemble/OneJar.java\" \"$(ls *.jar | paste -sd :)\" all.jar native licences"
                     .formatted(System.getProperty("java.home")));
 
     assertEquals("merged", loaded("one.txt"));

@@ -99,7 +99,7 @@ class PackageFormatsIT {
             printf 'Package: libc\\nVersion: 1\\nArchitecture: all\\n' >libc/DEBIAN/control
             dpkg-deb --build libc >/dev/null 2>&1
             work=$PWD/work
-            source "$project/packaging/images"
+            source "$project/packaging/assemble/images"
             image_base libc.deb
             cat work/base/{bin/sh,lib64/ld.so,etc/ssl/certs/ca-certificates.crt}
             stat -c %%a work/data/{data,wcn/rocksdb,wcn/dump}
@@ -114,7 +114,7 @@ class PackageFormatsIT {
     String java = System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1";
     String jar =
         Class.forName(XML_USER).getProtectionDomain().getCodeSource().getLocation().getPath();
-    String check = java + " \"$project/packaging/Modules.java\" %s " + jar;
+    String check = java + " \"$project/packaging/assemble/Modules.java\" %s " + jar;
 
     Shell.Result withoutXml = shell.tried(check.formatted("java.base"));
     Shell.Result asPacked =

@@ -21,7 +21,7 @@ class TestsScriptTest {
       cd clone
       git mv moved renamed; commit; echo 3 >edited; touch 'new file'
       root=$PWD
-      source "$project/packaging/tests"
+      source "$project/packaging/checkout/tests"
       """;
 
   @TempDir Path directory;
@@ -39,7 +39,7 @@ class TestsScriptTest {
             mkdir -p a/src a/target; touch a/target/test.classpath; echo '<module>a</module>' >pom.xml
             root=$PWD
             source "$project/packaging/tools"
-            source "$project/packaging/tests"
+            source "$project/packaging/checkout/tests"
             maven() { echo compile; }
             harness() { echo "$1"; }
             verify() { echo "verify $*"; }
@@ -91,7 +91,7 @@ class TestsScriptTest {
             .run(
                 """
                 root=$project
-                source "$project/packaging/tests"
+                source "$project/packaging/checkout/tests"
                 projects_of 'client,apps/cli,app-cli,!adapter-tck,bench,testing/bench,!apps/base,apps/relay-gateway'
                 """);
 

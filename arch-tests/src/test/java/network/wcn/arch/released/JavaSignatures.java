@@ -34,7 +34,8 @@ final class JavaSignatures {
   static final String REQUIRES = " requires ";
 
   private static final String OURS = "network.wcn.";
-  private static final List<String> PUBLIC_MODULES = List.of("client", "ports", "testing/tck");
+  private static final List<String> PUBLIC_MODULES =
+      List.of("client", "ports", "adapters-extra/engine-kit", "testing/tck", "testing/embedded");
 
   private JavaSignatures() {}
 

@@ -50,7 +50,9 @@ final class SourceNames {
     names.addAll(
         find(
             SHELL_VARIABLE,
-            Stream.of("wcn", "packaging/launcher", "packaging/tools").map(ROOT::resolve).toList()));
+            Stream.of("wcn", "packaging/bin/launcher", "packaging/tools")
+                .map(ROOT::resolve)
+                .toList()));
     return names;
   }
 

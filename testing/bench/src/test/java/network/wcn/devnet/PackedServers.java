@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import network.wcn.tck.process.ChildProcess;
 
-/** Lets the processes of tests start from what {@code packaging/pack-servers} makes. */
+/** Lets the processes of tests start from what {@code packaging/checkout/pack-servers} makes. */
 public final class PackedServers {
   private PackedServers() {}
 
@@ -28,7 +28,7 @@ public final class PackedServers {
     try {
       ChildProcess.run(
           new ProcessBuilder(
-              root.resolve("packaging/pack-servers").toString(),
+              root.resolve("packaging/checkout/pack-servers").toString(),
               System.getProperty("java.home"),
               packed));
     } catch (IOException e) {

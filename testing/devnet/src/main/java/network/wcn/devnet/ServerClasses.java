@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param archive a CDS archive that fits the class path, if one is known
  */
 record ServerClasses(String classPath, String libraryPath, Optional<Path> archive) {
-  /** Names a directory that {@code packaging/pack-servers} has filled. Tests set it. */
+  /** Names a directory that {@code packaging/checkout/pack-servers} has filled. Tests set it. */
   static final String PACKED_PROPERTY = "wcn.packedServers";
 
   /** Returns the packed servers if there are any, else the code of this process. */

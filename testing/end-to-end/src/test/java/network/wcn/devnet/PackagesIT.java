@@ -38,7 +38,7 @@ class PackagesIT {
   }
 
   private static ChildProcess start(String script) throws Exception {
-    String path = ProjectDirectory.root().resolve("packaging").resolve(script).toString();
+    String path = ProjectDirectory.root().resolve("packaging/checks").resolve(script).toString();
     return ChildProcess.start(new ProcessBuilder(path));
   }
 

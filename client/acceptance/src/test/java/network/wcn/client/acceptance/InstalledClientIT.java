@@ -6,12 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import network.wcn.domain.Bytes;
@@ -34,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Extended
 class InstalledClientIT {
   private static final Path ROOT = Path.of(System.getProperty("wcn.root"));
-  private static final Path REPOSITORY = ROOT.resolve("client/bundle/target/repository");
+
   private static final Path RESOURCES = ROOT.resolve("client/acceptance/src/test/resources");
   private static final Path NETTY = ROOT.resolve("client/acceptance/target");
   private static final String JAVA_HOME = System.getProperty("java.home");
@@ -60,31 +57,7 @@ class InstalledClientIT {
 
   @BeforeAll
   static void buildTheExample() throws IOException, InterruptedException {
-    Path example = ROOT.resolve("examples/mailbox");
-    Files.copy(example.resolve("pom.xml"), project.resolve("pom.xml"));
-    try (Stream<Path> sources = Files.walk(example.resolve("src"))) {
-      for (Path source : sources.toList()) {
-        Files.copy(source, project.resolve(example.relativize(source)));
-      }
-    }
-    ProcessBuilder maven =
-        new ProcessBuilder(
-            Path.of(System.getProperty("wcn.maven.home"), "bin", "mvn").toString(),
-            "--batch-mode",
-            "--quiet",
-            "--global-settings",
-            RESOURCES.resolve("settings.xml").toString(),
-            "-Dmaven.repo.local=" + REPOSITORY,
-            "package");
-    Map<String, String> environment = maven.environment();
-    environment
-        .keySet()
-        .removeIf(name -> name.matches("MAVEN_(PROJECTBASEDIR|BASEDIR|CMD_LINE_ARGS|ARGS)"));
-    environment.merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (own, added) -> own + " " + added);
-    environment.put("JAVA_HOME", JAVA_HOME);
-    environment.put(
-        "CACHE_URL", Path.of(System.getProperty("wcn.maven.repository")).toUri().toString());
-    ChildProcess.run(maven.directory(project.toFile()));
+    Examples.build(Examples.copy("mailbox", project));
   }
 
   /** Runs Java in the example's directory, and returns all that it prints. */
@@ -104,7 +77,8 @@ class InstalledClientIT {
 
   private static List<String> entries(String classifier) throws IOException {
     Path jar =
-        REPOSITORY.resolve("network/wcn/wcn-client/0.6.0/wcn-client-0.6.0" + classifier + ".jar");
+        Examples.REPOSITORY.resolve(
+            "network/wcn/wcn-client/0.6.0/wcn-client-0.6.0" + classifier + ".jar");
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       return zip.stream().map(ZipEntry::getName).toList();
     }
