@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.ProgressLine;
@@ -24,6 +25,8 @@ import picocli.CommandLine.Option;
  * The options that {@code copy}, {@code export} and {@code import} share, and their common steps.
  */
 final class CopyOptions extends Output {
+  private static final int CONNECT_ATTEMPTS = 3;
+
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -43,6 +46,8 @@ final class CopyOptions extends Output {
       Function<NetworkAccess, WcnClient> connector,
       BiConsumer<Store, CopyReport> work) {
     Map<String, String> all = new HashMap<>(variables);
+    // Waiting is cheaper than starting a long copy again.
+    all.putIfAbsent("WCN_OPERATION_TIMEOUT_MS", "60000");
     if (config != null) {
       all.put("WCN_CONFIG", config.toString());
     }
@@ -56,7 +61,7 @@ final class CopyOptions extends Output {
             /* allowsNonAtomic= */ false,
             /* separatesTypes= */ true);
     CopyReport report = new CopyReport(this);
-    try (WcnClient client = connector.apply(settings.app().network());
+    try (WcnClient client = connect(() -> connector.apply(settings.app().network()));
         ProgressLine.Ticking _ = progress().ticking(report::progress)) {
       InstantSource clock = () -> Instant.now().plus(client.clockCorrection());
       work.accept(new Store(namespace.open(client), clock, options), report);
@@ -64,6 +69,18 @@ final class CopyOptions extends Output {
       throw new CommandException(e.getMessage() + "; it is safe to repeat the command", e);
     }
     return report.finish();
+  }
+
+  /** On a busy machine, a JVM that has just started can miss the client's timeouts. */
+  private WcnClient connect(Supplier<WcnClient> connector) {
+    for (int attempt = 1; attempt < CONNECT_ATTEMPTS; attempt++) {
+      try {
+        return connector.get();
+      } catch (OperationException e) {
+        warn(e.getMessage() + "; trying again");
+      }
+    }
+    return connector.get();
   }
 
   private NamespaceChoice namespace(GatewaySettings settings) {
