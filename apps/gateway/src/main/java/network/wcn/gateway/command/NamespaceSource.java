@@ -9,6 +9,7 @@ import network.wcn.client.KeyPage;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
 import network.wcn.gateway.copy.CopyReport;
 import network.wcn.gateway.copy.Item;
 import network.wcn.gateway.copy.Source;
@@ -17,10 +18,11 @@ import network.wcn.wire.encryption.UnreadableValueException;
 /** Reads a namespace as the gateway's clients see it, in one listing for all databases. */
 public final class NamespaceSource implements Source {
   private static final int PAGE_KEYS = 2000;
+  private static final int SMALL_HASH_FIELDS = 256;
 
   /** Each read may return a value of the largest size. */
   private static final int MAX_PARALLEL_READS =
-      Math.clamp(MemoryBudget.ofProcess().heapBytes() >> 25, 4, 128);
+      Math.clamp(MemoryBudget.ofProcess().heapBytes() >> 24, 4, 128);
 
   private final Store store;
   private final Optional<Integer> onlyDatabase;
@@ -57,7 +59,28 @@ public final class NamespaceSource implements Source {
         .forEachOrdered(item -> item.ifPresent(consumer));
     keys.stream()
         .filter(KeyPage.Entry::isMap)
-        .forEachOrdered(entry -> readHash(database, entry.key(), consumer));
+        .gather(
+            Gatherers.mapConcurrent(
+                MAX_PARALLEL_READS, entry -> prefetchHash(database, entry.key())))
+        .forEachOrdered(hash -> hash.read(consumer));
+  }
+
+  /** Reads a small hash now. Any other is read later, page by page. */
+  private Source prefetchHash(Store database, Bytes key) {
+    Source later = consumer -> readHash(database, key, consumer);
+    Hash hash = database.hash(key);
+    try {
+      MapPage page = hash.page(SMALL_HASH_FIELDS, Optional.empty());
+      if (page.hasNext() || page.entries().isEmpty()) {
+        return later;
+      }
+      Item.Name name = new Item.Name(database.database().index(), key);
+      long hashEnd = hash.lifetime().end();
+      return consumer ->
+          page.entries().forEach(entry -> consumer.accept(itemOf(name, hashEnd, entry)));
+    } catch (UnreadableValueException _) {
+      return later;
+    }
   }
 
   private Optional<Item> readString(Store database, Bytes key) {

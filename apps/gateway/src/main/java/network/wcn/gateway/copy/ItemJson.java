@@ -86,7 +86,10 @@ final class ItemJson {
     require(field.isPresent() || !json.hasNonNull(FIELD_EXPIRY), FIELD_EXPIRY + " needs a field");
     JsonNode database = json.path("db");
     require(
-        !json.hasNonNull("db") || (database.isInt() && database.intValue() >= 0),
+        !json.hasNonNull("db")
+            || (database.canConvertToExactIntegral()
+                && database.canConvertToInt()
+                && database.intValue() >= 0),
         "db must be an integer from 0");
     return new Item(
         new Item.Name(database.intValue(), required(json, "key")),
