@@ -41,3 +41,13 @@ func giveTurns(operations []operation) {
 		}
 	}
 }
+
+// stepBump is the model of an increment of a register that also gets plain writes. Version is its
+// result. It keeps the register's version, so a plain write that it has not seen must still win.
+func stepBump(state register, op operation) (bool, register) {
+	if op.Version != state.value+1 {
+		return op.Failed, state
+	}
+	state.value++
+	return true, state
+}

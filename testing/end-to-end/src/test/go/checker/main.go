@@ -19,7 +19,7 @@ import (
 
 const searchTimeout = 5 * time.Minute
 
-// An operation is a set, del or get, or conditional. Every plain write has its own version, and a set stores that
+// An operation is a set, del, expire or get, or conditional. Every plain write has its own version, and a set stores that
 // version as its value.
 type operation struct {
 	Caller  int
@@ -44,6 +44,10 @@ func step(state, input, _ any) (bool, any) {
 	switch {
 	case isConditional(op):
 		return stepConditional(current, op)
+	case op.Kind == "bump":
+		return stepBump(current, op)
+	case op.Kind == "expire":
+		return true, current
 	case op.Kind == "get":
 		return op.Version == current.value, current
 	case op.Version < current.version:
@@ -75,11 +79,14 @@ func toHistory(operations []operation) []porcupine.Operation {
 	wasRead := map[int64]bool{}
 	for _, op := range operations {
 		wasRead[op.Version] = wasRead[op.Version] || op.Kind == "get"
+		if op.Kind == "bump" {
+			wasRead[op.Version-1] = true
+		}
 	}
 	var history []porcupine.Operation
 	for _, op := range operations {
 		if op.Failed {
-			if op.Kind == "get" || op.Kind == "set" && !wasRead[op.Version] {
+			if op.Kind == "get" || op.Kind == "expire" || op.Kind == "set" && !wasRead[op.Version] {
 				continue
 			}
 			op.End = math.MaxInt64

@@ -14,6 +14,7 @@ import network.wcn.client.ClientNode;
 import network.wcn.client.KeyPage;
 import network.wcn.client.NodeFailure;
 import network.wcn.client.OperationException;
+import network.wcn.client.RequestId;
 import network.wcn.client.RouteCounts;
 import network.wcn.client.Updated;
 import org.junit.jupiter.api.Test;
@@ -275,6 +276,7 @@ class HouseTest {
             KeyPage.class,
             NodeFailure.class,
             OperationException.class,
+            RequestId.class,
             RouteCounts.class,
             Updated.class)
         .check(HOUSE);

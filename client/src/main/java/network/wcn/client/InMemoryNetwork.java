@@ -175,8 +175,10 @@ public final class InMemoryNetwork {
       return Optional.ofNullable(staged.peek())
           .filter(next ->
               !next.appliesWrite
+                  || (operation instanceof Operation.Batch batch
+                      && batch.parts().stream().anyMatch(Operation.Write.class::isInstance))
                   || operation instanceof Operation.Write
-                  || operation instanceof Operation.Conditional)
+                  || operation instanceof Operation.CompareAndSet)
           .map(_ -> staged.remove());
     }
   }
@@ -208,7 +210,7 @@ public final class InMemoryNetwork {
     }
     if (failure.get().appliesWrite) {
       StorageResponse _ = answer(operation);
-      if (operation instanceof Operation.Conditional) {
+      if (operation instanceof Operation.CompareAndSet) {
         refusal(Refusal.internal(STAGED).withUnknownOutcome()).accept(outcome);
         return;
       }
@@ -218,7 +220,7 @@ public final class InMemoryNetwork {
 
   private StorageResponse answer(Operation operation) {
     return isAvailable
-        ? store.apply(operation, maxTtl, now().getEpochSecond())
+        ? store.apply(operation, maxTtl, now().toEpochMilli())
         : StorageResponse.of(Refusal.network("the in-memory network was made unavailable"));
   }
 

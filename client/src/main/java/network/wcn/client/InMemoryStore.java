@@ -1,7 +1,9 @@
 package network.wcn.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -21,8 +23,10 @@ import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
+import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.conditional.DecisionLog;
 import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 
@@ -35,20 +39,23 @@ final class InMemoryStore {
   private final StorageReads reads =
       new StorageReads(reader, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false);
 
-  synchronized StorageResponse apply(Operation operation, Duration maxTtl, long nowUnixSeconds) {
+  synchronized StorageResponse apply(Operation operation, Duration maxTtl, long nowUnixMillis) {
+    long nowUnixSeconds = nowUnixMillis / 1_000;
+    ExactExpiry now = new ExactExpiry(reader, nowUnixSeconds, nowUnixMillis);
     Optional<Refusal> refusal =
         CoordinatorAdmission.refusal(operation, /* isClockWrong= */ false, maxTtl, nowUnixSeconds);
     if (refusal.isPresent()) {
       return StorageResponse.of(refusal.get());
     }
     return switch (operation) {
-      case Operation.Read read -> reads.answer(read, Optional.empty(), nowUnixSeconds);
-      case Operation.Conditional conditional ->
-          StorageResponse.of(decide(conditional, nowUnixSeconds));
+      case Operation.Read read -> reads.answerAt(read, Optional.empty(), nowUnixMillis);
+      case Operation.Batch batch -> applyAll(batch, maxTtl, nowUnixMillis);
+      case Operation.CompareAndSet conditional -> StorageResponse.of(decide(conditional, now));
       case Operation.ListKeys list ->
-          KeyScan.answer(list, KeyScan.Records.of(inOrder()), reads.missing(), nowUnixSeconds);
+          KeyScan.answer(
+              list, KeyScan.Records.of(inOrder()).shownBy(now), reads.missing(), nowUnixSeconds);
       case Operation.Write write -> {
-        if (!(write instanceof Operation.SetExp) || isLive(write.recordKey(), nowUnixSeconds)) {
+        if (!(write instanceof Operation.SetExp) || isLive(write.recordKey(), now)) {
           write.incoming().ifPresent(incoming -> merge(write.recordKey(), incoming));
         }
         yield StorageResponse.of(Answer.Done.INSTANCE);
@@ -56,11 +63,23 @@ final class InMemoryStore {
     };
   }
 
-  private Answer decide(Operation.Conditional request, long nowUnixSeconds) {
+  private StorageResponse applyAll(Operation.Batch batch, Duration maxTtl, long nowUnixMillis) {
+    List<Answer> answers = new ArrayList<>();
+    while (!batch.next(answers).isEmpty()) {
+      StorageResponse response = apply(batch.next(answers).getFirst(), maxTtl, nowUnixMillis);
+      if (!(response instanceof StorageResponse.Succeeded(Answer answer, _))) {
+        return response;
+      }
+      answers.add(answer);
+    }
+    return StorageResponse.of(new Answer.Batch(answers));
+  }
+
+  private Answer decide(Operation.CompareAndSet request, ExactExpiry now) {
     RecordKey key = request.recordKey();
     DecisionLog.Proposal chosen =
         logs.getOrDefault(key, DecisionLog.EMPTY)
-            .decide(request, reader.read(key).map(DecisionLog::digestOf), nowUnixSeconds);
+            .decide(request, Acceptor.observe(key, reader.read(key), now), now.nowUnixSeconds());
     logs.put(key, chosen.log());
     chosen.log().write().ifPresent(write -> merge(key, write));
     return chosen.answer();
@@ -74,8 +93,8 @@ final class InMemoryStore {
     return all;
   }
 
-  private boolean isLive(RecordKey key, long nowUnixSeconds) {
-    return reader.read(key).filter(record -> record.isLive(nowUnixSeconds)).isPresent();
+  private static boolean isLive(RecordKey key, ExactExpiry now) {
+    return now.read(key).filter(record -> record.isLive(now.nowUnixSeconds())).isPresent();
   }
 
   private void merge(RecordKey key, StoredRecord incoming) {

@@ -18,8 +18,10 @@ final class OperationNames {
           case Operation.Del _ -> "del";
           case Operation.HCard _ -> "hcard";
           case Operation.HScan _ -> "hscan";
-          case Operation.Conditional conditional ->
+          case Operation.CompareAndSet conditional ->
               conditional.write() instanceof Operation.Set ? "setIf" : "delIf";
+          case Operation.Batch batch ->
+              batch.stopsIfFound() ? of(batch.parts().getFirst()) : "pipeline";
           case Operation.ListKeys _ -> "listKeys";
         };
     boolean isField =

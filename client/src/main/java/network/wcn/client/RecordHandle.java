@@ -8,21 +8,24 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import network.wcn.client.internal.CallbackFuture;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.operation.NamespaceOperations;
 import network.wcn.client.internal.operation.UpdateQueues;
+import network.wcn.client.internal.operation.UpdateRounds;
 import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
  * Compare-and-set operations on one record or map field, for example for locks and counters.
@@ -37,15 +40,23 @@ import network.wcn.domain.record.RecordVersion;
  * <p>A compare-and-set that fails with {@link OperationException.Kind#UNKNOWN_OUTCOME} or {@link
  * OperationException.Kind#CLOSED} may still take effect, at most once. After any other kind it
  * never does. An interrupt does not stop the write, so it results in {@code UNKNOWN_OUTCOME}, and
- * the thread's interrupt flag stays set.
+ * the thread's interrupt flag stays set. Unless it was interrupted, this client's next read of the
+ * record settles such a write; other clients use {@link #getSettled}.
  *
  * @see "docs/use/compare-and-set.md"
  */
 public final class RecordHandle {
   private final NamespaceOperations operations;
   private final RecordKey key;
+  private final Optional<RequestId> requestId;
 
   RecordHandle(NamespaceOperations operations, RecordKey key) {
+    this(operations, key, Optional.empty());
+  }
+
+  private RecordHandle(
+      NamespaceOperations operations, RecordKey key, Optional<RequestId> requestId) {
+    this.requestId = requestId;
     this.operations = operations;
     this.key = key;
   }
@@ -57,6 +68,29 @@ public final class RecordHandle {
   /** Returns the record with its version, or empty if it is absent or expired. */
   public Optional<LiveRecord> get() {
     return Futures.await(operations.get(key));
+  }
+
+  /**
+   * Returns the record after completing any compare-and-set that replicas have accepted but not
+   * committed. It costs as much as a compare-and-set.
+   */
+  public Optional<LiveRecord> getSettled() {
+    var _ = Futures.await(operations.settle(key, newRequestId().random()));
+    return get();
+  }
+
+  /** Returns a new ID for {@link #withRequestId}. */
+  public RequestId newRequestId() {
+    return operations.clock().nextRequestId(key);
+  }
+
+  /**
+   * Returns a handle for one call of {@link #setIfAbsent}, {@link #setIfVersion} or {@link
+   * #delIfVersion}. Any client can repeat that call with the same ID: it is applied at most once,
+   * and returns the same outcome. If the repetition fails, the outcome stays unknown.
+   */
+  public RecordHandle withRequestId(RequestId id) {
+    return new RecordHandle(operations, key, Optional.of(id));
   }
 
   /** Returns when the record expires, or empty if it is absent or expired. */
@@ -93,10 +127,39 @@ public final class RecordHandle {
     if (expected.filter(RecordVersion::isNone).isPresent()) {
       throw Failures.of(OperationException.Kind.INVALID, "no stored record has the version 0");
     }
-    UnaryOperator<Optional<LiveRecord>> rule =
-        stored -> stored.map(LiveRecord::version).equals(expected) ? apply(change, stored) : stored;
+    if (requestId.isPresent()) {
+      return await(
+          CompletableFuture.supplyAsync(
+              () -> writeOnce(expected, change, requestId.get()), Futures.CALLBACKS));
+    }
+    UpdateQueues.Rule rule =
+        (stored, _) ->
+            stored.map(LiveRecord::version).equals(expected) ? apply(change, stored) : stored;
     return await(
-        operations.update(key, new UpdateQueues.Step(rule, expected, /* needsOwnVersion= */ true)));
+        operations.update(
+            key,
+            new UpdateQueues.Step(
+                rule, expected, /* needsOwnVersion= */ true, /* isOptimistic= */ false)));
+  }
+
+  private Updated writeOnce(Optional<RecordVersion> expected, Change change, RequestId id) {
+    if (operations.clock().unixMillis() / 1_000 - id.time().unixSeconds()
+        >= RequestLimits.MAX_CONDITIONAL_AGE_SECONDS) {
+      throw Failures.unknownOutcome("its request ID is more than ten minutes old", 0);
+    }
+    Optional<LiveRecord> before =
+        expected.map(version -> new LiveRecord(Bytes.empty(), Expiration.NEVER, version));
+    Optional<LiveRecord> after = apply(change, Optional.empty());
+    Condition condition = new Condition(expected.orElse(RecordVersion.NONE), Optional.empty());
+    return new Updated(
+        before,
+        operations
+            .decide(
+                new Operation.Conditional(
+                    UpdateRounds.writeOf(key, after, id), condition, id.random()))
+            .map(version ->
+                after.map(record -> new LiveRecord(record.value(), record.expiration(), version)))
+            .orElse(before));
   }
 
   private static Updated await(CompletableFuture<Updated> update) {
@@ -118,24 +181,45 @@ public final class RecordHandle {
    *     conflict, so it must be fast and free of side effects. If it throws, only this update fails
    */
   public Updated update(Function<Optional<LiveRecord>, Change> function) {
-    return await(begin(function));
+    return await(begin((record, _) -> function.apply(record), /* isOptimistic= */ false));
   }
 
   /** Asynchronous form of {@link #update}; callbacks run as those of {@link AsyncRecords} do. */
   public CompletableFuture<Updated> updateAsync(Function<Optional<LiveRecord>, Change> function) {
-    return CallbackFuture.of(begin(function), () -> false);
+    return CallbackFuture.of(
+        begin((record, _) -> function.apply(record), /* isOptimistic= */ false), () -> false);
   }
 
-  private CompletableFuture<Updated> begin(Function<Optional<LiveRecord>, Change> function) {
-    UnaryOperator<Optional<LiveRecord>> rule =
-        stored ->
+  /**
+   * Updates the record as {@link #update} does, but saves the read if this client can guess the
+   * record: absent, or as it last saw it. So {@code function} may first be called with a wrong
+   * guess. Only its last call counts, even if an earlier one throws.
+   *
+   * @param function also learns whether an absent record's key is that of a map. That check is not
+   *     atomic with the write
+   */
+  public Updated updateOptimistically(BiFunction<Optional<LiveRecord>, Boolean, Change> function) {
+    return await(begin(function, /* isOptimistic= */ true));
+  }
+
+  private CompletableFuture<Updated> begin(
+      BiFunction<Optional<LiveRecord>, Boolean, Change> function, boolean isOptimistic) {
+    if (requestId.isPresent()) {
+      throw new IllegalStateException(
+          "an update may take several requests; use setIfVersion with a request ID");
+    }
+    UpdateQueues.Rule rule =
+        (stored, isMap) ->
             apply(
                 Objects.requireNonNull(
-                    function.apply(decrypt(stored)),
+                    function.apply(decrypt(stored), isMap),
                     "the function returned null; Change.NONE changes nothing"),
                 stored);
     return operations
-        .update(key, new UpdateQueues.Step(rule, Optional.empty(), /* needsOwnVersion= */ false))
+        .update(
+            key,
+            new UpdateQueues.Step(
+                rule, Optional.empty(), /* needsOwnVersion= */ false, isOptimistic))
         .thenApply(stored -> new Updated(decrypt(stored.before()), decrypt(stored.after())));
   }
 
@@ -181,7 +265,7 @@ public final class RecordHandle {
 
   /** Deletes the record unconditionally. */
   public void del() {
-    Futures.await(operations.del(key));
+    RecordVersion _ = write(operations.newDel(key));
   }
 
   /**
@@ -197,6 +281,8 @@ public final class RecordHandle {
   }
 
   private RecordVersion write(Operation.Write write) {
-    return Futures.await(operations.run(() -> write).thenApply(_ -> write.version()));
+    Answer _ = Futures.await(operations.run(() -> write));
+    operations.onWritten(write);
+    return write.version();
   }
 }

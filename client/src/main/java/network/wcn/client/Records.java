@@ -453,4 +453,9 @@ public final class Records {
   public Iterable<MapEntry> scan(byte[] key) {
     return scan(Bytes.of(key));
   }
+
+  /** Returns an empty pipeline, which sends several operations in one call. */
+  public Pipeline pipeline() {
+    return new Pipeline(operations);
+  }
 }

@@ -111,7 +111,7 @@ public final class FakeNodes implements RpcTransport {
           store.apply(
               StorageCodec.decodeRequest(method, request).operation(),
               TimeToLive.MAX,
-              clock.unixSeconds()));
+              clock.unixMicros() / 1_000));
     }
     ContractView current = view;
     if (current == null) {

@@ -9,10 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import network.wcn.client.OperationException.Kind;
 import network.wcn.client.internal.Futures;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.TimeToLive;
@@ -171,5 +174,74 @@ class RecordHandleTest {
                   _ -> record.delIfVersion(new RecordVersion(1)) ? Change.NONE : Change.DELETE);
       assertEquals(Kind.TIMEOUT, kindOf(nested));
     }
+  }
+
+  @Test
+  void anotherClientRepeatsARequestByItsIdAndGetsItsOutcome() {
+    RequestId id = records.at("k").newRequestId();
+    network.failNextWriteAfterApplying(Kind.TIMEOUT);
+    assertEquals(
+        Kind.UNKNOWN_OUTCOME, kindOf(() -> records.at("k").withRequestId(id).setIfAbsent(A, HOUR)));
+
+    try (WcnClient other = network.connect()) {
+      RecordHandle record =
+          other.privateNamespace(key).at("k").withRequestId(RequestId.parse(id.toString()));
+      Optional<RecordVersion> written = record.getSettled().map(LiveRecord::version);
+      record.del();
+      assertEquals(written.orElseThrow(), record.setIfAbsent(A, HOUR).orElseThrow());
+      assertEquals(Optional.empty(), record.get());
+      network.advance(Duration.ofMinutes(10));
+      assertEquals(Kind.UNKNOWN_OUTCOME, kindOf(() -> record.setIfAbsent(A, HOUR)));
+    }
+  }
+
+  @Test
+  void aWriteThatItsClientHasReadAsNotAppliedIsNeverApplied() {
+    RecordHandle record = records.at("k", "f").withRequestId(records.at("k").newRequestId());
+    network.failNext(Kind.CONNECTION);
+    assertEquals(Kind.UNKNOWN_OUTCOME, kindOf(() -> record.setIfAbsent(A, HOUR)));
+    network.failNext(Kind.CONNECTION);
+    assertEquals(Kind.TIMEOUT, kindOf(record::get));
+
+    assertEquals(0, records.hcard("k"));
+    assertEquals(Optional.empty(), record.setIfAbsent(A, HOUR));
+  }
+
+  @Test
+  void wrongGuessesChangeNothingAndSoonStop() {
+    long calls = 0;
+    for (int i = 0; i < 10; i++) {
+      records.set("k" + i, "b", HOUR);
+      long before = client.routeCounts().coordinator();
+      records.at("k" + i).updateOptimistically((old, _) -> append(old));
+      calls = client.routeCounts().coordinator() - before;
+      assertEquals(Optional.of("ba"), records.getString("k" + i));
+    }
+    assertEquals(2, calls);
+  }
+
+  @Test
+  void aRecordExpiresAtItsMillisecondForEveryKindOfRead() {
+    network.advance(Duration.ofMillis(1_100 - network.now().toEpochMilli() % 1_000));
+    records.at("k", "f").set(A, Expiration.ofUnixMillis(network.now().toEpochMilli() + 200));
+    network.advance(Duration.ofMillis(190));
+    assertEquals(1, records.hcard("k"));
+    network.advance(Duration.ofMillis(10));
+
+    records.hsetExp("k", "f", HOUR);
+    assertEquals(0, records.hcard("k"));
+    assertEquals(0, records.keys("").count());
+    assertTrue(records.at("k", "f").setIfAbsent(A, HOUR).isPresent());
+  }
+
+  @Test
+  void whatDoesNotFitIntoOneCallOfAPipelineFollowsInOrder() {
+    Pipeline call = records.pipeline();
+    IntStream.range(0, 130).forEach(i -> call.set(records.at("k", "f" + i), A, Expiration.NEVER));
+    Supplier<MapPage> fields = call.then().fields(Bytes.utf8("k"), 200, Optional.empty());
+    call.run();
+
+    assertEquals(130, fields.get().entries().size());
+    assertEquals(4, client.routeCounts().coordinator());
   }
 }

@@ -91,7 +91,7 @@ final class TestNode implements RpcService, AutoCloseable {
     }
     Operation operation = StorageCodec.decodeRequest(call.method(), call.request()).operation();
     StorageResponse response =
-        store.apply(operation, TimeToLive.MAX, WallClock.system().unixSeconds());
+        store.apply(operation, TimeToLive.MAX, WallClock.system().unixMicros() / 1_000);
     var _ = gate.thenRun(() -> call.answer(StorageCodec.encodeResponse(response)));
   }
 

@@ -39,6 +39,7 @@ import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -125,6 +126,7 @@ class FuzzTest {
     onChain();
     operations();
     directCalls();
+    batches();
     instances();
     errorResponses();
     transfers();
@@ -282,6 +284,26 @@ class FuzzTest {
                 responses);
           }
         });
+  }
+
+  private void batches() {
+    Operation.Set exact =
+        new Operation.Set(
+            Namespace.SHARED,
+            Bytes.utf8("k"),
+            Bytes.utf8("v"),
+            Expiration.ofUnixMillis(5_009),
+            new RecordVersion(5));
+    var batch =
+        new Operation.Batch(List.of(exact, new Operation.GetExp(exact.recordKey())), 1, false);
+    add(
+        "StorageCodec.decodeRequest",
+        r -> StorageCodec.decodeRequest(StorageMethod.SET, r),
+        List.of(StorageCodec.encodeRequest(StorageRequest.ofClient(batch))));
+    add(
+        "StorageCodec.decodeResponse",
+        r -> StorageCodec.decodeResponse(batch, r),
+        List.of(Bytes.fromHex("00f757434e040b01090106f757434e020109")));
   }
 
   private void instances() {

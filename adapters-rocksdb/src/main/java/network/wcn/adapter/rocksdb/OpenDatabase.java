@@ -43,7 +43,9 @@ record OpenDatabase(
           RetentionClock judging = RetentionClock.load(taken.root(), clock);
           LogFiles.check(taken.data(), settings.walRecovery());
           OpenDatabase open = open(taken, settings, judging, metrics);
-          taken.confirm();
+          if (taken.isFresh()) {
+            taken.confirm();
+          }
           judging.save();
           return open;
         });

@@ -32,6 +32,7 @@ import network.wcn.port.storage.engine.OpenGate;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.stored.RowCodec;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
 import org.rocksdb.LiveFileMetaData;
@@ -69,6 +70,7 @@ public final class RocksRecordStore implements CopyableStore {
   private final ReentrantLock purging = new ReentrantLock();
   private final AtomicLong backgroundErrors = new AtomicLong();
   private final AtomicBoolean isReadOnlyTold = new AtomicBoolean();
+  private volatile boolean isFormatRaised;
 
   private RocksRecordStore(OpenDatabase open) {
     this.open = open;
@@ -229,6 +231,7 @@ public final class RocksRecordStore implements CopyableStore {
     return writing(
         "writing a batch",
         batch -> {
+          raiseFormatFor(merges);
           List<RowKey> keys =
               merges.stream()
                   .filter(RocksRecordStore::fits)
@@ -411,5 +414,17 @@ public final class RocksRecordStore implements CopyableStore {
     lookups.close();
     open.close();
     OpenStores.remove(this);
+  }
+
+  /**
+   * A directory of 0.5.0 keeps its format, and so can be downgraded, until a row needs the new one.
+   */
+  private void raiseFormatFor(List<Merge> merges) {
+    if (!isFormatRaised
+        && !open.directory().isFresh()
+        && merges.stream().map(Merge::incoming).anyMatch(RowCodec::needsFormatTwo)) {
+      open.directory().confirm();
+      isFormatRaised = true;
+    }
   }
 }

@@ -16,7 +16,7 @@ import network.wcn.port.time.WallClock;
 public record RocksStoreEngine(RocksSettings settings, WallClock clock, Metrics metrics)
     implements StoreEngine {
   /** The content of the file {@code FORMAT}. */
-  static final StoreFormat FORMAT = new StoreFormat("wcn-rocksdb", 1);
+  static final StoreFormat FORMAT = new StoreFormat("wcn-rocksdb", 2);
 
   @Override
   public String name() {

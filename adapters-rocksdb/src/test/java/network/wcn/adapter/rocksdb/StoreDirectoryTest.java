@@ -100,10 +100,10 @@ final class StoreDirectoryTest {
   @Test
   void aNewerFormatIsRefused() throws IOException {
     Path directory = made();
-    Files.writeString(directory.resolve("FORMAT"), "wcn-rocksdb 2\n");
+    Files.writeString(directory.resolve("FORMAT"), "wcn-rocksdb 3\n");
     StoreException fault = refused(directory);
     assertEquals(StoreException.Kind.FOREIGN, fault.kind());
-    assertTrue(fault.toString().contains("format 2"), fault.toString());
+    assertTrue(fault.toString().contains("format 3"), fault.toString());
   }
 
   @Test

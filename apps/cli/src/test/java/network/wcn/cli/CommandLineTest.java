@@ -134,6 +134,9 @@ class CommandLineTest {
   @Test
   void aVersionThatNoRecordCanHaveIsWrongUsage() {
     assertEquals(ExitStatus.WRONG_USAGE, run("client", "set", "k", "v", "--if-version=-1"));
+    assertEquals(ExitStatus.WRONG_USAGE, run("client", "del", "k", "--request-id=1"));
+    assertEquals(
+        ExitStatus.WRONG_USAGE, run("client", "del", "k", "--if-version=1", "--request-id=1"));
     assertEquals(ExitStatus.WRONG_USAGE, run("client", "del", "k", "--if-version=0"));
   }
 

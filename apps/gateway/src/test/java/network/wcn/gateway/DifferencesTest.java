@@ -1,6 +1,5 @@
 package network.wcn.gateway;
 
-import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,9 +12,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.client.OperationException;
+import network.wcn.client.Pipeline;
 import network.wcn.client.Records;
 import network.wcn.client.SkewedClients;
 import network.wcn.client.WcnClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,13 +57,15 @@ class DifferencesTest {
 
   @Test
   void whatIsWrittenWithoutALifetimeGetsTheConfiguredOne() {
-    expect("SET s v => +OK", "TTL s => :500", "HSET h f v => :1", "HTTL h FIELDS 1 f => *[:500]");
-    advance(501);
+    expect("SET s v => +OK", "TTL s => :-1", "HSET h f v => :1", "HTTL h FIELDS 1 f => *[:-1]");
+    advance(499);
+    expect("APPEND s v => :2", "EXISTS s h => :2");
+    advance(2);
     expect("EXISTS s h => :0");
   }
 
   @Test
-  void aLongLifetimeIsExactAtItsGatewayAndRoundedUpInTheNetwork() {
+  void aLongLifetimeIsExactAndItsSecondIsRoundedUp() {
     long end = gateway.network.now().getEpochSecond() + 100;
     expect(
         "SET s v EXAT " + end + " => +OK",
@@ -97,7 +101,7 @@ class DifferencesTest {
         "EXPIRE g 60 => :1",
         "HDEL g a => :1",
         "HSET g b 2 => :1",
-        "TTL g => :500");
+        "TTL g => :-1");
     advance(61);
     expect("HLEN h => :0", "HLEN g => :1");
   }
@@ -113,7 +117,7 @@ class DifferencesTest {
     expect("EXISTS s => :1");
     gateway.network.advance(Duration.ofMillis(20));
     expect("GET s => nil");
-    await().until(() -> gateway.app.records().get("s").isEmpty());
+    assertThat(gateway.app.records().get("s")).isEmpty();
   }
 
   @Test
@@ -156,7 +160,6 @@ class DifferencesTest {
   @CsvSource({
     "GETEX s PERSIST, this TTL, GATEWAY_SHORTEN_TTL",
     "PERSIST s, this TTL, 30 days",
-    "HEXPIRE h 0 NX FIELDS 1 f, NX or XX on a TTL, every record in this network has a TTL",
     "HSETEX h FXX FIELDS 2 f 2 g 2, this condition, one record",
     "RENAME s t, RENAME, GATEWAY_ALLOW_NON_ATOMIC",
     "WATCH h, WATCH of a hash, one record",
@@ -168,7 +171,7 @@ class DifferencesTest {
     String reply = client.call(request);
     assertTrue(reply.startsWith("-NOPERM " + name + " is not supported: "), reply);
     assertTrue(reply.contains(reason), reply);
-    expect("GET s => $1", "TTL s => :500", "HGET h f => $1");
+    expect("GET s => $1", "TTL s => :-1", "HGET h f => $1");
   }
 
   @Test
@@ -364,5 +367,29 @@ class DifferencesTest {
       records.hset("h", "f", "v", Duration.ofHours(1));
     }
     expect(command, effect);
+  }
+
+  @Test
+  void aTtlOfUnknownOriginIsShownButNotTestedFor() {
+    gateway.app.records().hset("h", "f", "1", Duration.ofSeconds(99));
+    expect("HINCRBY h f 1 => :2");
+
+    assertThat(client.call("HEXPIRE h 0 NX FIELDS 1 f"))
+        .contains("NX or XX on a TTL is not supported", "use LT or GT");
+    expect("HGET h f => $2", "HTTL h FIELDS 1 f => *[:99]");
+  }
+
+  @Test
+  void watchNoticesAWriteThatATtlChangeHasOvertaken() {
+    expect("SET s 1 => +OK");
+    Pipeline delayed = gateway.app.records().pipeline();
+    delayed.set(
+        gateway.app.records().at("s"),
+        Bytes.utf8("2"),
+        new Expiration(gateway.network.now().getEpochSecond() + 99));
+    expect("EXPIRE s 99 => :1", "WATCH s => +OK");
+    delayed.run();
+
+    expect("MULTI => +OK", "INCR s => +QUEUED", "EXEC => *[]", "GET s => $2");
   }
 }

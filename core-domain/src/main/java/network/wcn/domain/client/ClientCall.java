@@ -133,11 +133,17 @@ public final class ClientCall<N> {
 
   private void measure(Operation operation) {
     requestBytes = RequestLimits.sizeBytes(operation);
+    Operation usual =
+        operation instanceof Operation.Batch(var parts, int firstCount, boolean stopsIfFound)
+                && firstCount == 1
+                && stopsIfFound
+            ? parts.getFirst()
+            : operation;
     isTimed =
         requestBytes <= MAX_TIMED_REQUEST_BYTES
-            && !(operation instanceof Operation.MapRead
-                || operation instanceof Operation.SetExp
-                || operation instanceof Operation.Extension);
+            && !(usual instanceof Operation.MapRead
+                || usual instanceof Operation.SetExp
+                || usual instanceof Operation.Extension);
   }
 
   /** Starts a call whose size does not matter. */

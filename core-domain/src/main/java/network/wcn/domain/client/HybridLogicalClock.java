@@ -87,9 +87,14 @@ public final class HybridLogicalClock {
   public void observe(Operation asked, Answer answer, long wallMicros) {
     if (asked instanceof Operation.Get(var key) && answer instanceof Answer.Found(var found)) {
       found.ifPresent(record -> observe(key, record.version(), wallMicros));
-    } else if (asked instanceof Operation.Conditional write
+    } else if (asked instanceof Operation.CompareAndSet write
         && answer instanceof Answer.Decided decided) {
       observe(write.recordKey(), decided.version(), wallMicros);
+    } else if (asked instanceof Operation.Batch batch
+        && answer instanceof Answer.Batch(var answers)) {
+      for (int i = 0; i < answers.size(); i++) {
+        observe(batch.parts().get(i), answers.get(i), wallMicros);
+      }
     } else if (asked instanceof Operation.HScan scan && answer instanceof Answer.Page(var page)) {
       page.entries()
           .forEach(entry ->

@@ -53,4 +53,11 @@ public sealed interface Answer {
       keys = List.copyOf(keys);
     }
   }
+
+  /** Answers the first parts of an {@link Operation.Batch}, at least one. */
+  record Batch(List<Answer> answers) implements Answer {
+    public Batch {
+      answers = List.copyOf(answers);
+    }
+  }
 }

@@ -13,4 +13,26 @@ import network.wcn.domain.record.RecordVersion;
 public record Condition(RecordVersion version, Optional<Bytes> valueHash) {
   /** There is no live record. */
   public static final Condition ABSENT = new Condition(RecordVersion.NONE, Optional.empty());
+
+  /**
+   * Never holds. A request with it completes any write that was left undecided, and changes nothing
+   * else.
+   */
+  public static final Condition NEVER =
+      new Condition(new RecordVersion(Long.MAX_VALUE), Optional.empty());
+
+  /**
+   * There is neither a live record nor a map with the same key. It also fails if the replicas
+   * cannot tell that cheaply, and on nodes of 0.5.0, so a conflict proves nothing.
+   */
+  public static final Condition UNUSED =
+      new Condition(new RecordVersion(Long.MAX_VALUE), Optional.of(Bytes.empty()));
+
+  /**
+   * Returns whether this can never hold again once its write is applied. A record can be absent
+   * many times.
+   */
+  public boolean holdsOnlyOnce() {
+    return !version.isNone() && !equals(UNUSED);
+  }
 }

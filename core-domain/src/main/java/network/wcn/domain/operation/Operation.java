@@ -1,5 +1,6 @@
 package network.wcn.domain.operation;
 
+import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -15,8 +16,8 @@ import network.wcn.domain.record.StoredRecord;
  * read a map. Reads and writes have different types.
  *
  * <p>The protocol has twelve operations: those on single records come again for fields of maps.
- * Here the {@link RecordKey} tells which of the two is meant. Our nodes add two {@linkplain
- * Extension more}.
+ * Here the {@link RecordKey} tells which of the two is meant. Our nodes add {@linkplain Extension
+ * more}.
  *
  * @see "docs/internals/protocol.md#storage-api"
  */
@@ -151,6 +152,27 @@ public sealed interface Operation {
   /** An operation that only coordinators and databases of 0.5.0 or later know. */
   sealed interface Extension extends Operation {}
 
+  /** A {@link Conditional} write, with or without the hints of an {@link Update}. */
+  sealed interface CompareAndSet extends Extension, OfRecord {
+    Write write();
+
+    Condition condition();
+
+    long id();
+
+    /**
+     * Returns when its client began to try, and whether it claims the next turn if it conflicts.
+     */
+    default Turn turn() {
+      return new Turn(write().version(), 0);
+    }
+
+    @Override
+    default RecordKey recordKey() {
+      return write().recordKey();
+    }
+  }
+
   /**
    * Stores or deletes a record if a condition holds.
    *
@@ -159,16 +181,11 @@ public sealed interface Operation {
    * @param id random, and the same in every attempt
    * @see "docs/use/compare-and-set.md"
    */
-  record Conditional(Write write, Condition condition, long id) implements Extension, OfRecord {
+  record Conditional(Write write, Condition condition, long id) implements CompareAndSet {
     public Conditional {
       if (write instanceof SetExp || write.version().isNone()) {
         throw new IllegalArgumentException("a conditional write is a set or del with a version");
       }
-    }
-
-    @Override
-    public RecordKey recordKey() {
-      return write.recordKey();
     }
   }
 
@@ -182,6 +199,72 @@ public sealed interface Operation {
     @Override
     public Bytes key() {
       return prefix;
+    }
+  }
+
+  /**
+   * One attempt of a client to modify what it has read. Nodes of 0.5.0 run it as a {@link
+   * Conditional}, which has the same guarantees.
+   *
+   * @param acknowledgedId of an earlier request that has replaced a version of this record, and
+   *     that the client will not send again; 0 for none
+   */
+  record Update(Write write, Condition condition, long id, Turn turn, long acknowledgedId)
+      implements CompareAndSet {
+    public Update {
+      var _ = new Conditional(write, condition, id); // It has the same requirements.
+    }
+  }
+
+  /**
+   * Plain operations of one namespace in one call. They are not atomic. A node may answer only the
+   * first few, and the client then sends the others one by one. Older nodes answer only the first.
+   *
+   * @param firstCount how many run first, in any order; the others run after those have succeeded
+   * @param stopsIfFound whether the others are left out if the very first one finds anything
+   */
+  record Batch(List<Operation> parts, int firstCount, boolean stopsIfFound) implements Extension {
+    /** The most parts in one call. */
+    public static final int MAX_PARTS = 128;
+
+    /** The size above which a request or a response takes no further part. */
+    public static final int MAX_BYTES = 256 << 10;
+
+    public Batch {
+      parts = List.copyOf(parts);
+      if (firstCount < 1 || firstCount > parts.size()) {
+        throw new IllegalArgumentException(
+            "a batch of %d operations cannot begin with %d".formatted(parts.size(), firstCount));
+      }
+      for (Operation part : parts) {
+        if (part instanceof Extension || !part.namespace().equals(parts.getFirst().namespace())) {
+          throw new IllegalArgumentException("a batch has only plain operations of one namespace");
+        }
+      }
+    }
+
+    /** Returns the parts that may run once the first ones have these answers; none at the end. */
+    public List<Operation> next(List<Answer> answers) {
+      if (answers.size() < firstCount) {
+        return parts.subList(answers.size(), firstCount);
+      }
+      boolean isFound =
+          switch (answers.getFirst()) {
+            case Answer.Found(var record) -> record.isPresent();
+            case Answer.Cardinality(long count) -> count != 0;
+            case Answer other -> ListedKey.lives(other);
+          };
+      return stopsIfFound && isFound ? List.of() : parts.subList(answers.size(), parts.size());
+    }
+
+    @Override
+    public Namespace namespace() {
+      return parts.getFirst().namespace();
+    }
+
+    @Override
+    public Bytes key() {
+      return parts.getFirst().key();
     }
   }
 }

@@ -62,6 +62,11 @@ public record Refusal(Code code, Optional<String> message) {
     return network("low on memory: too many large values are in flight; try again later");
   }
 
+  /** Returns the refusal of a write for which a database has no disk space. */
+  public static Refusal diskFull() {
+    return internal("the database's disk is full; delete records or add disk space");
+  }
+
   /** Returns the refusal of a write that could not survive a machine failure yet. */
   public static Refusal newNetwork() {
     return network("a new network takes writes when all of its databases have found each other");

@@ -36,6 +36,6 @@ public enum OperationCost {
         || RequestLimits.sizeBytes(operation) > MAX_CHEAP_BYTES) {
       return COSTLY;
     }
-    return operation instanceof Operation.Conditional ? CONDITIONAL : CHEAP;
+    return operation instanceof Operation.CompareAndSet ? CONDITIONAL : CHEAP;
   }
 }

@@ -3,6 +3,11 @@ package network.wcn.domain.record;
 /**
  * When a record expires, as its client chose: from then on, reads no longer return it.
  *
+ * <p>The protocol counts in whole seconds. An expiration can also have a <em>detail</em>: its
+ * {@linkplain #ofUnixMillis millisecond}, or the mark of a {@linkplain #ofDefault default TTL}. The
+ * reference and releases before 0.6.0 drop the detail. Replicas must agree all the same, so {@link
+ * #equals} and {@link #compareTo} ignore it.
+ *
  * @param unixSeconds seconds since the Unix epoch, unsigned 64 bits; the record is dead from this
  *     second on
  */
@@ -10,19 +15,81 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
   /** Of a record without a lifetime: the last second of the year 9999. None is later. */
   public static final Expiration NEVER = new Expiration(253_402_300_799L);
 
+  // A second component would break released record patterns. So the field holds the detail too:
+  // TAG in the upper 14 bits, the detail in the next 10, and the seconds in the lower 40.
+  private static final long TAG = 0x2b5d;
+  private static final int SECONDS_BITS = 40;
+  private static final int DETAIL_BITS = 10;
+  private static final int DEFAULT_TTL = 1_001;
+
+  /** Returns an expiration that is exact to the millisecond; its second is rounded up. */
+  public static Expiration ofUnixMillis(long unixMillis) {
+    return new Expiration(Math.ceilDiv(unixMillis, 1_000))
+        .withDetail(Math.floorMod(unixMillis - 1, 1_000) + 1);
+  }
+
+  /** Returns an expiration that was imposed on a record because its writer did not set a TTL. */
+  public static Expiration ofDefault(long unixSeconds) {
+    return new Expiration(unixSeconds).withDetail(DEFAULT_TTL);
+  }
+
+  @Override
+  public long unixSeconds() {
+    return detail() == 0 ? unixSeconds : unixSeconds & ((1L << SECONDS_BITS) - 1);
+  }
+
+  /** Returns the exact time if it is known, and otherwise the whole second. */
+  public long unixMillis() {
+    return unixSeconds() * 1_000 - (detail() == 0 || isDefault() ? 0 : 1_000 - detail());
+  }
+
+  /** Returns whether this is known to come from {@link #ofDefault}. */
+  public boolean isDefault() {
+    return detail() == DEFAULT_TTL;
+  }
+
+  /**
+   * Returns the detail as formats store it: 0 for none, 1 to 1,000 for how many milliseconds of its
+   * last second the record lives, or 1,001 for a default TTL.
+   */
+  public int detail() {
+    long detail = (unixSeconds >>> SECONDS_BITS) - (TAG << DETAIL_BITS);
+    return detail > 0 && detail <= DEFAULT_TTL ? (int) detail : 0;
+  }
+
+  /**
+   * Returns this second with a {@link #detail}. An unknown one is dropped, as is any from {@link
+   * #NEVER} on.
+   */
+  public Expiration withDetail(int detail) {
+    return detail > 0 && detail <= DEFAULT_TTL && compareTo(NEVER) < 0
+        ? new Expiration((((TAG << DETAIL_BITS) | detail) << SECONDS_BITS) | unixSeconds())
+        : new Expiration(unixSeconds());
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Expiration that && unixSeconds() == that.unixSeconds();
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(unixSeconds());
+  }
+
   /** Returns whether a record with this expiration is dead at {@code nowUnixSeconds}. */
   public boolean isPast(long nowUnixSeconds) {
-    return Long.compareUnsigned(unixSeconds, nowUnixSeconds) <= 0;
+    return Long.compareUnsigned(unixSeconds(), nowUnixSeconds) <= 0;
   }
 
   @Override
   public int compareTo(Expiration other) {
-    return Long.compareUnsigned(unixSeconds, other.unixSeconds);
+    return Long.compareUnsigned(unixSeconds(), other.unixSeconds());
   }
 
   @Override
   public String toString() {
-    return Long.toUnsignedString(unixSeconds);
+    return Long.toUnsignedString(unixSeconds());
   }
 
   /**

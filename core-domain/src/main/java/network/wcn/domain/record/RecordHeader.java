@@ -67,6 +67,11 @@ public record RecordHeader(
         : this;
   }
 
+  /** Returns this header with another {@linkplain Expiration#detail detail} of its expiration. */
+  public RecordHeader withDetail(int detail) {
+    return new RecordHeader(kind, payloadVersion, expiration.withDetail(detail), expirationVersion);
+  }
+
   /** Decides which payload a merge with {@code incoming} keeps. */
   PayloadChoice choosePayload(RecordHeader incoming) {
     int order = payloadVersion.compareTo(incoming.payloadVersion);

@@ -1,5 +1,6 @@
 package network.wcn.domain.replication;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.record.RecordKey;
@@ -10,8 +11,6 @@ import network.wcn.domain.record.StoredRecord;
  * another, each with the results of those before, and answers when the result is on its disk.
  */
 public interface GuardedWrite {
-  /** Returns the record that it may change. */
-  RecordKey key();
 
   /** Returns how many bytes it stores at most. */
   long sizeBytes();
@@ -19,6 +18,6 @@ public interface GuardedWrite {
   /** Decides by {@code stored}, which returns records dead or alive. */
   Result decide(Function<RecordKey, Optional<StoredRecord>> stored);
 
-  /** What to merge into the record, if anything, and what to answer then. */
-  record Result(Optional<StoredRecord> incoming, StorageResponse response) {}
+  /** What to merge into which records, all in one batch, and what to answer then. */
+  record Result(Map<RecordKey, StoredRecord> incoming, StorageResponse response) {}
 }

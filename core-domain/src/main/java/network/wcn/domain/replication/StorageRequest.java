@@ -45,7 +45,8 @@ public record StorageRequest(
   private StoredRecord withRepair(StoredRecord told) {
     return trailer.orElse(null) instanceof RequestTrailer.Repair(RecordHeader header)
             && agree(told.header(), header)
-        ? new StoredRecord(header, told.payload())
+        // On the wire, only the operation has the detail.
+        ? new StoredRecord(header.withDetail(told.header().expiration().detail()), told.payload())
         : told;
   }
 

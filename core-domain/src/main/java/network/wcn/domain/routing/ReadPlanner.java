@@ -26,7 +26,7 @@ public final class ReadPlanner {
    */
   public static ReadPlan plan(
       Operation operation, List<Integer> replicas, Routes<?> routes, IntSupplier nextTurn) {
-    if (operation instanceof Operation.Conditional conditional) {
+    if (operation instanceof Operation.CompareAndSet conditional) {
       // Ballots ask the same majority each time, and never all at once.
       return plan(new Operation.GetExp(conditional.recordKey()), replicas, routes, () -> 1);
     }

@@ -135,7 +135,8 @@ public final class Quotas {
     return switch (operation) {
       case Operation.Set set ->
           !(set.namespace().isVerified() && SignedRecord.isDeletion(set.value()));
-      case Operation.Conditional conditional -> storesValue(conditional.write());
+      case Operation.CompareAndSet conditional -> storesValue(conditional.write());
+      case Operation.Batch batch -> batch.parts().stream().anyMatch(Quotas::storesValue);
       case Operation.Read _, Operation.ListKeys _, Operation.Del _, Operation.SetExp _ -> false;
     };
   }

@@ -1,5 +1,6 @@
 package network.wcn.domain.verified;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
@@ -27,12 +28,12 @@ public record SignedWrite(RecordKey key, StoredRecord incoming) implements Guard
   public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
     Optional<StoredRecord> own = stored.apply(key).filter(this::losesChange);
     if (own.isEmpty()) {
-      return new Result(Optional.of(incoming), SignatureCheck.STORED);
+      return new Result(Map.of(key, incoming), SignatureCheck.STORED);
     }
     ReplicaMetadata shown =
         new ReplicaMetadata.OfRecord(own.map(StoredRecord::header), own.map(StoredRecord::payload));
     return new Result(
-        Optional.empty(), new StorageResponse.Succeeded(Answer.Done.INSTANCE, Optional.of(shown)));
+        Map.of(), new StorageResponse.Succeeded(Answer.Done.INSTANCE, Optional.of(shown)));
   }
 
   private boolean losesChange(StoredRecord own) {

@@ -95,7 +95,7 @@ class VerifiedCoordinationTest {
                 .decide(key -> Optional.ofNullable(store.get(name(key))));
         result
             .incoming()
-            .ifPresent(record -> store.merge(name(set.recordKey()), record, StoredRecord::merge));
+            .forEach((key, record) -> store.merge(name(key), record, StoredRecord::merge));
         yield new ReplicaReply.Answered(result.response());
       }
       case Operation.Get get ->

@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import network.wcn.bench.BenchCommand;
@@ -31,6 +32,10 @@ import network.wcn.domain.record.RecordVersion;
 /** Lets callers with different clocks read and write the same few keys, and notes every answer. */
 final class HistoryRecorder implements AutoCloseable {
   private static final int CALLERS = 8;
+
+  /** Leaves room for the versions of increments between those of two plain writes. */
+  private static final int VERSION_STEP = 20;
+
   private static final int KEYS = 12;
   private static final Duration CLOCK_DIFFERENCE = Duration.ofMillis(100);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
@@ -66,7 +71,7 @@ final class HistoryRecorder implements AutoCloseable {
     List<String> kinds =
         List.of(
             "get", "get", "get", "get", "set", "set", "set", "del", "count", "count", "lock",
-            "unlock");
+            "unlock", "bump", "bump", "expire");
     while (!callers.isShutdown()) {
       if (call(caller, kinds.get(random.nextInt(kinds.size())), "key-" + random.nextInt(KEYS))
           .failed()) {
@@ -75,31 +80,38 @@ final class HistoryRecorder implements AutoCloseable {
     }
   }
 
-  /** Makes one operation: get, set or del of {@code key}, or count, lock or unlock. */
+  /**
+   * Makes one operation: get, set, del, expire or bump of {@code key}, or count, lock or unlock.
+   */
   Entry call(int caller, String kind, String key) {
-    return List.of("get", "set", "del").contains(kind)
+    return List.of("get", "set", "del", "expire").contains(kind)
         ? callPlain(caller, kind, key)
-        : callConditional(caller, kind);
+        : callConditional(caller, kind, key);
   }
 
   /**
    * A step that is said to have had no effect is left out, so the history is illegal if it had one.
    */
-  private Entry callConditional(int caller, String kind) {
+  private Entry callConditional(int caller, String kind, String key) {
     long start = System.nanoTime() - originNanos;
-    long answer = 0;
+    AtomicLong answer = new AtomicLong();
     Optional<OperationException.Kind> failure = Optional.empty();
     try {
-      answer = rivals.get(caller % rivals.size()).step(caller, kind);
+      LockAndCounter rival = rivals.get(caller % rivals.size());
+      if (kind.equals("bump")) {
+        rival.bump(key, answer);
+      } else {
+        answer.set(rival.step(caller, kind));
+      }
     } catch (OperationException e) {
       failure = Optional.of(e.kind());
     }
     Entry entry =
         new Entry(
             caller,
-            LockAndCounter.keyOf(kind),
+            kind.equals("bump") ? key : LockAndCounter.keyOf(kind),
             kind,
-            answer,
+            answer.get(),
             start,
             System.nanoTime() - originNanos,
             failure.isPresent());
@@ -129,7 +141,9 @@ final class HistoryRecorder implements AutoCloseable {
   /** Returns the caller's time, changed so that no other caller has the same version. */
   private static long nextVersion(int caller) {
     Instant now = Instant.now().plus(CLOCK_DIFFERENCE.multipliedBy(caller));
-    return ChronoUnit.MICROS.between(Instant.EPOCH, now) / CALLERS * CALLERS + caller;
+    return (ChronoUnit.MICROS.between(Instant.EPOCH, now) / VERSION_STEP / CALLERS * CALLERS
+            + caller)
+        * VERSION_STEP;
   }
 
   private Operation operation(String kind, Bytes key, long micros) {
@@ -139,6 +153,12 @@ final class HistoryRecorder implements AutoCloseable {
         Expiration later = new Expiration(version.unixSeconds() + Duration.ofDays(1).toSeconds());
         yield new Operation.Set(namespace, key, Bytes.utf8(Long.toString(micros)), later, version);
       }
+      case "expire" ->
+          new Operation.SetExp(
+              namespace,
+              key,
+              new Expiration(version.unixSeconds() + Duration.ofDays(2).toSeconds()),
+              version);
       case "del" -> new Operation.Del(namespace, key, version);
       default -> new Operation.Get(namespace, key);
     };

@@ -2,6 +2,7 @@ package network.wcn.devnet;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.client.Change;
 import network.wcn.client.RecordHandle;
 import network.wcn.client.Records;
@@ -63,5 +64,19 @@ final class LockAndCounter implements AutoCloseable {
   @Override
   public void close() {
     client.close();
+  }
+
+  /**
+   * Increments a record that also gets plain writes, and tells {@code attempted} each value that it
+   * tries to store.
+   */
+  void bump(String key, AtomicLong attempted) {
+    var _ =
+        records
+            .at(key)
+            .updateOptimistically((old, _) -> {
+              attempted.set(countOf(old) + 1);
+              return new Change.Set(Bytes.utf8(attempted.toString()), TTL);
+            });
   }
 }

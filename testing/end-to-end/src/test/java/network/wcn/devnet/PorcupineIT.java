@@ -52,6 +52,9 @@ class PorcupineIT {
             new TestDevnet(directory, "--chain", "raft", "--regions", "eu,us,ap");
         HistoryRecorder history = new HistoryRecorder(network)) {
       network.shortenWaits();
+      // Otherwise a bump may hide a plain write while a replica is down.
+      CommandRun _ = network.owner("admin", "settings", "set", "--max-ttl", "unlimited", "--yes");
+      network.awaitEveryNode();
       history.startCallers();
       awaitOperations(history);
 
@@ -193,5 +196,20 @@ class PorcupineIT {
       System.out.println(checker.lines());
       return status;
     }
+  }
+
+  /** A set from a distant client arrives after a TTL change and an increment. */
+  @ParameterizedTest
+  @CsvSource({"200, " + LEGAL, "101, " + ILLEGAL})
+  void aSetThatAnIncrementHasHiddenIsCaught(int read, int status) throws Exception {
+    String line = "{\"key\":\"c\",\"kind\":\"%s\",\"version\":%d,\"start\":%d,\"end\":%d}";
+    List<String> lines =
+        List.of(
+            line.formatted("set", 100, 0, 1),
+            line.formatted("set", 200, 2, 7),
+            line.formatted("expire", 300, 3, 4),
+            line.formatted("bump", 101, 5, 6),
+            line.formatted("get", read, 8, 9));
+    assertEquals(status, check(Files.write(directory.resolve("hidden.jsonl"), lines)));
   }
 }

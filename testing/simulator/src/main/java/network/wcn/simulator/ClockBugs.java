@@ -25,12 +25,7 @@ final class ClockBugs {
               "Overwrite",
               "other.id() == id || isReplacedBy(other)",
               "false"),
-          bug(
-              "futureRequestsStayInTheLog",
-              1,
-              "ConditionalCoordination",
-              ".withoutFutureRequests(now)",
-              ""));
+          bug("futureRequestsStayInTheLog", 1, "DecisionLog", ".withoutFutureRequests(now)", ""));
 
   private ClockBugs() {}
 

@@ -38,12 +38,7 @@ final class ConditionalBugs {
               "DecisionLog",
               "!expected.isNone() && base.isAfter(expected)",
               "true"),
-          bug(
-              "anOldWriteStaysInTheLog",
-              38,
-              "ConditionalCoordination",
-              ".withoutOldWrite(now)",
-              ""),
+          bug("anOldWriteStaysInTheLog", 38, "DecisionLog", ".withoutOldWrite(now)", ""),
           bug(
               "oneReplicaMakesAKeySure",
               1,
@@ -55,7 +50,14 @@ final class ConditionalBugs {
               17,
               "ListCoordination",
               "keyspace.replicaCount() / 2",
-              "keyspace.replicaCount() - 1"));
+              "keyspace.replicaCount() - 1"),
+          bug(
+              "anIncrementBuildsOnATtlChange",
+              0,
+              "DecisionLog",
+              "observed.keepsTwoVersions()",
+              "false"),
+          bug("aTurnIsIgnored", 0, "DecisionLog", "wanted.holdMillis() > 0", "false"));
 
   private ConditionalBugs() {}
 

@@ -130,7 +130,10 @@ final class ConditionalHistory {
 
   void onListed(Start start, List<ListedKey> page) {
     Optional<ListedKey> listed =
-        page.stream().filter(each -> each.key().equals(key.key())).findAny();
+        page.stream()
+            .filter(each ->
+                each.key().equals(key.key()) && each.isMap() == (key instanceof RecordKey.Field))
+            .findAny();
     require(
         listed.isPresent() || mayBeAbsent(start.version()),
         Promise.WRITES_LAST,

@@ -1,10 +1,12 @@
 package network.wcn.simulator;
 
+import java.util.function.LongConsumer;
 import network.wcn.domain.keyspace.ShardSet;
 
 /**
  * Simulates clients that race with conditional writes and list keys, under the faults, migrations
- * and days of rest of {@link Simulation}. {@link ConditionalHistory} checks every answer.
+ * and days of rest of {@link Simulation}. {@link ConditionalHistory} checks every answer. A {@link
+ * CounterWorkload} follows.
  */
 public final class ConditionalSimulation {
   private static final long HOUR_NANOS = 3_600 * World.SECOND;
@@ -16,7 +18,7 @@ public final class ConditionalSimulation {
 
   private ConditionalSimulation(long seed, SimulationSettings settings) {
     this.world = new World(seed, settings, World.Kind.CONDITIONAL);
-    this.workload = new ConditionalWorkload(world);
+    this.workload = new ConditionalWorkload(world, /* usesMilliseconds= */ seed % 7 >= 4);
     this.owner = new SimulatedOwner(world);
     this.faults = new Faults(world);
   }
@@ -30,23 +32,30 @@ public final class ConditionalSimulation {
     new SimulatedAntiEntropy(world).begin();
     for (int hours : world.traits.pauseHours()) {
       faults.sendAway();
-      work();
+      work(workload::workFor);
       pass(Recovery.SETTLING_NANOS);
       faults.rest(hours);
       world.restFor(hours * HOUR_NANOS);
       pass(hours * HOUR_NANOS);
       faults.bringBack();
-      work();
+      work(workload::workFor);
       heal();
+    }
+    CounterWorkload counter = new CounterWorkload(world);
+    work(counter::workFor);
+    heal();
+    if (!world.traits.isMixed()) {
+      counter.runRaces();
+      pass(2 * Recovery.SETTLING_NANOS);
     }
     return workload.report();
   }
 
-  private void work() {
+  private void work(LongConsumer clients) {
     long length = world.settings.faultSeconds() * World.SECOND / 4;
     owner.workFor(length);
     pass(owner.headStartNanos());
-    workload.workFor(length);
+    clients.accept(length);
     faults.workFor(length);
     pass(length);
   }

@@ -16,6 +16,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
 
 /**
  * Simulates clients that read a record and replace or delete it, take it if it is absent, and list
@@ -32,12 +33,14 @@ final class ConditionalWorkload {
   private final SplittableRandom random;
   private final List<SimulatedClient> clients = new ArrayList<>();
   private final List<ConditionalHistory> records;
+  private final boolean usesMilliseconds;
   private long untilNanos;
   private boolean mayFail;
   private long answered;
   private long failed;
 
-  ConditionalWorkload(World world) {
+  ConditionalWorkload(World world, boolean usesMilliseconds) {
+    this.usesMilliseconds = usesMilliseconds;
     this.world = world;
     this.random = world.splitRandom();
     this.records =
@@ -119,7 +122,8 @@ final class ConditionalWorkload {
     Expiration expiration =
         key.equals(EXPIRING)
             ? new Expiration(version.unixSeconds() + random.nextInt(1, 3))
-            : Expiration.NEVER;
+                .withDetail(usesMilliseconds ? Math.floorMod(id, 1_000) : 0)
+            : new TimeToLive(world.maxTtl, world.maxTtl).expirationFrom(version.micros());
     boolean deletes = !condition.equals(Optional.of(Condition.ABSENT)) && random.nextInt(3) == 0;
     Operation.Write write =
         deletes

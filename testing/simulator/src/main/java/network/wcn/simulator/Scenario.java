@@ -101,4 +101,19 @@ record Scenario(
   boolean isMixed() {
     return !ofReference.isEmpty();
   }
+
+  /** Returns this scenario for a single machine, which cannot survive the loss of its data. */
+  Scenario withOneReplica(Geography place) {
+    return new Scenario(
+        Set.of(),
+        way,
+        pauseHours,
+        hasEarlyClient,
+        /* losesData= */ false,
+        /* hasWrongClocks= */ false,
+        propagationSeconds,
+        replacesMost,
+        /* breaksDisks= */ false,
+        Optional.of(place));
+  }
 }

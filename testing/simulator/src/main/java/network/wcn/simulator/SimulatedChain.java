@@ -39,7 +39,6 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
-import network.wcn.domain.record.TimeToLive;
 
 /**
  * Simulates the cluster's smart contract, whose events reach nodes late, or not at all. Now and
@@ -119,7 +118,8 @@ final class SimulatedChain {
   }
 
   private PlainData data() {
-    return new PlainData(world.traits.propagationSeconds(), placements, world.liar.isPresent());
+    return new PlainData(
+        world.traits.propagationSeconds(), placements, world.liar.isPresent(), world.maxTtl);
   }
 
   /** Returns the keyspace in force, and the one that a migration leads to. */
@@ -211,7 +211,8 @@ final class SimulatedChain {
   private record PlainData(
       int propagationSeconds,
       List<Map<Integer, Placement>> placements,
-      boolean allowsVerifiedNamespaces)
+      boolean allowsVerifiedNamespaces,
+      Duration maxTtl)
       implements ContractDataReader {
     @Override
     public ClusterOperator operator(OperatorEntry entry) {
@@ -238,7 +239,7 @@ final class SimulatedChain {
           0,
           placements.get(settings.extra().at(0)),
           allowsVerifiedNamespaces,
-          TimeToLive.UNLIMITED);
+          maxTtl);
     }
   }
 }

@@ -36,6 +36,7 @@ import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.LocalDecision;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
@@ -231,11 +232,19 @@ final class SimulatedDatabase {
     switch (request.operation()) {
       case Operation.RecordRead read
           when request.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot -> {
-        Acceptor acceptor = reads.acceptor(read, ballot);
+        Acceptor acceptor =
+            new Acceptor(read.recordKey(), ballot, reads, clock.unixMicros() / 1_000);
         (isFull ? Optional.of(FULL) : acceptor.refusal(clock.unixSeconds()))
             .map(StorageResponse::of)
             .ifPresentOrElse(answer, () -> serve(acceptor, answer));
       }
+      case Operation.CompareAndSet _ when isFull ->
+          answer.accept(StorageResponse.of(LocalDecision.DECLINED));
+      case Operation.CompareAndSet write
+          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
+          serve(
+              new LocalDecision(write, reads, asked.nowUnixSeconds(), clock.unixMicros() / 1_000),
+              answer);
       case Operation.ListKeys list
           when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
           answer.accept(
@@ -251,7 +260,10 @@ final class SimulatedDatabase {
             isOfReference
                 ? Optional.empty()
                 : request.trailer().map(RequestTrailer.Read.class::cast);
-        StorageResponse response = reads.answer(read, asked, clock.unixSeconds());
+        StorageResponse response =
+            isOfReference
+                ? reads.answer(read, asked, clock.unixSeconds())
+                : reads.answerAt(read, asked, clock.unixMicros() / 1_000);
         answer.accept(response);
       }
       case Operation.Write _ when isFull -> answer.accept(StorageResponse.of(FULL));

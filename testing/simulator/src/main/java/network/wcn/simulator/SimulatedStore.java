@@ -38,9 +38,7 @@ final class SimulatedStore implements RecordReader {
   /** Decides a write and syncs its result, in one step. */
   StorageResponse apply(GuardedWrite write) {
     GuardedWrite.Result result = write.decide(this::read);
-    result
-        .incoming()
-        .ifPresent(incoming -> put(write.key(), merge.apply(read(write.key()), incoming)));
+    result.incoming().forEach((key, incoming) -> put(key, merge.apply(read(key), incoming)));
     return result.response();
   }
 

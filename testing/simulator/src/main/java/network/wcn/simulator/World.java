@@ -1,9 +1,11 @@
 package network.wcn.simulator;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import network.wcn.domain.record.TimeToLive;
 
 /** The simulated network of one run: its processes, links, clocks and contract. */
 final class World {
@@ -28,6 +30,11 @@ final class World {
 
   /** Present in a network with verified namespaces. */
   final Optional<LyingOperator> liar;
+
+  /**
+   * An unlimited TTL tells coordinators of conditional writes that no replica is of the reference.
+   */
+  final Duration maxTtl;
 
   /** Whether an operator makes one of the {@link Mistakes} at last. */
   final boolean endsWithMistake;
@@ -76,7 +83,11 @@ final class World {
     Scenario drawn = Scenario.draw(random.split(), settings);
     this.traits =
         switch (kind) {
-          case PLAIN, CONDITIONAL -> drawn;
+          case PLAIN -> drawn;
+          case CONDITIONAL ->
+              settings.operators() == 1
+                  ? drawn.withOneReplica(Geography.draw(random.split(), 1))
+                  : drawn;
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
           case WITH_CLOCK_JUMPS ->
               drawn.withOurReplicas(
@@ -87,6 +98,10 @@ final class World {
         kind == Kind.WITH_LIAR
             ? Optional.of(new LyingOperator(this, random.split()))
             : Optional.empty();
+    this.maxTtl =
+        kind == Kind.CONDITIONAL && (traits.isMixed() || seed % 4 == 3)
+            ? TimeToLive.MAX
+            : TimeToLive.UNLIMITED;
     this.endsWithMistake =
         Math.floorMod(seed, 100) < settings.mistakePercent() && !traits.isMixed();
     this.clocks = new Clocks(queue, random.split());

@@ -35,4 +35,12 @@ class ConditionalSimulationTest {
         ConditionalSimulation.run(7, SimulationSettings.DEFAULT),
         ConditionalSimulation.run(7, SimulationSettings.DEFAULT));
   }
+
+  @Test
+  void aSingleReplicaDecidesAlone() {
+    SimulationSettings single = SimulationSettings.DEFAULT.withOperators(1);
+    for (long seed = 0; seed < SEEDS / 5; seed++) {
+      var _ = ConditionalSimulation.run(seed, single);
+    }
+  }
 }

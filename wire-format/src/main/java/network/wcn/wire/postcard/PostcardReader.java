@@ -212,4 +212,9 @@ public final class PostcardReader {
               .formatted(sizeBytes, position, remaining()));
     }
   }
+
+  /** Returns a reader of the remaining bytes that does not move this one. */
+  public PostcardReader copy() {
+    return new PostcardReader(source, position, end, skipsContent);
+  }
 }

@@ -36,7 +36,7 @@ public final class DataTransferCodec {
       out.u64(request.first());
       out.u64(request.last());
       out.u64(request.keyspaceVersion());
-      Trailer.write(
+      Trailer.MAIN.write(
           out,
           request.among(),
           (to, shards) -> {
@@ -56,7 +56,8 @@ public final class DataTransferCodec {
     long first = in.u64();
     long last = in.u64();
     long keyspaceVersion = in.u64();
-    return Trailer.read(
+    return Trailer.MAIN
+        .read(
             in,
             body ->
                 new ReadDataRequest(
@@ -76,7 +77,7 @@ public final class DataTransferCodec {
         case ReadDataMessage.Accepted(boolean isSelective) -> {
           out.variant(ACK);
           out.variant(OK);
-          Trailer.write(
+          Trailer.MAIN.write(
               out,
               isSelective ? Optional.of(Bytes.empty()) : Optional.empty(),
               PostcardWriter::fixed);
@@ -111,7 +112,7 @@ public final class DataTransferCodec {
     }
     return failed
         ? new ReadDataMessage.Refused(RecordCodec.readRefusal(in))
-        : new ReadDataMessage.Accepted(Trailer.read(in, _ -> true).orElse(false));
+        : new ReadDataMessage.Accepted(Trailer.MAIN.read(in, _ -> true).orElse(false));
   }
 
   /** Returns the payload of one request frame of {@code write_data}. */
@@ -126,14 +127,14 @@ public final class DataTransferCodec {
   public static Bytes encodeReportedEnd(DataItem.Done done) {
     return PostcardWriter.encode(out -> {
       writeItem(out, done);
-      Trailer.write(out, Optional.of(Bytes.empty()), PostcardWriter::fixed);
+      Trailer.MAIN.write(out, Optional.of(Bytes.empty()), PostcardWriter::fixed);
     });
   }
 
   /** Returns whether the end of a call was made by {@link #encodeReportedEnd}. */
   public static boolean isReportedEnd(Bytes payload) {
     PostcardReader in = new PostcardReader(payload);
-    return readItem(in) instanceof DataItem.Done && Trailer.read(in, _ -> true).isPresent();
+    return readItem(in) instanceof DataItem.Done && Trailer.MAIN.read(in, _ -> true).isPresent();
   }
 
   public static DataItem decodeItem(Bytes payload) {

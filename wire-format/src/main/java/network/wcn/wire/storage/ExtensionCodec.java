@@ -7,6 +7,7 @@ import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.wire.postcard.PostcardReader;
@@ -34,16 +35,20 @@ final class ExtensionCodec {
 
   private ExtensionCodec() {}
 
-  static Operation.GetExp carrierOf(Operation.Extension operation) {
+  static Operation carrierOf(Operation.Extension operation) {
     return switch (operation) {
-      case Operation.Conditional conditional -> new Operation.GetExp(conditional.recordKey());
+      case Operation.Batch batch -> batch.parts().getFirst();
+      case Operation.CompareAndSet conditional -> new Operation.GetExp(conditional.recordKey());
       case Operation.ListKeys list -> new Operation.GetExp(list.namespace(), list.prefix());
     };
   }
 
   static void write(PostcardWriter out, Operation.Extension operation) {
     switch (operation) {
-      case Operation.Conditional(Operation.Write write, Condition condition, long id) -> {
+      case Operation.Batch _ -> throw new IllegalArgumentException("a batch has its own trailer");
+      case Operation.CompareAndSet request -> {
+        Operation.Write write = request.write();
+        Condition condition = request.condition();
         out.variant(CONDITIONAL);
         out.u64(write.version().micros());
         out.bool(write instanceof Operation.Set);
@@ -53,7 +58,7 @@ final class ExtensionCodec {
         }
         out.u64(condition.version().micros());
         out.option(condition.valueHash(), PostcardWriter::bytes);
-        out.u64(id);
+        out.u64(request.id());
       }
       case Operation.ListKeys list -> {
         out.variant(LIST_KEYS);
@@ -75,6 +80,21 @@ final class ExtensionCodec {
     return new Operation.Conditional(
         write,
         new Condition(RecordCodec.readVersion(in), in.option(PostcardReader::bytes)),
+        in.u64());
+  }
+
+  static void writeHints(PostcardWriter out, Operation.Update update) {
+    out.u64(update.turn().since().micros());
+    out.u16(update.turn().holdMillis());
+    out.u64(update.acknowledgedId());
+  }
+
+  static Operation readHints(PostcardReader in, Operation.Conditional plain) {
+    return new Operation.Update(
+        plain.write(),
+        plain.condition(),
+        plain.id(),
+        new Turn(RecordCodec.readVersion(in), in.u16()),
         in.u64());
   }
 

@@ -169,6 +169,7 @@ public final class RepairCodec {
   private static void writeRow(PostcardWriter out, RepairReply.Row row) {
     ShardPageCodec.writeKey(out, row.key());
     RecordCodec.writeHeader(out, row.record().header());
+    out.u16(row.record().header().expiration().detail());
     out.bytes(row.record().payload());
   }
 
@@ -179,7 +180,8 @@ public final class RepairCodec {
           row ->
               new RepairReply.Row(
                   ShardPageCodec.readKey(row),
-                  new StoredRecord(RecordCodec.readHeader(row), row.bytes())));
+                  new StoredRecord(
+                      RecordCodec.readHeader(row).withDetail(row.u16()), row.bytes())));
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException("a record is invalid: " + e.getMessage(), e);
     }

@@ -1,5 +1,6 @@
 package network.wcn.wire.storage;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
@@ -64,10 +65,18 @@ public final class StorageCodec {
   }
 
   static void writeRequest(PostcardWriter out, StorageRequest request) {
+    if (request.operation() instanceof Operation.Batch batch) {
+      writeRequest(
+          out,
+          new StorageRequest(
+              batch.parts().getFirst(), request.keyspaceVersion(), request.trailer()));
+      Trailer.BATCH.write(out, Optional.of(batch), BatchCodec::writeOthers);
+      return;
+    }
     RequestCodec.write(out, request.operation());
     out.optionalU64(request.keyspaceVersion());
     if (request.operation() instanceof Operation.Extension extension) {
-      Trailer.write(
+      Trailer.MAIN.write(
           out,
           Optional.of(extension),
           (to, operation) -> {
@@ -75,7 +84,11 @@ public final class StorageCodec {
             to.option(request.trailer(), RequestCodec::writeTrailer);
           });
     } else {
-      Trailer.write(out, request.trailer(), RequestCodec::writeTrailer);
+      Trailer.MAIN.write(out, request.trailer(), RequestCodec::writeTrailer);
+    }
+    ExpirationDetails.write(out, request.operation());
+    if (request.operation() instanceof Operation.Update update) {
+      Trailer.UPDATE_HINTS.write(out, Optional.of(update), ExtensionCodec::writeHints);
     }
   }
 
@@ -87,7 +100,14 @@ public final class StorageCodec {
   static StorageRequest readRequest(RpcMethod method, PostcardReader in) {
     StorageRequest plain =
         new StorageRequest(RequestCodec.read(method, in), in.optionalU64(), Optional.empty());
-    return Trailer.read(in, body -> RequestCodec.readTrailer(body, plain)).orElse(plain);
+    StorageRequest request =
+        Trailer.MAIN.read(in, body -> RequestCodec.readTrailer(body, plain)).orElse(plain);
+    Operation first = ExpirationDetails.read(in, request.operation());
+    Optional<Operation> whole =
+        first instanceof Operation.Conditional conditional
+            ? Trailer.UPDATE_HINTS.read(in, body -> ExtensionCodec.readHints(body, conditional))
+            : Trailer.BATCH.read(in, body -> BatchCodec.read(body, first));
+    return new StorageRequest(whole.orElse(first), request.keyspaceVersion(), request.trailer());
   }
 
   /** Returns the keyspace version of a request, without making copies of what it holds. */
@@ -116,8 +136,9 @@ public final class StorageCodec {
         case StorageResponse.Succeeded(var answer, var metadata) -> {
           out.variant(OK);
           writeAnswer(out, answer);
-          Trailer.write(
+          Trailer.MAIN.write(
               out, metadata, (to, beyond) -> ReplicaMetadataCodec.write(to, beyond, answer));
+          ExpirationDetails.write(out, answer);
         }
       }
     });
@@ -129,9 +150,33 @@ public final class StorageCodec {
     if (in.variant(2) == ERR) {
       return StorageResponse.of(RecordCodec.readRefusal(in));
     }
-    Answer answer = readAnswer(method, in);
-    return Trailer.read(in, body -> readTrailer(body, answer))
+    Answer answer = readDetailed(method, in);
+    return Trailer.MAIN
+        .read(in, body -> readTrailer(body, answer))
         .orElseGet(() -> StorageResponse.of(answer));
+  }
+
+  /** Reads the payload of the response to {@code batch}; a success is an {@link Answer.Batch}. */
+  public static StorageResponse decodeResponse(Operation.Batch batch, Bytes payload) {
+    PostcardReader in = new PostcardReader(payload);
+    if (in.variant(2) == ERR) {
+      return StorageResponse.of(RecordCodec.readRefusal(in));
+    }
+    Answer first = readDetailed(method(batch), in);
+    return StorageResponse.of(
+        new Answer.Batch(
+            Trailer.BATCH
+                .read(in, body -> BatchCodec.readAnswers(body, batch, first))
+                .orElse(List.of(first))));
+  }
+
+  static void writeDetailed(PostcardWriter out, Answer answer) {
+    writeAnswer(out, answer);
+    ExpirationDetails.write(out, answer);
+  }
+
+  static Answer readDetailed(RpcMethod method, PostcardReader in) {
+    return ExpirationDetails.read(in, readAnswer(method, in));
   }
 
   private static StorageResponse readTrailer(PostcardReader in, Answer plain) {
@@ -147,6 +192,11 @@ public final class StorageCodec {
   private static void writeAnswer(PostcardWriter out, Answer answer) {
     switch (answer) {
       case Answer.Done _ -> {}
+      case Answer.Batch(var answers) -> {
+        writeDetailed(out, answers.getFirst());
+        Trailer.BATCH.write(
+            out, Optional.of(answers).filter(all -> all.size() > 1), BatchCodec::writeOtherAnswers);
+      }
       case Answer.Decided decided -> writeInTrailer(out, decided, ExtensionCodec::writeDecided);
       case Answer.Keys keys -> writeInTrailer(out, keys, ExtensionCodec::writeKeys);
       case Answer.Found(var record) -> out.option(record, RecordCodec::writeRecord);
@@ -164,7 +214,7 @@ public final class StorageCodec {
   private static <T> void writeInTrailer(
       PostcardWriter out, T answer, BiConsumer<PostcardWriter, T> body) {
     writeAnswer(out, new Answer.Expires(Optional.empty()));
-    Trailer.write(out, Optional.of(answer), body);
+    Trailer.MAIN.write(out, Optional.of(answer), body);
   }
 
   private static int roomFor(MapPage page) {

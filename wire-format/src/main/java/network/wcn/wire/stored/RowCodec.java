@@ -20,12 +20,18 @@ import network.wcn.wire.MalformedMessageException;
  * 17 .. 24 version of the payload, microseconds, big-endian; 0 if there is none
  * 25 ..    payload
  * </pre>
+ *
+ * <p>A row whose expiration has a {@linkplain Expiration#detail detail} has format 2: its kind is
+ * 0x20 to 0x22, bytes 1 and 2 hold the detail, and bytes 3 to 8 the seconds.
  */
 public final class RowCodec {
   /** Size of the header that every row begins with. */
   public static final int HEADER_BYTES = 25;
 
   private static final byte FIRST_KIND = 0x10;
+  private static final byte FIRST_DETAILED_KIND = 0x20;
+  private static final int CODE_MASK = 0x0f;
+  private static final int SECONDS_BITS = 48;
 
   private RowCodec() {}
 
@@ -45,8 +51,9 @@ public final class RowCodec {
   }
 
   public static void putHeader(ByteBuffer out, RecordHeader header) {
-    out.put((byte) (FIRST_KIND + header.kind().code()))
-        .putLong(header.expiration().unixSeconds())
+    long detail = header.expiration().detail();
+    out.put((byte) ((detail == 0 ? FIRST_KIND : FIRST_DETAILED_KIND) + header.kind().code()))
+        .putLong((detail << SECONDS_BITS) | header.expiration().unixSeconds())
         .putLong(header.expirationVersion().micros())
         .putLong(header.payloadVersion().micros());
   }
@@ -54,9 +61,9 @@ public final class RowCodec {
   private static PayloadKind kind(byte code) {
     if (!isKind(code)) {
       throw new MalformedMessageException(
-          "a stored row begins with 10, 11 or 12, got " + Integer.toHexString(code & 0xff));
+          "a stored row begins with 10 to 12 or 20 to 22, got " + Integer.toHexString(code & 0xff));
     }
-    return PayloadKind.BY_CODE.get(code - FIRST_KIND);
+    return PayloadKind.BY_CODE.get(code & CODE_MASK);
   }
 
   /**
@@ -82,7 +89,10 @@ public final class RowCodec {
       return new RecordHeader(
           kind(kind),
           new RecordVersion(payloadVersion),
-          new Expiration(expiration),
+          kind < FIRST_DETAILED_KIND
+              ? new Expiration(expiration)
+              : new Expiration(expiration & ((1L << SECONDS_BITS) - 1))
+                  .withDetail((int) (expiration >>> SECONDS_BITS)),
           new RecordVersion(version));
     } catch (IllegalArgumentException e) {
       throw new MalformedMessageException("a stored row contradicts itself: " + e.getMessage());
@@ -91,7 +101,9 @@ public final class RowCodec {
 
   /** Returns whether a row can begin with {@code kind}. */
   public static boolean isKind(byte kind) {
-    return kind >= FIRST_KIND && kind < FIRST_KIND + PayloadKind.BY_CODE.size();
+    int first = kind & ~CODE_MASK;
+    return (first == FIRST_KIND || first == FIRST_DETAILED_KIND)
+        && (kind & CODE_MASK) < PayloadKind.BY_CODE.size();
   }
 
   /**
@@ -107,5 +119,12 @@ public final class RowCodec {
           "a row of kind " + header.kind() + " carries " + payload.size() + " bytes");
     }
     return new StoredRecord(header, payload);
+  }
+
+  /**
+   * Returns whether {@code row} needs format 2, which releases before 0.6.0 would take for damage.
+   */
+  public static boolean needsFormatTwo(StoredRecord row) {
+    return row.header().expiration().detail() != 0;
   }
 }

@@ -34,11 +34,18 @@ import network.wcn.wire.postcard.PostcardWriter;
  * @param expires when the record dies, seconds since the Unix epoch, unsigned 64 bits
  * @param updated version in microseconds, unsigned 64 bits
  * @param created version where {@code updated} is absent, unsigned 64 bits
+ * @param detail of the expiration. Unless it is 0, it follows the reference's fields, where older
+ *     readers ignore it
  * @see "docs/internals/protocol.md#stored-form"
  * @see "docs/internals/design.md#consistency"
  */
 public record StoredValue(
-    Optional<Bytes> payload, long expires, OptionalLong updated, long created) {
+    Optional<Bytes> payload, long expires, OptionalLong updated, long created, int detail) {
+  private static final int DETAIL_MARKER = 0xf7;
+
+  StoredValue(Optional<Bytes> payload, long expires, OptionalLong updated, long created) {
+    this(payload, expires, updated, created, 0);
+  }
 
   public static StoredValue of(StoredRecord record) {
     RecordHeader header = record.header();
@@ -46,13 +53,15 @@ public record StoredValue(
     long expires = header.expiration().unixSeconds();
     boolean sameVersion = header.payloadVersion().equals(header.expirationVersion());
     long created = sameVersion ? 0 : header.payloadVersion().micros();
+    int detail = header.expiration().detail();
     return switch (header.kind()) {
       case VALUE ->
           new StoredValue(
-              Optional.of(record.payload()), expires, OptionalLong.of(version), created);
+              Optional.of(record.payload()), expires, OptionalLong.of(version), created, detail);
       case TOMBSTONE ->
-          new StoredValue(Optional.empty(), expires, OptionalLong.of(version), created);
-      case NONE -> new StoredValue(Optional.empty(), expires, OptionalLong.empty(), version);
+          new StoredValue(Optional.empty(), expires, OptionalLong.of(version), created, detail);
+      case NONE ->
+          new StoredValue(Optional.empty(), expires, OptionalLong.empty(), version, detail);
     };
   }
 
@@ -65,7 +74,7 @@ public record StoredValue(
     if (version.isNone()) {
       return Optional.empty();
     }
-    Expiration expiration = new Expiration(expires);
+    Expiration expiration = new Expiration(expires).withDetail(detail);
     if (payload.isEmpty() && updated.isEmpty()) {
       return Optional.of(StoredRecord.bareExpiration(expiration, version));
     }
@@ -84,6 +93,10 @@ public record StoredValue(
       out.u64(expires);
       out.optionalU64(updated);
       out.u64(created);
+      if (detail != 0) {
+        out.u8(DETAIL_MARKER);
+        out.u16(detail);
+      }
     });
   }
 
@@ -92,6 +105,11 @@ public record StoredValue(
     PostcardReader in = new PostcardReader(encoded);
     // An enum of two variants, so a varint, unlike an option's tag.
     Optional<Bytes> payload = in.variant(2) == 1 ? Optional.of(in.bytes()) : Optional.empty();
-    return new StoredValue(payload, in.u64(), in.optionalU64(), in.u64());
+    return new StoredValue(
+        payload,
+        in.u64(),
+        in.optionalU64(),
+        in.u64(),
+        in.remaining() > 1 && in.u8() == DETAIL_MARKER ? in.u16() : 0);
   }
 }

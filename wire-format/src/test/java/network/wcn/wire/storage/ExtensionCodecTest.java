@@ -15,6 +15,7 @@ import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -101,5 +102,64 @@ class ExtensionCodecTest {
     assertEquals(unlimited, TimeCodec.encode(OptionalLong.of(5), TimeToLive.UNLIMITED));
     assertEquals(TimeToLive.UNLIMITED, TimeCodec.decodeMaxTtl(unlimited));
     assertEquals(TimeToLive.MAX, TimeCodec.decodeMaxTtl(Bytes.fromHex("0105")));
+  }
+
+  private static final Operation.Set EXACT =
+      new Operation.Set(KEY, Bytes.utf8("v"), Expiration.ofUnixMillis(5_009), FIVE);
+  private static final Operation.Set ROUNDED =
+      new Operation.Set(KEY, Bytes.utf8("v"), new Expiration(6), FIVE);
+
+  /** Encodes it twice, because equality ignores details. */
+  private static void assertExtends(Operation known, String more, Operation operation) {
+    String hex =
+        StorageCodec.encodeRequest(StorageRequest.ofClient(known)).toHex() + more.replace(" ", "");
+    StorageRequest decoded =
+        StorageCodec.decodeRequest(StorageCodec.method(known), Bytes.fromHex(hex));
+    assertEquals(hex, StorageCodec.encodeRequest(StorageRequest.ofClient(operation)).toHex());
+    assertEquals(hex, StorageCodec.encodeRequest(decoded).toHex());
+  }
+
+  @Test
+  void detailsHintsAndBatchesFollowWhatOlderNodesRead() {
+    assertExtends(ROUNDED, "f757434e02 01 09", EXACT);
+    assertExtends(
+        new Operation.Conditional(ROUNDED, Condition.ABSENT, 7),
+        "f757434e02 01 09 f757434e03 03 05 08 04",
+        new Operation.Update(EXACT, Condition.ABSENT, 7, new Turn(FIVE, 8), 4));
+    assertExtends(
+        new Operation.Get(KEY),
+        "f757434e04 27 01 01 01 01 22"
+            + Namespace.SHARED.toBytes().toHex()
+            + "016b 0176 06 05 f757434e02 01 09",
+        new Operation.Batch(List.of(new Operation.Get(KEY), EXACT), 1, true));
+  }
+
+  @Test
+  void aPlainResponseAnswersTheFirstPartOfABatch() {
+    var batch = new Operation.Batch(List.of(EXACT, new Operation.GetExp(KEY)), 1, false);
+    Bytes whole = Bytes.fromHex("00" + "f757434e040b" + "01" + "09" + "0106" + "f757434e020109");
+
+    assertEquals(
+        StorageResponse.of(new Answer.Batch(List.of(Answer.Done.INSTANCE))),
+        StorageCodec.decodeResponse(batch, whole.slice(0, 1)));
+    assertEquals(whole, StorageCodec.encodeResponse(StorageCodec.decodeResponse(batch, whole)));
+  }
+
+  @Test
+  void repairsTransfersAndBackupsKeepTheMillisecond() {
+    StoredRecord record = EXACT.incoming().orElseThrow();
+    Bytes repair =
+        StorageCodec.encodeRequest(
+            new StorageRequest(
+                EXACT,
+                OptionalLong.empty(),
+                Optional.of(new RequestTrailer.Repair(record.header()))));
+    DataItem.Frame frame = DataItem.Frame.of(KEY, record);
+
+    assertEquals("01017606010500" + "f709", frame.value().toHex());
+    for (Optional<StoredRecord> copy :
+        List.of(frame.record(), StorageCodec.decodeRequest(StorageMethod.SET, repair).incoming())) {
+      assertEquals(5_009, copy.orElseThrow().header().expiration().unixMillis());
+    }
   }
 }

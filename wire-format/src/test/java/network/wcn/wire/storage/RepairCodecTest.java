@@ -33,8 +33,10 @@ class RepairCodecTest {
   private static final String KEY_HEX = "00".repeat(20) + "07" + "016b" + "010166";
   private static final RepairReply.Row ROW =
       new RepairReply.Row(
-          KEY, StoredRecord.value(Bytes.utf8("v"), new Expiration(9), new RecordVersion(8)));
-  private static final String ROW_HEX = KEY_HEX + "01090800" + "0176";
+          KEY,
+          StoredRecord.value(
+              Bytes.utf8("v"), Expiration.ofUnixMillis(8_005), new RecordVersion(8)));
+  private static final String ROW_HEX = KEY_HEX + "01090800" + "05" + "0176";
   private static final RepairRange RANGE =
       new RepairRange(ShardSet.ALL, Optional.of(KEY), Optional.empty());
   private static final String RANGE_HEX = "ff".repeat(8_192) + "01" + KEY_HEX + "00";
@@ -87,12 +89,14 @@ class RepairCodecTest {
         .forEach((hex, reply) -> {
           assertEquals(hex, RepairCodec.encodeReply(reply).toHex());
           assertEquals(reply, RepairCodec.decodeReply(Bytes.fromHex(hex)));
+          assertEquals(
+              hex, RepairCodec.encodeReply(RepairCodec.decodeReply(Bytes.fromHex(hex))).toHex());
         });
   }
 
   @Test
   void aTombstoneWithAValueIsMalformed() {
-    Bytes reply = Bytes.fromHex("fe0201" + KEY_HEX + "02090800" + "0176" + "00");
+    Bytes reply = Bytes.fromHex("fe0201" + KEY_HEX + "02090800" + "00" + "0176" + "00");
 
     assertThrows(MalformedMessageException.class, () -> RepairCodec.decodeReply(reply));
   }

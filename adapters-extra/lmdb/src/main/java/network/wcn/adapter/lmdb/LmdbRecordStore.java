@@ -39,6 +39,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.stored.RowCodec;
 import network.wcn.wire.stored.RowKey;
 import org.jspecify.annotations.Nullable;
 import org.lmdbjava.CopyFlags;
@@ -74,6 +75,7 @@ public final class LmdbRecordStore implements CopyableStore {
   private final ReentrantLock writing = new ReentrantLock(true);
 
   private final AtomicBoolean isReadOnlyTold = new AtomicBoolean();
+  private volatile boolean isFormatRaised;
   private volatile boolean isMapFull;
   private volatile long committed;
   private long sweepLimitRows = Integer.MAX_VALUE;
@@ -200,6 +202,7 @@ public final class LmdbRecordStore implements CopyableStore {
         "writing a batch",
         () -> {
           try (Txn<ByteBuffer> transaction = tables.env().txnWrite()) {
+            raiseFormatFor(merges);
             MergeBatch<RowKey> batch = new MergeBatch<>(tables.rows(transaction));
             List<MergeResult> results = merges.stream().map(merge -> merge(merge, batch)).toList();
             if (batch.changes() > 0) {
@@ -353,5 +356,17 @@ public final class LmdbRecordStore implements CopyableStore {
     OPEN.values().remove(this);
     sweeper.close();
     gate.close(open::close);
+  }
+
+  /**
+   * A directory of 0.5.0 keeps its format, and so can be downgraded, until a row needs the new one.
+   */
+  private void raiseFormatFor(List<Merge> merges) {
+    if (!isFormatRaised
+        && !open.directory().isFresh()
+        && merges.stream().map(Merge::incoming).anyMatch(RowCodec::needsFormatTwo)) {
+      open.directory().confirm();
+      isFormatRaised = true;
+    }
   }
 }

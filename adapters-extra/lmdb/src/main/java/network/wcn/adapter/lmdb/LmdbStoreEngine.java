@@ -15,7 +15,7 @@ import org.lmdbjava.LmdbException;
 /** Lets a database server store its records in LMDB ({@code STORAGE_BACKEND=lmdb}). */
 public record LmdbStoreEngine(LmdbSettings settings, WallClock clock) implements StoreEngine {
   /** The content of the file {@code FORMAT}. */
-  static final StoreFormat FORMAT = new StoreFormat("wcn-lmdb", 2);
+  static final StoreFormat FORMAT = new StoreFormat("wcn-lmdb", 3);
 
   @Override
   public String name() {

@@ -65,7 +65,9 @@ record OpenDatabase(
 
   private void upgrade() {
     try {
-      directory.confirm();
+      if (directory.isFresh() || !tables.ofFormatOne().isEmpty()) {
+        directory.confirm();
+      }
       LmdbUpgrade.run(tables);
     } catch (RuntimeException e) {
       tables.close();

@@ -33,7 +33,7 @@ import org.lmdbjava.DbiFlags;
 import org.lmdbjava.Env;
 import org.lmdbjava.Txn;
 
-/** Checks that a database of format 1, whose rows have no checksums, becomes one of format 2. */
+/** Checks that a database of format 1, whose rows have no checksums, becomes one of format 3. */
 final class LmdbUpgradeTest {
   private static final int RECORDS = 8_000;
   private static final Namespace NAMESPACE = Namespace.fromBytes(Bytes.of(new byte[21]));
@@ -127,7 +127,7 @@ final class LmdbUpgradeTest {
       try (LmdbRecordStore store = Generations.open(directory)) {
         assertEquals(expected, recordsOf(store));
       }
-      assertEquals("wcn-lmdb 2", format());
+      assertEquals("wcn-lmdb 3", format());
     }
     assertEquals(expected, recordsOf(Generations.examine(directory)));
     try (LmdbTables tables = LmdbTables.open(directory.resolve("db"), LmdbSettings.DEFAULT)) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
@@ -19,6 +20,8 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.LocalDecision;
+import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.domain.verified.SignedWrite;
@@ -98,8 +101,10 @@ final class DatabaseService implements RpcService {
 
   /** Returns what is measured for each method, in their order. */
   static List<CallMetrics> metricsIn(Metrics registry) {
-    return Api.DATABASE.methods().stream()
-        .map(method -> new CallMetrics(registry, "storage_operation", "op_name", snakeCase(method)))
+    return Stream.concat(
+            Api.DATABASE.methods().stream().map(DatabaseService::snakeCase),
+            Stream.of("compare_and_set", "list_keys"))
+        .map(name -> new CallMetrics(registry, "storage_operation", "op_name", name))
         .toList();
   }
 
@@ -126,7 +131,7 @@ final class DatabaseService implements RpcService {
   @Override
   public void serve(InboundCall call) {
     StorageRequest request = StorageCodec.decodeRequest(call.method(), call.request());
-    StorageCall tracked = new StorageCall(call, metrics.get(call.method().id()), ticker);
+    StorageCall tracked = new StorageCall(call, metricsOf(call.method(), request), ticker);
     if (request.operation() instanceof Operation.Write write) {
       Optional<Refusal> refusal = RequestLimits.checkAtDatabase(request, clock.unixSeconds());
       if (refusal.isPresent()) {
@@ -145,15 +150,39 @@ final class DatabaseService implements RpcService {
     switch (request.operation()) {
       case Operation.RecordRead read
           when request.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot ->
-          vote(reads.acceptor(read, ballot), tracked);
+          vote(new Acceptor(read.recordKey(), ballot, reads, unixMillis()), tracked);
+      case Operation.CompareAndSet write
+          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
+          committer.submit(
+              new LocalDecision(write, reads, asked.nowUnixSeconds(), unixMillis()),
+              call.deadline(),
+              tracked::answer,
+              // Any other refusal leaves the outcome unknown.
+              why -> tracked.refuse(why.equals(Refusal.diskFull()) ? LocalDecision.DECLINED : why));
       case Operation.ListKeys list
           when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
-          lister.serve(list, asked.nowUnixSeconds(), tracked);
-      case Operation.Extension _ ->
-          tracked.refuse(Refusal.invalid("this is a request for a coordinator"));
+          lister.serve(list, new ExactExpiry(store, asked.nowUnixSeconds(), unixMillis()), tracked);
+      case Operation.Extension _ -> tracked.refuse(LocalDecision.DECLINED);
       case Operation.Read read -> serveRead(read, request, tracked);
       case Operation.Write write -> serveWrite(write, request, tracked);
     }
+  }
+
+  private long unixMillis() {
+    return clock.unixMicros() / 1_000;
+  }
+
+  /**
+   * Extensions travel as {@code get_exp}, but have their own labels, which follow those of the
+   * methods.
+   */
+  private CallMetrics metricsOf(RpcMethod method, StorageRequest request) {
+    if (!request.isExtension()) {
+      return metrics.get(method.id());
+    }
+    return request.operation() instanceof Operation.ListKeys
+        ? metrics.getLast()
+        : metrics.get(Api.DATABASE.methods().size());
   }
 
   private void vote(Acceptor acceptor, StorageCall call) {
@@ -184,7 +213,7 @@ final class DatabaseService implements RpcService {
       return false;
     }
     try {
-      call.answer(reads.from(cached.get(), () -> false).answer(read, asked, clock.unixSeconds()));
+      call.answer(reads.from(cached.get(), () -> false).answerAt(read, asked, unixMillis()));
       return true;
     } catch (NotCachedException | StoreException _) {
       return false; // A reader thread reads it, or reports the fault.
@@ -199,8 +228,8 @@ final class DatabaseService implements RpcService {
     StorageResponse response;
     try {
       response =
-          store.reading(records ->
-              reads.from(records, call::isOverdue).answer(read, asked, clock.unixSeconds()));
+          store.reading(
+              records -> reads.from(records, call::isOverdue).answerAt(read, asked, unixMillis()));
     } catch (RuntimeException failure) {
       response = StorageResponse.of(StoreRefusals.log("A read", failure));
     }

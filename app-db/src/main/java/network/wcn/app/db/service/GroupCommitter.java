@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -306,21 +307,28 @@ final class GroupCommitter implements AutoCloseable {
    */
   private Optional<Pending> decide(
       Pending pending, Guarded guarded, Map<RecordKey, Optional<StoredRecord>> decided) {
-    RecordKey key = guarded.write.key();
     GuardedWrite.Result result;
     try {
-      Optional<StoredRecord> before = decided.computeIfAbsent(key, store::read);
-      result = guarded.write.decide(wanted -> wanted.equals(key) ? before : store.read(wanted));
+      // Only what it changes stays in memory until the end of the batch.
+      Map<RecordKey, Optional<StoredRecord>> read = new HashMap<>();
+      Function<RecordKey, Optional<StoredRecord>> stored =
+          key ->
+              Objects.requireNonNullElseGet(
+                  decided.get(key), () -> read.computeIfAbsent(key, store::read));
+      result = guarded.write.decide(stored);
       result
           .incoming()
-          .ifPresent(incoming ->
-              decided.put(key, Optional.of(before.map(incoming::merge).orElse(incoming))));
+          .forEach((key, incoming) ->
+              decided.put(
+                  key, Optional.of(stored.apply(key).map(incoming::merge).orElse(incoming))));
     } catch (RuntimeException failure) {
       pending.refuse(StoreRefusals.log("A read", failure));
       return Optional.empty();
     }
     List<Merge> merges =
-        result.incoming().map(incoming -> List.of(new Merge(key, incoming))).orElse(List.of());
+        result.incoming().entrySet().stream()
+            .map(each -> new Merge(each.getKey(), each.getValue()))
+            .toList();
     return Optional.of(
         new Pending(
             merges,

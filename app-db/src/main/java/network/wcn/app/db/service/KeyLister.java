@@ -21,6 +21,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.PositionRange;
@@ -57,27 +58,28 @@ final class KeyLister implements AutoCloseable {
   }
 
   /** Never blocks. */
-  void serve(Operation.ListKeys list, long nowUnixSeconds, StorageCall call) {
+  void serve(Operation.ListKeys list, ExactExpiry now, StorageCall call) {
     if (list.namespace().equals(Namespace.OF_NODES)) {
       // Nodes ask so whether this database knows listings.
       call.answer(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
       return;
     }
     try {
-      thread.execute(FatalErrors.reporting(() -> list(list, nowUnixSeconds, call)));
+      thread.execute(FatalErrors.reporting(() -> list(list, now, call)));
     } catch (RejectedExecutionException _) {
       call.refuse(Refusal.network("too many key listings are queued"));
     }
   }
 
-  private void list(Operation.ListKeys list, long nowUnixSeconds, StorageCall call) {
+  private void list(Operation.ListKeys list, ExactExpiry now, StorageCall call) {
     if (call.isOverdue()) {
       call.drop();
       return;
     }
     long begunNanos = ticker.nanos();
     try {
-      call.answer(KeyScan.answer(list, this::walk, missing, nowUnixSeconds));
+      KeyScan.Records records = this::walk;
+      call.answer(KeyScan.answer(list, records.shownBy(now), missing, now.nowUnixSeconds()));
     } catch (RuntimeException failure) {
       call.refuse(StoreRefusals.log("A listing", failure));
     }

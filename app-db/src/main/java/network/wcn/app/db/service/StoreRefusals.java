@@ -25,8 +25,7 @@ final class StoreRefusals {
   /** Returns a refusal that says what is wrong without naming files. */
   static Refusal of(StoreException fault) {
     return switch (fault.kind()) {
-      case DISK_FULL ->
-          Refusal.internal("the database's disk is full; delete records or add disk space");
+      case DISK_FULL -> Refusal.diskFull();
       case READ_ONLY -> Refusal.internal("the database's disk is read-only");
       case IO -> Refusal.internal("the database's disk fails");
       case CORRUPT -> Refusal.internal("the database is damaged; see wcn db salvage --help");

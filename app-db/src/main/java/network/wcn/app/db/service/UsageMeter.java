@@ -12,7 +12,8 @@ import network.wcn.domain.incentive.Usage;
  */
 final class UsageMeter {
   private static final List<String> READS =
-      List.of("get", "get_exp", "hget", "hget_exp", "hcard", "hscan");
+      List.of(
+          "get", "get_exp", "hget", "hget_exp", "hcard", "hscan", "compare_and_set", "list_keys");
   private static final List<String> WRITES =
       List.of("set", "del", "set_exp", "hset", "hdel", "hset_exp");
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -60,8 +61,7 @@ public final class FormatFixtures {
   public static void main(String[] arguments) throws IOException {
     for (StoreEngine engine : engines()) {
       String name = engine.name() + "-" + engine.formatVersion();
-      make(engine, Path.of(arguments[0]), name, records());
-      make(engine, Path.of(arguments[0]), name + ".long", longRecords());
+      make(engine, Path.of(arguments[0]), name, detailedRecords());
     }
     System.exit(0);
   }
@@ -89,6 +89,16 @@ public final class FormatFixtures {
       all.add(new Merge(new RecordKey.Field(NAMESPACE, Bytes.utf8("map"), name), record));
     }
     return all;
+  }
+
+  /** What 0.6.0 added: expirations with a millisecond, and default TTLs. */
+  static List<Merge> detailedRecords() {
+    return IntStream.of(0, 1, 1_000, 1_001)
+        .mapToObj(detail ->
+            new Merge(
+                new RecordKey.Single(NAMESPACE, Bytes.utf8("detail" + detail)),
+                StoredRecord.value(Bytes.utf8("value"), TOMORROW.withDetail(detail), VERSION)))
+        .toList();
   }
 
   /** What 0.5.0 added: keys that LMDB cannot hold directly, and records without a TTL. */

@@ -225,4 +225,42 @@ class ReleasedFormatsIT {
       assertTrue(all(store).contains(records.getLast()));
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-2", "lmdb-3"})
+  void millisecondsAndDefaultTtlsAreReadAndRestored(String name) throws Exception {
+    Path database = directory.resolve("database");
+    FormatFixtures.unpack(name + ".zip", database);
+    Path restored = Files.createDirectory(directory.resolve("restored"));
+    DumpManifest _ =
+        new DumpReader(List.of(new DumpSecret(Bytes.utf8(FormatFixtures.SECRET))))
+            .extract(Path.of("src/test/resources/formats", name + ".dump"), restored);
+
+    for (Path place : List.of(database, restored)) {
+      try (CopyableStore store = engineOf(name).open(place)) {
+        store.purge();
+        assertEquals(Set.copyOf(FormatFixtures.detailedRecords()), all(store));
+        assertEquals(
+            List.of(0, 1, 1_000, 1_001),
+            all(store).stream()
+                .map(row -> row.incoming().header().expiration().detail())
+                .sorted()
+                .toList());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rocksdb-1, wcn-rocksdb 1, wcn-rocksdb 2", "lmdb-2, wcn-lmdb 2, wcn-lmdb 3"})
+  void aDirectoryKeepsItsFormatUntilARowNeedsTheNewOne(String name, String before, String after)
+      throws Exception {
+    Path database = directory.resolve("database");
+    FormatFixtures.unpack(name + ".zip", database);
+    try (CopyableStore store = engineOf(name).open(database)) {
+      store.apply(FormatFixtures.longRecords());
+      assertEquals(before, Files.readString(database.resolve("FORMAT")).strip());
+      store.apply(FormatFixtures.detailedRecords());
+      assertEquals(after, Files.readString(database.resolve("FORMAT")).strip());
+    }
+  }
 }

@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
+import java.util.function.ToIntBiFunction;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.client.OperationException;
 import network.wcn.client.RecordHandle;
 import network.wcn.client.Records;
+import network.wcn.client.RequestId;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.RecordVersion;
 import picocli.CommandLine.Option;
@@ -23,6 +24,13 @@ class ConditionOptions {
           "Compare-and-set: write only if the record still has this version. A read with"
               + " --json shows the version.")
   Optional<Long> version = Optional.empty();
+
+  @Option(
+      names = "--request-id",
+      paramLabel = "ID",
+      description =
+          "Repeat the compare-and-set whose unknown outcome printed this ID. It is applied at most once.")
+  Optional<String> requestId = Optional.empty();
 
   /** Those of a write that stores a value. */
   static final class OfSet extends ConditionOptions {
@@ -43,15 +51,17 @@ class ConditionOptions {
       }
       checkVersion(client);
       if (!ifAbsent && version.isEmpty()) {
+        rejectRequestId(client);
         client.write(plain);
         return ExitStatus.DONE;
       }
       return run(
           client,
-          records ->
+          at,
+          (records, record) ->
               (ifAbsent
-                      ? at.apply(records).setIfAbsent(value, ttl.apply(records))
-                      : at.apply(records).setIfVersion(expected(), value, ttl.apply(records)))
+                      ? record.setIfAbsent(value, ttl.apply(records))
+                      : record.setIfVersion(expected(), value, ttl.apply(records)))
                   .map(written ->
                       done(
                           client,
@@ -65,13 +75,15 @@ class ConditionOptions {
   int delete(ClientOptions client, Function<Records, RecordHandle> at) {
     checkVersion(client);
     if (version.isEmpty()) {
+      rejectRequestId(client);
       client.write(records -> at.apply(records).del());
       return ExitStatus.DONE;
     }
     return run(
         client,
-        records ->
-            at.apply(records).delIfVersion(expected())
+        at,
+        (_, record) ->
+            record.delIfVersion(expected())
                 ? done(client, "OK", new JsonObject())
                 : conflict(client));
   }
@@ -84,16 +96,44 @@ class ConditionOptions {
     return new RecordVersion(version.orElseThrow());
   }
 
-  private static int run(ClientOptions client, ToIntFunction<Records> write) {
+  void rejectRequestId(ClientOptions client) {
+    if (requestId.isPresent()) {
+      throw client.wrongUsage("--request-id needs the condition of the write that it repeats");
+    }
+  }
+
+  private Optional<RequestId> givenId(ClientOptions client) {
+    try {
+      return requestId.map(RequestId::parse);
+    } catch (IllegalArgumentException e) {
+      throw client.wrongUsage("--request-id: " + e.getMessage());
+    }
+  }
+
+  int run(
+      ClientOptions client,
+      Function<Records, RecordHandle> at,
+      ToIntBiFunction<Records, RecordHandle> write) {
+    Optional<RequestId> given = givenId(client);
     return client.run(records -> {
+      RecordHandle record = at.apply(records);
+      RequestId id = given.orElseGet(record::newRequestId);
       try {
-        return write.applyAsInt(records);
+        return write.applyAsInt(records, record.withRequestId(id));
       } catch (OperationException e) {
         if (e.kind() != OperationException.Kind.UNKNOWN_OUTCOME) {
           throw e;
         }
         client.note("Error: " + e.getMessage());
-        client.answer("(unknown)", new JsonObject().put("ok", false).put("outcome", "unknown"));
+        client.note(
+            "Within ten minutes of the first attempt, you can safely repeat the command with --request-id "
+                + id);
+        client.answer(
+            "(unknown)",
+            new JsonObject()
+                .put("ok", false)
+                .put("outcome", "unknown")
+                .put("request_id", id.toString()));
         return ExitStatus.UNKNOWN_OUTCOME;
       }
     });

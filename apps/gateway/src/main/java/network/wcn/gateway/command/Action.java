@@ -71,11 +71,11 @@ public sealed interface Action {
       } catch (UnreadableValueException e) {
         return new Reply.Failure("ERR " + e.getMessage());
       } catch (OperationException e) {
-        return new Reply.Failure(errorOf(e));
+        return new Reply.Failure(errorOf(e, writes));
       }
     }
 
-    private String errorOf(OperationException failure) {
+    static String errorOf(OperationException failure, boolean mayTakeEffect) {
       return switch (failure.kind()) {
         case INVALID -> Unsupported.NETWORK.errorText(String.valueOf(failure.getMessage()));
         // Not TRYAGAIN, on which some clients repeat the command, nor ERR, which phpredis hides.
@@ -92,7 +92,7 @@ public sealed interface Action {
             THROTTLED ->
             "TRYAGAIN "
                 + failure.getMessage()
-                + (writes() ? "; the write may still take effect" : "");
+                + (mayTakeEffect ? "; the write may still take effect" : "");
       };
     }
   }

@@ -64,15 +64,19 @@ final class AtomicScript {
     }
     if (record.field().isPresent()) {
       Bytes field = record.field().get();
-      KeyType.HASH.require(store, key);
+
       Hash hash = store.hash(key);
       return hash.write(
           List.of(field), end -> hash.field(field).atomically(draft -> runOn(record, draft, end)));
     }
-    if (KeyType.STRING.isWrongFor(store, key)) {
-      throw Unsupported.SCRIPT_SCOPE.refusalOf("a script on a whole hash");
-    }
-    return store.string(key).atomically(draft -> runOn(record, draft, Value.NEVER));
+    return store
+        .string(key)
+        .atomically(draft -> {
+          if (draft.isHash()) {
+            throw Unsupported.SCRIPT_SCOPE.refusalOf("a script on a whole hash");
+          }
+          return runOn(record, draft, Value.NEVER);
+        });
   }
 
   private Reply runOn(ScriptRecord record, Draft draft, long endOfNewField) {

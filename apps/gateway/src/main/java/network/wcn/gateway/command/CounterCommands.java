@@ -30,7 +30,10 @@ final class CounterCommands {
         throw new ErrorReplyException("ERR decrement would overflow");
       }
       return add(
-          store.string(arguments.key()), sign * amount, store.defaultEnd(), Arguments.NO_INTEGER);
+          store.checkedString(arguments.key()),
+          sign * amount,
+          store.defaultEnd(),
+          Arguments.NO_INTEGER);
     };
   }
 
@@ -62,7 +65,7 @@ final class CounterCommands {
 
   static Reply incrbyfloat(Store store, Arguments arguments) {
     BigDecimal amount = amount(arguments, 2, "ERR increment would produce NaN or Infinity");
-    return addDecimal(store.string(arguments.key()), amount, store.defaultEnd(), NO_FLOAT);
+    return addDecimal(store.checkedString(arguments.key()), amount, store.defaultEnd(), NO_FLOAT);
   }
 
   static Reply hincrbyfloat(Store store, Arguments arguments) {

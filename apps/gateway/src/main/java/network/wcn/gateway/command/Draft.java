@@ -2,20 +2,25 @@ package network.wcn.gateway.command;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.zip.CRC32C;
 import network.wcn.client.Change;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 
 /** A cell in memory, between the read and the conditional write of an atomic step. */
 final class Draft implements Cell {
-  private final Optional<RecordVersion> versionRead;
+  private final Optional<LiveRecord> read;
+  private final boolean isHash;
   private final long nowUnixMillis;
   private Optional<Value> value;
   private boolean isWritten;
 
-  Draft(Optional<Value> value, Optional<RecordVersion> versionRead, long nowUnixMillis) {
-    this.value = value;
-    this.versionRead = versionRead;
+  Draft(Optional<LiveRecord> read, boolean isHash, long nowUnixMillis) {
+    this.read = read;
+    this.isHash = isHash;
+    this.value = read.map(Value::of);
     this.nowUnixMillis = nowUnixMillis;
   }
 
@@ -23,8 +28,32 @@ final class Draft implements Cell {
     return nowUnixMillis;
   }
 
-  Optional<RecordVersion> versionRead() {
-    return versionRead;
+  /** It includes a checksum, because a write that a TTL change has overtaken keeps the version. */
+  record Version(RecordVersion number, long checksum) {}
+
+  Optional<Version> versionRead() {
+    return read.map(record -> new Version(record.version(), checksumOf(record.value())));
+  }
+
+  private static long checksumOf(Bytes bytes) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(bytes.unsafeArray());
+    return checksum.getValue();
+  }
+
+  /** Returns whether this string is absent because its key holds a hash. */
+  boolean isHash() {
+    return isHash;
+  }
+
+  /** Returns whether its TTL was stored without saying if it is a default one. */
+  boolean hasUnmarkedTtl() {
+    return read.map(LiveRecord::expiration)
+        .filter(stored ->
+            stored.detail() == 0
+                && !stored.equals(Expiration.NEVER)
+                && end().equals(Optional.of(stored.unixMillis())))
+        .isPresent();
   }
 
   @Override
@@ -78,8 +107,12 @@ final class Draft implements Cell {
   Change change() {
     return isWritten
         ? value
-            .<Change>map(
-                last -> new Change.SetUntil(last.bytes(), Value.expirationOf(last.endUnixMillis())))
+            .<Change>map(last ->
+                new Change.SetUntil(
+                    last.bytes(),
+                    hasUnmarkedTtl()
+                        ? read.orElseThrow().expiration()
+                        : Value.expirationOf(last.endUnixMillis())))
             .orElse(Change.DELETE)
         : Change.NONE;
   }

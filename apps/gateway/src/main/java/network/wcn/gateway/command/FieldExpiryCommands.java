@@ -21,8 +21,8 @@ final class FieldExpiryCommands {
   static Command.Handler hexpire(TimeForm form) {
     return (store, arguments) -> {
       int start = indexOfFields(arguments, 3);
-      ExpiryCondition condition = ExpiryCondition.read(arguments, 3, start);
-      condition.requireDecidable(store);
+      ExpiryCondition condition = ExpiryCondition.read(store, arguments, 3, start);
+
       List<Bytes> names = wordsBehindCount(arguments, start, 1);
       long end = form.read(store, arguments, 2, 0);
       Reply done = end > store.nowUnixMillis() ? CHANGED : DELETED;
@@ -64,7 +64,7 @@ final class FieldExpiryCommands {
         (name, noEnd) -> {
           Optional<Bytes> value = hash.field(name).bytes();
           if (value.isPresent() && end.isPresent()) {
-            hash.field(name).expire(Math.min(end.get(), noEnd));
+            hash.field(name).expire(Value.within(end.get(), noEnd));
             hash.lifetime().markOwnEnd(name, end.get());
           }
           return store.reply(value);
@@ -94,7 +94,7 @@ final class FieldExpiryCommands {
         .write(
             fields.keySet(),
             noEnd -> {
-              long end = Math.min(noEnd, options.end().orElseGet(() -> store.orDefault(noEnd)));
+              long end = Value.within(options.end().orElseGet(store::defaultEnd), noEnd);
               List<Boolean> stored =
                   Store.inParallel(
                       fields.entrySet(),

@@ -43,24 +43,13 @@ final class HashCommands {
   }
 
   static Reply hset(Store store, Arguments arguments) {
-    Set<Bytes> names = arguments.pairs(2).keySet();
-    Hash hash = store.hash(arguments.key());
-    int added = Store.count(names, name -> !hash.field(name).findsToChange());
-    Reply _ = hmset(store, arguments);
-    return Reply.of(added);
+    Map<Bytes, Bytes> fields = arguments.pairs(2);
+    return Reply.of(fields.size() - store.hash(arguments.key()).setAll(fields, fields.keySet()));
   }
 
   static Reply hmset(Store store, Arguments arguments) {
-    Hash hash = store.hash(arguments.key());
-    Map<Bytes, Bytes> fields = arguments.pairs(2);
-    return hash.write(
-        fields.keySet(),
-        end -> {
-          Store.forEach(
-              fields.entrySet(),
-              pair -> hash.field(pair.getKey()).set(new Value(pair.getValue(), end)));
-          return Reply.OK;
-        });
+    int _ = store.hash(arguments.key()).setAll(arguments.pairs(2), Set.of());
+    return Reply.OK;
   }
 
   /** Runs a write of the command's one field, which gets the end that a new field has. */
@@ -85,14 +74,7 @@ final class HashCommands {
   }
 
   static Reply hdel(Store store, Arguments arguments) {
-    Set<Bytes> names = Set.copyOf(arguments.from(2));
-    Hash hash = store.hash(arguments.key());
-    int present = Store.count(names, name -> hash.field(name).findsToChange());
-    Store.forEach(names, name -> hash.field(name).delete());
-    if (present > 0) {
-      var _ = hash.lifetime().endForWrite();
-    }
-    return Reply.of(present);
+    return Reply.of(store.hash(arguments.key()).deleteAll(Set.copyOf(arguments.from(2))));
   }
 
   static Reply hgetall(Store store, Arguments arguments) {
@@ -126,6 +108,7 @@ final class HashCommands {
   }
 
   static Reply hscan(Store store, Arguments arguments) {
+    store.hash(arguments.key()).requireType();
     Optional<Bytes> after = position(store, arguments);
     ScanOptions options = ScanOptions.read(arguments, 3);
     Bytes key = arguments.key();

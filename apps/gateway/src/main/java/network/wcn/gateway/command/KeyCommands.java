@@ -3,7 +3,8 @@ package network.wcn.gateway.command;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 
@@ -21,31 +22,24 @@ final class KeyCommands {
   /** Returns whether there was anything. */
   @CanIgnoreReturnValue
   private static boolean delete(Store store, Bytes key) {
-    Cell string = store.string(key);
-    boolean wasString = string.findsToChange();
-    // Also if there is none: a write that has failed could still take effect.
-    string.delete();
-    return store.possibleHash(key).map(Hash::delete).orElse(false) || wasString;
+    return store
+        .possibleHash(key)
+        .map(hash -> hash.delete(/* withString= */ true))
+        .orElseGet(() -> store.string(key).atomically(Draft::take).isPresent());
   }
 
   static Reply exists(Store store, Arguments arguments) {
-    return Reply.of(Store.count(arguments.from(1), key -> typeOf(store, key).isPresent()));
+    return Reply.of(Store.count(arguments.from(1), key -> KeyType.of(store, key).isPresent()));
   }
 
   static Reply type(Store store, Arguments arguments) {
-    return new Reply.Status(typeOf(store, arguments.key()).map(KeyType::word).orElse("none"));
-  }
-
-  private static Optional<KeyType> typeOf(Store store, Bytes key) {
-    return Stream.of(KeyType.STRING, KeyType.HASH)
-        .filter(type -> type.isStored(store, key))
-        .findFirst();
+    return new Reply.Status(KeyType.of(store, arguments.key()).map(KeyType::word).orElse("none"));
   }
 
   static Command.Handler expire(TimeForm form) {
     return (store, arguments) -> {
-      ExpiryCondition condition = ExpiryCondition.read(arguments, 3, arguments.count());
-      condition.requireDecidable(store);
+      ExpiryCondition condition = ExpiryCondition.read(store, arguments, 3, arguments.count());
+
       return Reply.of(
           expire(
               store, arguments.key(), form.read(store, arguments, 2, Long.MIN_VALUE), condition));
@@ -56,19 +50,28 @@ final class KeyCommands {
     if (condition.flags().isEmpty() && end <= store.nowUnixMillis()) {
       return delete(store, key);
     }
-    return condition
-        .expire(store.string(key), end, Value.NEVER)
-        .orElseGet(() -> {
-          Optional<Hash> changed =
-              store
-                  .possibleHash(key)
-                  .filter(hash ->
-                      hash.exists()
-                          && (condition.flags().isEmpty()
-                              || condition.allows(hash.lifetime().end(), end)));
-          changed.ifPresent(hash -> hash.lifetime().expire(end));
-          return changed.isPresent();
-        });
+    Optional<Hash> hash = store.possibleHash(key);
+    if (hash.isEmpty() || !condition.flags().isEmpty()) {
+      Optional<Boolean> ofString = condition.expire(store.string(key), end, Value.NEVER);
+      if (ofString.isPresent() || hash.isEmpty()) {
+        return ofString.orElse(false);
+      }
+    }
+    Pipeline call = store.records().pipeline();
+    Supplier<Boolean> isString = call.exists(hash.get().string());
+    Supplier<Boolean> isHash = hash.get().exists(call.ifAbsent());
+    Supplier<Long> oldEnd = hash.get().lifetime().endToChange(call);
+    call.run();
+    boolean isAllowed =
+        isString.get()
+            ? condition.flags().isEmpty()
+            : isHash.get() && condition.allows(oldEnd.get(), end);
+    if (isAllowed && isString.get()) {
+      store.string(key).expire(end);
+    } else if (isAllowed) {
+      hash.get().lifetime().expire(oldEnd.get(), end);
+    }
+    return isAllowed;
   }
 
   static Reply persist(Store store, Arguments arguments) {

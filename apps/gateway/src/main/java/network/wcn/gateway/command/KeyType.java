@@ -1,13 +1,16 @@
 package network.wcn.gateway.command;
 
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
 /**
- * What a key holds. The network keeps a string and a hash of one name apart, so it takes another
- * read to find that a command has met the other type. A key that has both, as a plain {@code SET}
- * may leave it, serves the commands of both.
+ * What a key holds. The network keeps a string and a hash of one name apart. A key that has both,
+ * as a plain {@code SET} may leave it, serves the commands of both.
  */
 enum KeyType {
   STRING,
@@ -18,55 +21,25 @@ enum KeyType {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  boolean isStored(Store store, Bytes key) {
-    return switch (this) {
-      case STRING -> store.string(key).end().isPresent();
-      case HASH -> store.possibleHash(key).filter(Hash::exists).isPresent();
-    };
-  }
-
-  /** Returns whether to refuse a command of this type because its key has only the other type. */
-  boolean isWrongFor(Store store, Bytes key) {
-    boolean isWrong =
-        !store.separatesTypes()
-            && (this == STRING ? HASH : STRING).isStored(store, key)
-            && !isStored(store, key);
-    if (isWrong) {
-      store.logWrongType();
+  /** Returns what a key holds; a string if it has both. */
+  static Optional<KeyType> of(Store store, Bytes key) {
+    Optional<Hash> hash = store.possibleHash(key);
+    if (hash.isEmpty()) {
+      return store.string(key).end().map(_ -> STRING);
     }
-    return isWrong;
+    Pipeline call = store.records().pipeline();
+    Supplier<Optional<Expiration>> string = call.getExp(hash.get().string());
+    Supplier<Boolean> isHash = hash.get().exists(call.ifAbsent());
+    call.run();
+    return string.get().map(_ -> STRING).or(() -> Optional.of(HASH).filter(_ -> isHash.get()));
   }
 
-  void require(Store store, Bytes key) {
-    if (isWrongFor(store, key)) {
-      throw ErrorReplyException.wrongType();
-    }
-  }
-
-  /** For a command that may create its key. */
-  Command.Handler checkedFirst(Command.Handler handler) {
-    return (store, arguments) -> {
-      require(store, arguments.key());
-      return handler.run(store, arguments);
-    };
-  }
-
-  /** For an atomic step on a string: looks for a hash only if the string does not exist. */
-  static Command.Handler checkedIfAbsent(Command.Handler step) {
-    Command.Handler creating = STRING.checkedFirst(step);
-    return (store, arguments) ->
-        store
-            .string(arguments.key())
-            .atomically(draft -> draft.get().map(_ -> step.run(store.ofOnly(draft), arguments)))
-            .orElseGet(() -> creating.run(store, arguments));
-  }
-
-  /** For a command that changes nothing if its key is absent; one that finds it pays nothing. */
-  Command.Handler checkedOnMiss(Command.Handler handler) {
+  /** Adds the type check to a hash command that changes nothing if its key is absent. */
+  static Command.Handler checkedOnMiss(Command.Handler handler) {
     return (store, arguments) -> {
       Reply reply = handler.run(store, arguments);
       if (mayBeMiss(reply)) {
-        require(store, arguments.key());
+        store.hash(arguments.key()).requireType();
       }
       return reply;
     };

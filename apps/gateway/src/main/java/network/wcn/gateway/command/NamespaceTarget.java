@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import network.wcn.client.OperationException;
+import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.copy.CopyReport;
@@ -101,8 +103,12 @@ public final class NamespaceTarget implements Target {
             name,
             database -> {
               Hash hash = database.hash(name.key());
-              if (hash.exists()) {
-                hash.lifetime().expire(database.allowedEnd(unixMillis));
+              Pipeline call = database.records().pipeline();
+              Supplier<Boolean> exists = hash.exists(call);
+              Supplier<Long> oldEnd = hash.lifetime().endToChange(call);
+              call.run();
+              if (exists.get()) {
+                hash.lifetime().expire(oldEnd.get(), database.allowedEnd(unixMillis));
               }
             })
         .ifPresent(reason -> report.skipped(name, Optional.empty(), "its TTL: " + reason));

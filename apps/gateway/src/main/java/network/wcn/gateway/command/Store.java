@@ -47,7 +47,7 @@ public final class Store {
   private record Shared(
       Records records,
       Options options,
-      ExactEnds ends,
+      InstantSource clock,
       ScanCursors cursors,
       KeyCounts counts,
       AtomicBoolean hasLoggedWrongType) {}
@@ -65,7 +65,7 @@ public final class Store {
         new Shared(
             records,
             options,
-            new ExactEnds(clock),
+            clock,
             new ScanCursors(),
             new KeyCounts(records, clock),
             new AtomicBoolean()),
@@ -128,10 +128,6 @@ public final class Store {
     return database;
   }
 
-  ExactEnds ends() {
-    return shared.ends;
-  }
-
   ScanCursors cursors() {
     return shared.cursors;
   }
@@ -142,11 +138,18 @@ public final class Store {
 
   /** Time stands still during an atomic step, as in Redis. */
   long nowUnixMillis() {
-    return only.isPresent() ? only.get().nowUnixMillis() : shared.ends.nowUnixMillis();
+    return only.isPresent() ? only.get().nowUnixMillis() : shared.clock.millis();
   }
 
   Cell string(Bytes key) {
     return only.isPresent() ? only.get() : storedString(key);
+  }
+
+  /** Returns the string for a command that answers {@code WRONGTYPE} if the key holds a hash. */
+  Cell checkedString(Bytes key) {
+    return only.isPresent()
+        ? only.get()
+        : new StoredCell(this, records().at(location(key)), !separatesTypes());
   }
 
   StoredCell storedString(Bytes key) {
@@ -155,7 +158,7 @@ public final class Store {
 
   /** Returns the string under a key of the network, whichever database is selected. */
   StoredCell stringAt(Bytes stored) {
-    return new StoredCell(records().at(stored), ends());
+    return new StoredCell(this, records().at(stored), /* refusesHash= */ false);
   }
 
   Hash hash(Bytes key) {
@@ -183,12 +186,13 @@ public final class Store {
     return shared.options.separatesTypes;
   }
 
-  /** Tells the operator about the setting, once per user. */
-  void logWrongType() {
+  /** Returns the error, and tells the operator about the setting once per user. */
+  ErrorReplyException wrongType() {
     if (!shared.hasLoggedWrongType.getAndSet(true)) {
       log.warn(
           "A command was refused because its key has the other type (WRONGTYPE). If a program uses one name for both a string and a hash, as 0.4.0 allowed, set GATEWAY_SEPARATE_TYPES=true");
     }
+    return ErrorReplyException.wrongType();
   }
 
   /** Returns the hash that a command for any type has to look at, too. */
@@ -198,7 +202,7 @@ public final class Store {
 
   /** Returns the end of what is written without a lifetime now. */
   long defaultEnd() {
-    return Math.min(endAfter(shared.options.defaultTtl), latestEnd());
+    return Value.imposed(Math.min(endAfter(shared.options.defaultTtl), latestEnd()));
   }
 
   /** Returns the latest expiration that the network allows now, in Unix milliseconds. */
@@ -230,7 +234,9 @@ public final class Store {
       throw Unsupported.LONG_TTL.refusalSaying(
           "this TTL is not supported: the network's maximum is " + TimeToLive.describe(max));
     }
-    return Math.min(wantedUnixMillis, latest);
+    return wantedUnixMillis == Value.NEVER
+        ? Value.imposed(latest)
+        : Math.min(wantedUnixMillis, latest);
   }
 
   /** Refuses {@code subject} unless what is not atomic here is allowed. */

@@ -2,41 +2,47 @@ package network.wcn.gateway.command;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import network.wcn.client.OperationException;
+import network.wcn.client.Pipeline;
 import network.wcn.client.RecordHandle;
-import network.wcn.client.Updated;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.RecordVersion;
 import network.wcn.wire.encryption.UnreadableValueException;
 
-/** A cell in the network. Its methods block. */
-record StoredCell(RecordHandle record, ExactEnds ends) implements Cell {
+/**
+ * A cell in the network. Its methods block.
+ *
+ * @param refusesHash whether {@link #get} and {@link #atomically} fail if this string is absent and
+ *     its key holds a hash
+ */
+record StoredCell(Store store, RecordHandle record, boolean refusesHash) implements Cell {
   @Override
   public Optional<Value> get() {
-    return valueOf(record.get());
-  }
-
-  private Optional<Value> valueOf(Optional<LiveRecord> read) {
-    return read.flatMap(live -> ends.valueOf(record.key(), live));
+    if (!refusesHash) {
+      return record.get().map(Value::of);
+    }
+    Pipeline call = store.records().pipeline();
+    Supplier<Optional<LiveRecord>> string = call.get(record);
+    Supplier<Boolean> isHash = new Hash(store, record.key().key()).exists(call.ifAbsent());
+    call.run();
+    Optional<Value> value = string.get().map(Value::of);
+    if (value.isEmpty() && isHash.get()) {
+      throw store.wrongType();
+    }
+    return value;
   }
 
   /** Returns it as an atomic step would find it now. */
   Draft draft() {
-    return draftOf(record.get());
-  }
-
-  private Draft draftOf(Optional<LiveRecord> read) {
-    Optional<Value> value = valueOf(read);
-    return new Draft(
-        value, value.flatMap(_ -> read).map(LiveRecord::version), ends.nowUnixMillis());
+    return new Draft(record.get(), /* isHash= */ false, store.nowUnixMillis());
   }
 
   @Override
   public Optional<Long> end() {
-    return ends.has(record.key())
-        ? get().map(Value::endUnixMillis)
-        : record.getExp().map(end -> end.unixSeconds() * 1000);
+    return record.getExp().map(Value::endOf);
   }
 
   /** That takes its version, which only a read of the value tells. */
@@ -59,11 +65,11 @@ record StoredCell(RecordHandle record, ExactEnds ends) implements Cell {
     write(endUnixMillis, record::setExp);
   }
 
-  private void write(long endUnixMillis, Function<Expiration, RecordVersion> write) {
-    if (endUnixMillis <= ends.nowUnixMillis()) {
+  private void write(long endUnixMillis, Consumer<Expiration> write) {
+    if (endUnixMillis <= store.nowUnixMillis()) {
       delete();
     } else {
-      ends.add(record, write.apply(Value.expirationOf(endUnixMillis)), endUnixMillis);
+      write.accept(Value.expirationOf(endUnixMillis));
     }
   }
 
@@ -74,20 +80,23 @@ record StoredCell(RecordHandle record, ExactEnds ends) implements Cell {
 
   @Override
   public <T> T atomically(Function<Draft, T> steps) {
-    record Run<R>(Draft draft, R result) {}
-    AtomicReference<Optional<Run<T>>> latest = new AtomicReference<>(Optional.empty());
-    Updated updated =
-        record.update(read -> {
-          Draft draft = draftOf(read);
-          latest.set(Optional.of(new Run<>(draft, steps.apply(draft))));
-          return draft.change();
-        });
-    Run<T> applied = latest.get().orElseThrow();
-    updated
-        .after()
-        .filter(written -> updated.hasChanged() && !written.version().isNone())
-        .ifPresent(
-            written -> ends.add(record, written.version(), applied.draft.end().orElseThrow()));
-    return applied.result;
+    AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
+    try {
+      var _ =
+          record.updateOptimistically((read, isMap) -> {
+            if (isMap && refusesHash) {
+              throw store.wrongType();
+            }
+            Draft draft = new Draft(read, isMap && !store.separatesTypes(), store.nowUnixMillis());
+            result.set(Optional.of(steps.apply(draft)));
+            return draft.change();
+          });
+    } catch (OperationException e) {
+      throw new ErrorReplyException(
+          e.kind() == OperationException.Kind.CLOSED
+              ? "UNKNOWN it is unknown whether the write was applied: the gateway is stopping"
+              : Action.Work.errorOf(e, /* mayTakeEffect= */ false));
+    }
+    return result.get().orElseThrow();
   }
 }

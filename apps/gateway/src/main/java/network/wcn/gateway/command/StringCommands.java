@@ -16,7 +16,7 @@ final class StringCommands {
   private StringCommands() {}
 
   static Reply get(Store store, Arguments arguments) {
-    return store.reply(store.string(arguments.key()).bytes());
+    return store.reply(store.checkedString(arguments.key()).bytes());
   }
 
   static Reply mget(Store store, Arguments arguments) {
@@ -25,17 +25,13 @@ final class StringCommands {
   }
 
   static Reply strlen(Store store, Arguments arguments) {
-    return Reply.of(store.string(arguments.key()).bytes().map(Bytes::size).orElse(0));
+    return Reply.of(store.checkedString(arguments.key()).bytes().map(Bytes::size).orElse(0));
   }
 
   static Reply getrange(Store store, Arguments arguments) {
     long first = arguments.integer(2);
     long last = arguments.integer(3);
-    Optional<Bytes> stored = store.string(arguments.key()).bytes();
-    if (stored.isEmpty()) {
-      KeyType.STRING.require(store, arguments.key());
-    }
-    Bytes value = stored.orElse(Bytes.empty());
+    Bytes value = store.checkedString(arguments.key()).bytes().orElse(Bytes.empty());
     if (value.isEmpty() || (first < 0 && first > last)) {
       return Reply.of("");
     }
@@ -47,7 +43,7 @@ final class StringCommands {
   static Reply getex(Store store, Arguments arguments) {
     Optional<Long> end =
         WriteOptions.read(store, arguments, 2, arguments.count(), Set.of("persist"), 1).end();
-    Cell string = store.string(arguments.key());
+    Cell string = store.checkedString(arguments.key());
     Optional<Bytes> value = string.bytes();
     value.flatMap(_ -> end).ifPresent(string::expire);
     return store.reply(value);
@@ -57,20 +53,21 @@ final class StringCommands {
     WriteOptions options =
         WriteOptions.read(store, arguments, 3, arguments.count(), OPTIONS_OF_SET, 1);
     long end = options.end().orElseGet(store::defaultEnd);
-    Cell string = store.string(arguments.key());
+    Cell string =
+        options.flags().equals(Set.of("nx"))
+            ? store.string(arguments.key())
+            : store.checkedString(arguments.key());
     if (options.flags().isEmpty()) {
       string.set(new Value(arguments.at(2), end));
       return Reply.OK;
     }
-    if (KeyType.STRING.isWrongFor(store, arguments.key())) {
-      if (options.flags().equals(Set.of("nx"))) {
-        return Reply.Nil.INSTANCE;
-      }
-      throw ErrorReplyException.wrongType();
-    }
+
     return string.atomically(draft -> {
       Optional<Bytes> old = draft.bytes();
-      Reply done = options.set(draft, arguments.at(2), end) ? Reply.OK : Reply.Nil.INSTANCE;
+      Reply done =
+          !draft.isHash() && options.set(draft, arguments.at(2), end)
+              ? Reply.OK
+              : Reply.Nil.INSTANCE;
       return options.has("get") ? Reply.orNil(old) : done;
     });
   }
@@ -93,12 +90,12 @@ final class StringCommands {
   }
 
   static Reply getdel(Store store, Arguments arguments) {
-    return Reply.orNil(store.string(arguments.key()).atomically(Draft::take));
+    return Reply.orNil(store.checkedString(arguments.key()).atomically(Draft::take));
   }
 
   static Reply delifeq(Store store, Arguments arguments) {
     return store
-        .string(arguments.key())
+        .checkedString(arguments.key())
         .atomically(draft ->
             Reply.of(
                 draft
@@ -110,7 +107,7 @@ final class StringCommands {
 
   static Reply append(Store store, Arguments arguments) {
     return store
-        .string(arguments.key())
+        .checkedString(arguments.key())
         .atomically(draft -> {
           Bytes longer = draft.bytes().orElse(Bytes.empty()).concat(arguments.at(2));
           draft.replace(longer, store.defaultEnd());

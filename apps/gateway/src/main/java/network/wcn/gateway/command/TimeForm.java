@@ -51,7 +51,7 @@ enum TimeForm {
 
   /** Returns an end in this form: -1 for none, and -2 if there is no record. */
   Reply show(Optional<Long> end, long nowUnixMillis) {
-    if (end.isEmpty() || end.get() == Value.NEVER) {
+    if (end.isEmpty() || end.get() >= Value.NEVER) {
       return Reply.of(end.isEmpty() ? -2 : -1);
     }
     long millis = isAbsolute ? end.get() : Math.max(0, end.get() - nowUnixMillis);

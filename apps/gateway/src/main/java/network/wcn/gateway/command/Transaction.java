@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.record.RecordVersion;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 
@@ -33,7 +32,7 @@ final class Transaction {
 
   /** A watched key, with its version once that has been read. */
   private record Watched(
-      Store store, Bytes key, CompletableFuture<Optional<RecordVersion>> version) {
+      Store store, Bytes key, CompletableFuture<Optional<Draft.Version>> version) {
     boolean isUnchanged(Draft now) {
       return version.isDone() && version.resultNow().equals(now.versionRead());
     }
@@ -168,7 +167,7 @@ final class Transaction {
           Store.forEach(
               added,
               each -> {
-                Optional<RecordVersion> version =
+                Optional<Draft.Version> version =
                     store.storedString(each.key).draft().versionRead();
                 if (version.isEmpty() && store.hash(each.key).exists()) {
                   throw Unsupported.CONDITION.refusalOf("WATCH of a hash");

@@ -58,7 +58,7 @@ public enum Unsupported {
       "set GATEWAY_ALLOW_NON_ATOMIC=true to run it non-atomically"),
   LONG_TTL(
       "the TTL is above the network's maximum", "set GATEWAY_SHORTEN_TTL=true to cap longer TTLs"),
-  TTL_CONDITION("every record in this network has a TTL", "use LT or GT"),
+  TTL_CONDITION("this record does not say whether its TTL is the default one", "use LT or GT"),
   NETWORK("the network rejects the operation", "see docs/use/redis.md#what-the-network-allows"),
   SCRIPT_SCOPE(
       "a script can use only one string or one hash field",

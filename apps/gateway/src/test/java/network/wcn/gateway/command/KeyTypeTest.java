@@ -42,7 +42,9 @@ class KeyTypeTest {
       var _ = records.hcard("end");
       await("the observer's last call")
           .until(() -> asked.stream().anyMatch(Operation.HCard.class::isInstance));
-      assertThat(asked).noneMatch(Operation.HScan.class::isInstance);
+      assertThat(asked)
+          .noneMatch(Operation.HScan.class::isInstance)
+          .noneMatch(each -> each instanceof Operation.Batch batch && !batch.stopsIfFound());
     }
   }
 }

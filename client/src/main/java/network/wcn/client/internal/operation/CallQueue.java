@@ -29,7 +29,8 @@ final class CallQueue {
 
   /** Returns what queues operations here. Once the queue is closed, it runs them at once. */
   OperationRunner runner() {
-    return new OperationRunner(this::add, network.maxInFlight(), network.updates());
+    return new OperationRunner(
+        this::add, network.maxInFlight(), network.updates(), network.takesBatches());
   }
 
   private CompletableFuture<Answer> add(Operation operation) {

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,6 +27,7 @@ import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
@@ -34,6 +37,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.RecordCipher;
@@ -118,8 +122,21 @@ public final class NamespaceOperations {
   }
 
   public CompletableFuture<Optional<Expiration>> getExp(RecordKey key) {
-    return run(() -> new Operation.GetExp(key))
-        .thenApply(answer -> ((Answer.Expires) answer).expiration());
+    return run(() -> new Operation.GetExp(key)).thenCompose(answer -> expirationIn(key, answer));
+  }
+
+  /**
+   * Reads the record too if this client may know the detail that servers have dropped. That takes
+   * the version.
+   */
+  private CompletableFuture<Optional<Expiration>> expirationIn(RecordKey key, Answer answer) {
+    Optional<Expiration> read = ((Answer.Expires) answer).expiration();
+    return read.filter(second -> clock.expirations().mayRefine(key, second)).isEmpty()
+        ? CompletableFuture.completedFuture(read)
+        : run(() -> new Operation.Get(key))
+            .thenApply(found ->
+                withOwnExpiration(key, ((Answer.Found) found).record())
+                    .map(LiveRecord::expiration));
   }
 
   public CompletableFuture<Void> setExp(RecordKey key, Duration ttl) {
@@ -258,12 +275,27 @@ public final class NamespaceOperations {
     return new Operation.Set(key, stored, expiration, clock.nextVersion(key));
   }
 
-  private Operation newDel(RecordKey key) {
+  public Operation.Del newDel(RecordKey key) {
     return new Operation.Del(key, clock.nextVersion(key));
   }
 
-  private Optional<LiveRecord> found(RecordKey key, Answer answer) {
-    return ((Answer.Found) answer).record().map(stored -> decrypt(key, stored));
+  Optional<LiveRecord> withOwnExpiration(RecordKey key, Optional<LiveRecord> read) {
+    return read.flatMap(record -> clock.expirations().restore(key, record, clock::unixMillis));
+  }
+
+  public CompletableFuture<Answer> withOwnExpiration(Operation asked, Answer answer) {
+    return switch (asked) {
+      case Operation.GetExp(var key) -> expirationIn(key, answer).thenApply(Answer.Expires::new);
+      case Operation.Get(var key) ->
+          CompletableFuture.completedFuture(
+              new Answer.Found(withOwnExpiration(key, ((Answer.Found) answer).record())));
+      case Operation _ -> CompletableFuture.completedFuture(answer);
+    };
+  }
+
+  public Optional<LiveRecord> found(RecordKey key, Answer answer) {
+    return withOwnExpiration(key, ((Answer.Found) answer).record())
+        .map(stored -> decrypt(key, stored));
   }
 
   /** Returns a field of the map under {@code key} decrypted, or tells why it cannot be. */
@@ -287,7 +319,110 @@ public final class NamespaceOperations {
   }
 
   private CompletableFuture<Answer> submit(Operation operation) {
-    return runner.begin().apply(operation);
+    Map<Long, RecordKey> open =
+        runner.updates().map(queues -> queues.unknown().before(operation)).orElse(Map.of());
+    return open.isEmpty()
+        ? runner.begin().apply(operation)
+        : Batch.run(
+                List.copyOf(open.entrySet()),
+                runner.maxInFlight(),
+                each ->
+                    settle(each.getValue(), each.getKey())
+                        .exceptionallyCompose(NamespaceOperations::unlessDiskIsFull))
+            .thenCompose(_ -> runner.begin().apply(operation));
+  }
+
+  /**
+   * Completes the record's undecided write, if any, and makes sure that the request {@code id} is
+   * not applied later.
+   */
+  public CompletableFuture<Boolean> settle(RecordKey key, long id) {
+    UnknownOutcomes unknown =
+        runner.updates().orElseThrow(NamespaceOperations::notVerifiable).unknown();
+    var request =
+        new Operation.Conditional(
+            new Operation.Del(key, new RecordVersion(clock.unixMillis() * 1_000)),
+            Condition.NEVER,
+            id);
+    return runner
+        .begin()
+        .apply(request)
+        .handle((_, failure) -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          // If the network takes no such requests, trying again would block the record for good.
+          if (cause == null
+              || (cause instanceof OperationException e
+                  && e.kind() == OperationException.Kind.INVALID)) {
+            unknown.remove(request);
+          }
+          if (cause instanceof OperationException e
+              && e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
+            throw Failures.of(
+                OperationException.Kind.TIMEOUT,
+                "an earlier compare-and-set of this record could not be settled yet; retry later");
+          }
+          if (cause != null) {
+            throw new CompletionException(cause);
+          }
+          return true;
+        });
+  }
+
+  /** Runs a compare-and-set, and returns the new version, or empty on a conflict; blocks. */
+  public Optional<RecordVersion> decide(Operation.CompareAndSet request) {
+    try {
+      Answer.Decided decided = (Answer.Decided) Futures.await(run(() -> request));
+      return switch (decided.outcome()) {
+        case APPLIED -> {
+          clock.expirations().onWrite(request.write(), decided.version());
+          yield Optional.of(decided.version());
+        }
+        case CONFLICT -> Optional.empty();
+        case UNKNOWN ->
+            throw Failures.unknownOutcome(
+                "too many later writes of the record were decided first", 1);
+      };
+    } catch (OperationException e) {
+      if (e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
+        runner.updates().ifPresent(queues -> queues.unknown().add(request));
+      }
+      throw e;
+    }
+  }
+
+  /** Remembers a plain write of a record handle or a pipeline. */
+  public void onWritten(Operation.Write write) {
+    clock.expirations().onWrite(write, write.version());
+    runner.updates().ifPresent(queues -> queues.recent().onPlainWrite(write));
+  }
+
+  /**
+   * Sends as many parts as fit in one call, and then one by one all that the node has not answered;
+   * blocks.
+   */
+  public List<Answer> runBatch(
+      Operation.Batch batch, BiFunction<Operation, Answer, Answer> refine) {
+    int fitting = 0;
+    long bytes = 0;
+    for (Operation part : batch.parts()) {
+      bytes += RequestLimits.sizeBytes(checked(part));
+      fitting += bytes <= Operation.Batch.MAX_BYTES && fitting < Operation.Batch.MAX_PARTS ? 1 : 0;
+    }
+    List<Answer> answers = new ArrayList<>();
+    Consumer<Answer> take =
+        answer -> answers.add(refine.apply(batch.parts().get(answers.size()), answer));
+    if (fitting > 1 && runner.takesBatches()) {
+      Operation call =
+          new Operation.Batch(
+              batch.parts().subList(0, fitting),
+              Math.min(fitting, batch.firstCount()),
+              batch.stopsIfFound());
+      ((Answer.Batch) Futures.await(submit(call))).answers().forEach(take);
+    }
+    for (List<Operation> next = batch.next(answers); !next.isEmpty(); next = batch.next(answers)) {
+      Futures.await(Batch.run(next, runner.maxInFlight(), this::submit)).forEach(take);
+    }
+    return answers;
   }
 
   public CompletableFuture<Answer> run(Supplier<Operation> operation) {
@@ -323,5 +458,12 @@ public final class NamespaceOperations {
           OperationException.Kind.INVALID, "the page size must be at least 1, got " + scan.count());
     }
     return operation;
+  }
+
+  /** A full disk refuses to settle, but deleting records to free it takes reads. */
+  private static CompletableFuture<Boolean> unlessDiskIsFull(Throwable failure) {
+    return String.valueOf(failure.getMessage()).contains(Refusal.diskFull().message().orElseThrow())
+        ? CompletableFuture.completedFuture(false)
+        : CompletableFuture.failedFuture(failure);
   }
 }

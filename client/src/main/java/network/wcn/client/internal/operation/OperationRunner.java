@@ -13,8 +13,10 @@ import network.wcn.domain.operation.Operation;
  * @param begin starts one; its future fails with {@link OperationException}
  * @param maxInFlight how many may run at once
  * @param updates absent where there are no conditional writes
+ * @param takesBatches false where the client calls the replicas itself
  */
 public record OperationRunner(
     Function<Operation, CompletableFuture<Answer>> begin,
     int maxInFlight,
-    Optional<UpdateQueues> updates) {}
+    Optional<UpdateQueues> updates,
+    boolean takesBatches) {}

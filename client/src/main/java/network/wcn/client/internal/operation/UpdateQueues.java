@@ -1,6 +1,5 @@
 package network.wcn.client.internal.operation;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,31 +12,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.UnaryOperator;
 import network.wcn.client.OperationException.Kind;
 import network.wcn.client.Updated;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
-import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.LiveRecord;
-import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
 /**
- * Runs a client's updates, for each record in the order of their arrival. A round reads the record,
- * applies all updates that wait, and stores the result by one conditional write. So a client's own
- * callers never compete. Each record that has updates has a virtual thread. Safe for use by many
- * threads.
+ * Runs a client's updates, for each record in the order of their arrival. A round reads or guesses
+ * the record, applies all updates that wait, and stores the result by one conditional write. So a
+ * client's own callers never compete. Each record that has updates has a virtual thread. Safe for
+ * use by many threads.
  */
 public final class UpdateQueues {
-  private static final SecureRandom IDS = new SecureRandom();
 
   /**
    * One update, of records as they are stored.
@@ -45,15 +36,21 @@ public final class UpdateQueues {
    * @param rule returns its argument, nothing, or a record without a version
    * @param expected the only version of which it changes the record, whatever its value
    * @param needsOwnVersion whether its write must not be combined with later ones
+   * @param isOptimistic whether its rule may be tried on a guess, and wants to know about a map
    */
   public record Step(
-      UnaryOperator<Optional<LiveRecord>> rule,
-      Optional<RecordVersion> expected,
-      boolean needsOwnVersion) {}
+      Rule rule, Optional<RecordVersion> expected, boolean needsOwnVersion, boolean isOptimistic) {}
+
+  @FunctionalInterface
+  public interface Rule {
+    Optional<LiveRecord> apply(Optional<LiveRecord> stored, boolean isMap);
+  }
 
   private record Waiting(Step step, Deadline deadline, CompletableFuture<Updated> outcome) {}
 
   private final Map<RecordKey, Deque<Waiting>> arrived = new ConcurrentHashMap<>();
+  private final RecentUpdates recent = new RecentUpdates();
+  private final UnknownOutcomes unknown = new UnknownOutcomes();
   private final Semaphore room;
   private final Duration timeout;
   private final Ticker ticker;
@@ -62,6 +59,14 @@ public final class UpdateQueues {
     this.room = new Semaphore(maxWaiting);
     this.timeout = timeout;
     this.ticker = ticker;
+  }
+
+  RecentUpdates recent() {
+    return recent;
+  }
+
+  UnknownOutcomes unknown() {
+    return unknown;
   }
 
   CompletableFuture<Updated> submit(NamespaceOperations operations, RecordKey key, Step step) {
@@ -113,13 +118,12 @@ public final class UpdateQueues {
   }
 
   private final class Worker implements Runnable {
-    private final NamespaceOperations operations;
+    private final UpdateRounds rounds;
     private final RecordKey key;
     private final List<Waiting> waiting = new ArrayList<>();
-    private boolean hasConflicted;
 
     Worker(NamespaceOperations operations, RecordKey key) {
-      this.operations = operations;
+      this.rounds = new UpdateRounds(operations, key, recent, ticker);
       this.key = key;
     }
 
@@ -127,7 +131,11 @@ public final class UpdateQueues {
     public void run() {
       while (takeArrived()) {
         try {
-          runRound();
+          List<CompletableFuture<Updated>> results =
+              rounds.run(waiting.stream().map(Waiting::step).toList());
+          for (int i = 0; i < results.size(); i++) {
+            var _ = waiting.get(i).outcome.completeAsync(results.get(i)::join, Runnable::run);
+          }
         } catch (RuntimeException failure) {
           waiting.forEach(update -> update.outcome.completeExceptionally(failure));
         }
@@ -152,79 +160,6 @@ public final class UpdateQueues {
             return waiting.isEmpty() ? null : queue;
           });
       return !waiting.isEmpty();
-    }
-
-    private void runRound() {
-      Optional<RecordVersion> expected = waiting.getFirst().step.expected;
-      if (waiting.size() == 1 && expected.isPresent() && !hasConflicted) {
-        apply(
-            Optional.of(new LiveRecord(Bytes.empty(), Expiration.NEVER, expected.get())),
-            new Condition(expected.get(), Optional.empty()));
-        return;
-      }
-      Optional<LiveRecord> read = ((Answer.Found) ask(new Operation.Get(key))).record();
-      apply(
-          read,
-          read.map(record ->
-                  new Condition(
-                      record.version(), Optional.of(ReplicaMetadata.hash(record.value()))))
-              .orElse(Condition.ABSENT));
-    }
-
-    /** Ends the first updates, unless the record is no longer {@code read}. */
-    private void apply(Optional<LiveRecord> read, Condition condition) {
-      List<CompletableFuture<Updated>> results = new ArrayList<>();
-      Optional<LiveRecord> state = read;
-      int lastWriter = -1;
-      for (Waiting update : waiting) {
-        CompletableFuture<Updated> result =
-            CompletableFuture.completedFuture(state)
-                .thenApply(before -> new Updated(before, update.step.rule.apply(before)));
-        results.add(result);
-        if (!result.isCompletedExceptionally() && result.resultNow().hasChanged()) {
-          state = result.resultNow().after();
-          lastWriter = results.size() - 1;
-          if (update.step.needsOwnVersion) {
-            break;
-          }
-        }
-      }
-      if (lastWriter >= 0) {
-        Optional<RecordVersion> written = write(state, condition);
-        hasConflicted = written.isEmpty();
-        if (hasConflicted) {
-          return;
-        }
-        Optional<LiveRecord> stored =
-            state.map(record -> new LiveRecord(record.value(), record.expiration(), written.get()));
-        results.set(
-            lastWriter,
-            results.get(lastWriter).thenApply(last -> new Updated(last.before(), stored)));
-      }
-      for (int i = 0; i < results.size(); i++) {
-        var _ = waiting.get(i).outcome.completeAsync(results.get(i)::join, Runnable::run);
-      }
-    }
-
-    private Optional<RecordVersion> write(Optional<LiveRecord> next, Condition condition) {
-      RecordVersion now = operations.clock().nextVersion(key);
-      Operation.Write write =
-          next.<Operation.Write>map(
-                  record -> new Operation.Set(key, record.value(), record.expiration(), now))
-              .orElseGet(() -> new Operation.Del(key, now));
-      Answer.Decided decided =
-          (Answer.Decided) ask(new Operation.Conditional(write, condition, IDS.nextLong()));
-      return switch (decided.outcome()) {
-        case APPLIED -> Optional.of(decided.version());
-        case CONFLICT -> Optional.empty();
-        case UNKNOWN ->
-            throw Failures.unknownOutcome(
-                "too many later writes of the record were decided first", 1);
-      };
-    }
-
-    private Answer ask(Operation operation) {
-      return Futures.await(operations.run(() -> operation));
     }
   }
 }

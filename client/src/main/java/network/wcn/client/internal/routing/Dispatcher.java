@@ -177,7 +177,8 @@ public final class Dispatcher implements AutoCloseable {
     return new OperationRunner(
         operation -> submit(operation, namespaceKey),
         settings.maxConcurrentOperations(),
-        Optional.of(updates));
+        Optional.of(updates),
+        direct.isEmpty());
   }
 
   private CompletableFuture<Answer> begin(Operation operation, Optional<SecretKey> namespaceKey) {
@@ -284,7 +285,7 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   private OperationException explain(PendingOperation pending, AttemptFailure last, int attempts) {
-    if (pending.operation() instanceof Operation.Conditional
+    if (pending.operation() instanceof Operation.CompareAndSet
         && pending.call().hasUnknownOutcome()) {
       return Failures.unknownOutcome(last.toString(), attempts);
     }

@@ -51,6 +51,9 @@ record PendingOperation(
    * Reads a node's response. One that does not know an extension answers the read that carries it.
    */
   StorageResponse decode(Bytes response) {
+    if (operation instanceof Operation.Batch batch) {
+      return StorageCodec.decodeResponse(batch, response);
+    }
     StorageResponse decoded = StorageCodec.decodeResponse(method, response);
     return operation instanceof Operation.Extension
             && decoded instanceof StorageResponse.Succeeded(Answer.Expires _, _)

@@ -1,8 +1,10 @@
 package network.wcn.client.internal.time;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.security.SecureRandom;
 import java.time.Duration;
 import network.wcn.client.OperationException;
+import network.wcn.client.RequestId;
 import network.wcn.client.internal.Failures;
 import network.wcn.domain.client.HybridLogicalClock;
 import network.wcn.domain.operation.Answer;
@@ -18,7 +20,10 @@ import network.wcn.domain.record.TimeToLive;
  * greater than all that this client has read of the record. Safe for use by many threads.
  */
 public final class WriteClock {
+  private static final SecureRandom IDS = new SecureRandom();
+
   private final NetworkTime time;
+  private final OwnExpirations expirations = new OwnExpirations();
 
   @GuardedBy("this")
   private final HybridLogicalClock versions = new HybridLogicalClock();
@@ -50,6 +55,14 @@ public final class WriteClock {
     }
   }
 
+  public long unixMillis() {
+    return time.unixMicros() / 1_000;
+  }
+
+  public OwnExpirations expirations() {
+    return expirations;
+  }
+
   public Duration maxTtl() {
     return time.maxTtl();
   }
@@ -61,9 +74,15 @@ public final class WriteClock {
 
   /** Notes that a node has refused an operation for good, which its time may have caused. */
   public void refused(Operation asked, Refusal refusal) {
-    if ((asked instanceof Operation.Write || asked instanceof Operation.Conditional)
+    if (asked instanceof Operation.Batch batch) {
+      refused(batch.parts().getFirst(), refusal);
+    } else if ((asked instanceof Operation.Write || asked instanceof Operation.CompareAndSet)
         && refusal.isInvalid()) {
       time.askAgain();
     }
+  }
+
+  public RequestId nextRequestId(RecordKey key) {
+    return new RequestId(nextVersion(key), IDS.nextLong());
   }
 }

@@ -91,7 +91,8 @@ final class VerifiedCalls implements AutoCloseable {
         operation ->
             dispatcher.listeners().observed(operation, () -> begin(operation, owner, signer)),
         settings.maxConcurrentOperations(),
-        Optional.empty());
+        Optional.empty(),
+        /* takesBatches= */ false);
   }
 
   private CompletableFuture<Answer> begin(

@@ -42,9 +42,10 @@ public final class CoordinatorAdmission {
       case Operation.Set set -> refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
       case Operation.SetExp set ->
           refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
-      case Operation.Conditional conditional ->
+      case Operation.CompareAndSet conditional ->
           refusalOfSlowClock(conditional.write(), nowUnixSeconds);
-      case Operation.Read _, Operation.Del _, Operation.ListKeys _ -> Optional.empty();
+      case Operation.Read _, Operation.Del _, Operation.ListKeys _, Operation.Batch _ ->
+          Optional.empty();
     };
   }
 

@@ -38,7 +38,7 @@ public record RequestLimits(
   private static final int MAX_CONDITIONAL_BYTES = MAX_RECORD_BYTES - 8_192;
 
   /** How old a conditional write may be: a retry has to find the outcome of the first attempt. */
-  private static final long MAX_CONDITIONAL_AGE_SECONDS = 600;
+  public static final long MAX_CONDITIONAL_AGE_SECONDS = 600;
 
   /** How far the clock of a client may be ahead of a node's. */
   private static final long CLIENT_LEEWAY_SECONDS = 120;
@@ -124,13 +124,15 @@ public record RequestLimits(
     }
     return switch (operation) {
       case Operation.Read _, Operation.ListKeys _ -> Optional.empty();
-      case Operation.Conditional conditional ->
+      case Operation.CompareAndSet conditional ->
           new RequestLimits(
                   maxTtlSeconds,
                   maxVersionAheadSeconds,
                   MAX_CONDITIONAL_AGE_SECONDS,
                   ttlLeewaySeconds)
               .check(conditional.write(), nowUnixSeconds);
+      case Operation.Batch batch ->
+          batch.parts().stream().flatMap(part -> check(part, nowUnixSeconds).stream()).findFirst();
       case Operation.Set set -> check(set.version(), set.expiration(), nowUnixSeconds);
       case Operation.SetExp setExp -> check(setExp.version(), setExp.expiration(), nowUnixSeconds);
       case Operation.Del del -> check(del.version(), nowUnixSeconds);
@@ -143,7 +145,8 @@ public record RequestLimits(
    */
   public static Optional<Refusal> checkSize(Operation operation) {
     long size = sizeBytes(operation);
-    int max = operation instanceof Operation.Conditional ? MAX_CONDITIONAL_BYTES : MAX_RECORD_BYTES;
+    int max =
+        operation instanceof Operation.CompareAndSet ? MAX_CONDITIONAL_BYTES : MAX_RECORD_BYTES;
     return size <= max
         ? Optional.empty()
         : Optional.of(
@@ -156,7 +159,9 @@ public record RequestLimits(
   public static long sizeBytes(Operation operation) {
     return switch (operation) {
       case Operation.Set set -> (long) set.recordKey().sizeBytes() + set.value().size();
-      case Operation.Conditional conditional -> sizeBytes(conditional.write());
+      case Operation.CompareAndSet conditional -> sizeBytes(conditional.write());
+      case Operation.Batch batch ->
+          batch.parts().stream().mapToLong(RequestLimits::sizeBytes).sum();
       case Operation.ListKeys list -> list.prefix().size();
       case Operation.OfRecord other -> other.recordKey().sizeBytes();
       case Operation.HCard count -> count.key().size();

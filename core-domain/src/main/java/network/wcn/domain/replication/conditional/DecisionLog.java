@@ -1,5 +1,6 @@
 package network.wcn.domain.replication.conditional;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,7 +9,10 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -21,10 +25,14 @@ import network.wcn.domain.replication.admission.FutureVersions;
  *
  * @param decisions recent outcomes, ordered by request time
  * @param horizon requests up to this time may have been decided, but are no longer listed
+ * @param turn of the client that has been losing races for the longest time
  * @see "docs/internals/compare-and-set.md#the-algorithm"
  */
 public record DecisionLog(
-    Optional<StoredRecord> write, List<Decision> decisions, RecordVersion horizon) {
+    Optional<StoredRecord> write,
+    List<Decision> decisions,
+    RecordVersion horizon,
+    Optional<Turn> turn) {
   /** The log of a record that has had no conditional write lately. */
   public static final DecisionLog EMPTY =
       new DecisionLog(Optional.empty(), List.of(), RecordVersion.NONE);
@@ -62,6 +70,22 @@ public record DecisionLog(
     decisions = List.copyOf(decisions);
   }
 
+  DecisionLog(Optional<StoredRecord> write, List<Decision> decisions, RecordVersion horizon) {
+    this(write, decisions, horizon, Optional.empty());
+  }
+
+  /**
+   * Returns the log in an acceptor's state as it counts at the Unix second {@code now}, or empty if
+   * it is unreadable.
+   */
+  public static Optional<DecisionLog> of(Optional<StoredRecord> accepted, long now) {
+    return accepted
+        .filter(state -> state.header().kind() == PayloadKind.VALUE)
+        .map(state -> DecisionLogFormat.decode(state.payload(), state.header().payloadVersion()))
+        .orElse(Optional.of(EMPTY))
+        .map(log -> log.withoutOldWrite(now).withoutFutureRequests(now));
+  }
+
   /** Returns {@code record} with the hash of its value as the payload. */
   public static StoredRecord digestOf(StoredRecord record) {
     return record.header().kind() == PayloadKind.VALUE
@@ -74,8 +98,8 @@ public record DecisionLog(
    */
   public DecisionLog withoutOldWrite(long nowUnixSeconds) {
     return withWrite(
-        write.filter(
-            record -> record.header().version().unixSeconds() + LIFETIME_SECONDS > nowUnixSeconds));
+        write.filter(record ->
+            record.header().payloadVersion().unixSeconds() + LIFETIME_SECONDS > nowUnixSeconds));
   }
 
   /**
@@ -88,18 +112,22 @@ public record DecisionLog(
         decisions.stream()
             .filter(decision -> !FutureVersions.isFarAhead(decision.requested, nowUnixSeconds))
             .toList(),
-        FutureVersions.isFarAhead(horizon, nowUnixSeconds) ? RecordVersion.NONE : horizon);
+        FutureVersions.isFarAhead(horizon, nowUnixSeconds) ? RecordVersion.NONE : horizon,
+        turn);
   }
 
   DecisionLog withWrite(Optional<StoredRecord> next) {
-    return new DecisionLog(next, decisions, horizon);
+    return new DecisionLog(next, decisions, horizon, turn);
   }
 
   /** Returns this log's write, or empty if {@code digest} already reflects it or a later write. */
   public Optional<StoredRecord> writeMissingIn(Optional<StoredRecord> digest) {
-    RecordVersion held =
-        digest.map(record -> record.header().payloadVersion()).orElse(RecordVersion.NONE);
-    return write.filter(record -> record.header().version().isAfter(held));
+    return write.filter(own ->
+        digest.stream()
+            .map(StoredRecord::header)
+            .allMatch(held ->
+                own.header().payloadVersion().isAfter(held.payloadVersion())
+                    || own.header().version().isAfter(held.version())));
   }
 
   /** Returns what {@code digest} will be once this log's write is committed. */
@@ -110,13 +138,8 @@ public record DecisionLog(
         .or(() -> digest);
   }
 
-  /**
-   * Evaluates a request's condition, or returns its earlier outcome if the request is a retry.
-   *
-   * @param digest the digest of the record that a quorum holds, even if it is expired or deleted
-   */
-  public Proposal decide(
-      Operation.Conditional request, Optional<StoredRecord> digest, long nowUnixSeconds) {
+  /** Evaluates a request's condition, or returns its earlier outcome if the request is a retry. */
+  public Proposal decide(Operation.CompareAndSet request, Observed observed, long nowUnixSeconds) {
     RecordVersion requested = request.write().version();
     for (Decision earlier : decisions) {
       if (earlier.id == request.id()) {
@@ -127,28 +150,117 @@ public record DecisionLog(
       RecordVersion latest = decisions.isEmpty() ? horizon : decisions.getLast().requested;
       return new Proposal(this, new Answer.Decided(Outcome.UNKNOWN, latest));
     }
-    Optional<StoredRecord> current = appliedTo(digest);
+    return withoutAcknowledged(request).evaluate(request, observed, nowUnixSeconds);
+  }
+
+  /**
+   * Drops a decision that its client has received. The horizon stays: a late duplicate of that
+   * request conflicts, because the version that it expects has been replaced.
+   */
+  private DecisionLog withoutAcknowledged(Operation.CompareAndSet request) {
+    return request instanceof Operation.Update update && update.acknowledgedId() != 0
+        ? new DecisionLog(
+            write,
+            decisions.stream().filter(each -> each.id != update.acknowledgedId()).toList(),
+            horizon,
+            turn)
+        : this;
+  }
+
+  private Proposal evaluate(
+      Operation.CompareAndSet request, Observed observed, long nowUnixSeconds) {
+    RecordVersion requested = request.write().version();
+    Optional<StoredRecord> current = appliedTo(observed.digest());
     RecordVersion base =
         current.map(record -> record.header().version()).orElse(RecordVersion.NONE);
-    RecordVersion next =
-        new RecordVersion(Math.max(base.micros() + 1, requested.micros() - VERSION_LAG_MICROS));
+    RecordVersion next = following(base.micros(), requested);
     Optional<StoredRecord> live = current.filter(record -> record.isLive(nowUnixSeconds));
-    if (holds(request.condition(), live)) {
+    boolean isUnused = request.condition().equals(Condition.UNUSED) && observed.lacksMap();
+    if (holds(isUnused ? Condition.ABSENT : request.condition(), live)) {
       StoredRecord written =
           request.write() instanceof Operation.Set set
               ? StoredRecord.value(set.value(), set.expiration(), next)
               : StoredRecord.tombstone(next);
-      return withWrite(Optional.of(written)).adding(new Decision(request.id(), requested, next));
+      StoredRecord placed =
+          current
+              .map(StoredRecord::header)
+              .filter(old -> observed.keepsTwoVersions() && hasRecentTtlChange(old, nowUnixSeconds))
+              .map(old -> directlyAfterValueOf(old, written, requested))
+              .orElse(written);
+      Optional<Turn> later = turn.filter(request.turn()::precedes);
+      return new DecisionLog(Optional.of(placed), decisions, horizon, later)
+          .adding(new Decision(request.id(), requested, next));
     }
+    DecisionLog claimed = claimedBy(request.turn());
     RecordVersion expected = request.condition().version();
     if (!expected.isNone() && base.isAfter(expected)) {
       // Any retry would also conflict, so this outcome does not have to be logged.
-      return new Proposal(this, Answer.Decided.CONFLICT);
+      return new Proposal(claimed, Answer.Decided.CONFLICT);
     }
     // Delete an expired record, so that a coordinator with a slower clock cannot see it as live.
     boolean hasExpired = live.isEmpty() && base.equals(expected);
-    return withWrite(hasExpired ? Optional.of(StoredRecord.tombstone(next)) : write)
+    return claimed
+        .withWrite(hasExpired ? Optional.of(StoredRecord.tombstone(next)) : write)
         .adding(new Decision(request.id(), requested, RecordVersion.NONE));
+  }
+
+  private static RecordVersion following(long versionMicros, RecordVersion requested) {
+    return new RecordVersion(Math.max(versionMicros + 1, requested.micros() - VERSION_LAG_MICROS));
+  }
+
+  /**
+   * Returns whether a plain write that is still in flight may have a version between the two of
+   * {@code header}.
+   */
+  public static boolean hasRecentTtlChange(RecordHeader header, long nowUnixSeconds) {
+    return header.kind() != PayloadKind.NONE
+        && header.version().isAfter(header.payloadVersion())
+        && header.version().micros() > nowUnixSeconds * 1_000_000 - VERSION_LAG_MICROS
+        && !header.expiration().isPast(nowUnixSeconds);
+  }
+
+  /**
+   * Lowers the version of a write's value, so that it does not hide a plain write that it has not
+   * seen.
+   *
+   * <pre>
+   *                           value   expiration
+   * set a                       100   100
+   * change the TTL              100   300
+   * compare-and-set a to b      101   301
+   * set c, which was delayed    200   301   c wins; it would have lost to 301
+   * </pre>
+   */
+  private static StoredRecord directlyAfterValueOf(
+      RecordHeader old, StoredRecord written, RecordVersion requested) {
+    // GC replaces an expired value with a tombstone one version below it.
+    long valueMicros =
+        old.payloadVersion().micros() + (old.kind() == PayloadKind.TOMBSTONE ? 1 : 0);
+    RecordHeader header = written.header();
+    // The delayed write gets this expiration, so it must not be that of a tombstone.
+    Expiration expiration =
+        header.kind() == PayloadKind.VALUE ? header.expiration() : old.expiration();
+    return new StoredRecord(
+        new RecordHeader(
+            header.kind(), following(valueMicros, requested), expiration, header.version()),
+        written.payload());
+  }
+
+  private DecisionLog claimedBy(Turn wanted) {
+    return wanted.holdMillis() > 0 && turn.stream().noneMatch(held -> held.precedes(wanted))
+        ? new DecisionLog(write, decisions, horizon, Optional.of(wanted))
+        : this;
+  }
+
+  /**
+   * Returns how long a request waits before it makes {@code proposal}, which may take away another
+   * client's turn.
+   */
+  public Duration delayOf(Proposal proposal, Turn own) {
+    return Duration.ofMillis(
+        turn.filter(held -> held.precedes(own) && proposal.log.turn.isEmpty())
+            .map(Turn::holdMillis)
+            .orElse(0));
   }
 
   private static boolean holds(Condition condition, Optional<StoredRecord> live) {
@@ -167,6 +279,6 @@ public record DecisionLog(
     while (kept.size() > MAX_DECISIONS || kept.getFirst().requested.unixSeconds() < oldestSeconds) {
       dropped = kept.removeFirst().requested;
     }
-    return new Proposal(new DecisionLog(write, kept, dropped), decision.answer());
+    return new Proposal(new DecisionLog(write, kept, dropped, turn), decision.answer());
   }
 }

@@ -11,6 +11,7 @@ import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.Quorum;
 
@@ -20,7 +21,7 @@ final class BallotRound {
   sealed interface Result {
     record Open() implements Result {}
 
-    record Granted(Map<Integer, Vote> votes) implements Result {}
+    record Granted() implements Result {}
 
     record Outbid(RecordVersion ballot) implements Result {}
 
@@ -36,6 +37,8 @@ final class BallotRound {
   private final Set<Integer> possible;
   private final Set<Integer> capable;
   private final Map<Integer, Vote> granted = new LinkedHashMap<>();
+  private int voteCount;
+  private boolean lacksMap = true;
 
   BallotRound(PendingCalls calls, StorageRequest request) {
     this.calls = calls;
@@ -61,6 +64,25 @@ final class BallotRound {
     }
   }
 
+  Map<Integer, Vote> granted() {
+    return granted;
+  }
+
+  /** Returns whether none of the replicas that have promised has a map with the record's key. */
+  boolean lacksMap() {
+    return lacksMap;
+  }
+
+  /** Returns whether every replica has voted, for or against. */
+  boolean haveAllVoted() {
+    return voteCount == quorum.replicas().size();
+  }
+
+  /** Returns whether some replicas have yet to vote, and none has failed. */
+  boolean awaitsVotes() {
+    return !haveAllVoted() && failures.count() == 0;
+  }
+
   void askAll() {
     ask(quorum.replicas());
   }
@@ -74,13 +96,15 @@ final class BallotRound {
   }
 
   Result onReply(int replica, ReplicaReply reply) {
-    if (!(reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(_, var metadata)))) {
+    if (!(reply
+        instanceof ReplicaReply.Answered(StorageResponse.Succeeded(var answer, var metadata)))) {
       return failed(replica, reply);
     }
     if (!(metadata.orElse(null) instanceof Vote vote)) {
       capable.remove(replica);
       return failed(replica, reply);
     }
+    voteCount++;
     if (!vote.outbidBy().isNone()) {
       return new Result.Outbid(vote.outbidBy());
     }
@@ -89,7 +113,8 @@ final class BallotRound {
       return failed(replica, new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
     }
     granted.put(replica, vote);
-    return quorum.isReachedBy(granted.keySet()) ? new Result.Granted(granted) : new Result.Open();
+    lacksMap &= answer.equals(Acceptor.NO_MAP);
+    return quorum.isReachedBy(granted.keySet()) ? new Result.Granted() : new Result.Open();
   }
 
   private Result failed(int replica, ReplicaReply reply) {

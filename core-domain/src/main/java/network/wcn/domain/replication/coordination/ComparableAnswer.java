@@ -41,7 +41,7 @@ record ComparableAnswer(
       case null -> shown(answer);
       case ReplicaMetadata.OfRecord(var header, var hidden)
           when agree(answer, header, asked, nowUnixSeconds) ->
-          Optional.of(exactly(header, valueIn(answer), hidden, nowUnixSeconds));
+          Optional.of(exactly(header, answer, hidden, nowUnixSeconds));
       case ReplicaMetadata _ -> Optional.empty();
     };
   }
@@ -82,17 +82,16 @@ record ComparableAnswer(
   }
 
   private static ComparableAnswer exactly(
-      Optional<RecordHeader> header,
-      Optional<LiveRecord> value,
-      Optional<Bytes> hidden,
-      long nowUnixSeconds) {
+      Optional<RecordHeader> header, Answer answer, Optional<Bytes> hidden, long nowUnixSeconds) {
+    Optional<LiveRecord> value = valueIn(answer);
     Optional<RecordHeader> live = header.filter(h -> h.isLive(nowUnixSeconds));
     return new ComparableAnswer(
         true,
         header
             .filter(h -> h.isRemembered(nowUnixSeconds))
             .map(h -> h.withoutExpiredPayload(nowUnixSeconds)),
-        live.map(RecordHeader::expiration),
+        // Only the answer has the expiration's detail.
+        answer instanceof Answer.Expires(var shown) ? shown : live.map(RecordHeader::expiration),
         live.map(RecordHeader::version),
         live.isEmpty() ? Optional.empty() : value.map(ComparableAnswer::hash).or(() -> hidden),
         value);

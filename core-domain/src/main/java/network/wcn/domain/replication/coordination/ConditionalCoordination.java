@@ -12,7 +12,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
@@ -21,6 +21,8 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.conditional.DecisionLog;
 import network.wcn.domain.replication.conditional.DecisionLogFormat;
+import network.wcn.domain.replication.conditional.LocalDecision;
+import network.wcn.domain.replication.conditional.Observed;
 import network.wcn.domain.replication.conditional.Overwrite;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.ReadPlan;
@@ -31,13 +33,14 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * <p>It collects promises from a quorum, and reads the record if those replicas disagree. It then
  * evaluates the condition and has a quorum accept the new {@link DecisionLog}. If the log contains
  * a write that a quorum lacks, that write is stored before the client gets its response. When a
- * higher ballot interferes, the proposer backs off and starts again.
+ * higher ballot interferes, the proposer backs off and starts again. It also waits while another
+ * client has the {@link Turn}. A record's only replica is first asked for a {@link LocalDecision}.
  *
  * <pre>
- *  Preparing ─▶ (Reading) ─▶ Accepting ─▶ (Committing) ─▶ answer
- *    ▲   │ outbid                │ outbid
- *    │   ▼                       │
- *   Waiting ◀────────────────────┘
+ *  (Delegating) ─▶ Preparing ─▶ (Surveying) ─▶ (Reading) ─▶ Accepting ─▶ (Committing) ─▶ answer
+ *                    ▲   │ outbid, or not its turn              │ outbid
+ *                    │   ▼                                      │
+ *                   Waiting ◀───────────────────────────────────┘
  * </pre>
  *
  * @see "docs/use/compare-and-set.md"
@@ -52,6 +55,12 @@ final class ConditionalCoordination extends Coordination {
   /** About how many ballots fit into the time after which a replica counts as slow. */
   private static final int BALLOTS_PER_HEDGE_DELAY = 8;
 
+  /** Enough for a round trip to another continent. */
+  private static final Duration SURVEY_TIMEOUT = Duration.ofMillis(300);
+
+  /** Few, because each prepare request can disturb the client whose turn it is. */
+  private static final int CHECKS_PER_TURN = 5;
+
   private static final int WAKE_RETRY = -1;
 
   private sealed interface State {}
@@ -59,6 +68,14 @@ final class ConditionalCoordination extends Coordination {
   private record Waiting() implements State {}
 
   private record Preparing(BallotRound votes) implements State {}
+
+  private record Delegating() implements State {}
+
+  /**
+   * A quorum has promised. The others are asked too, since a vote shows that a replica keeps two
+   * versions.
+   */
+  private record Surveying(BallotRound votes, int wake) implements State {}
 
   /** The replicas that have promised hold different records. */
   private record Reading(MergedRecordRead read) implements State {}
@@ -71,13 +88,18 @@ final class ConditionalCoordination extends Coordination {
 
   /** Decides the request, given the log and the record that a quorum holds. */
   private interface Rule {
-    DecisionLog.Proposal decide(
-        DecisionLog log, Optional<StoredRecord> stored, long nowUnixSeconds);
+    DecisionLog.Proposal decide(DecisionLog log, Observed observed, long nowUnixSeconds);
   }
 
   private final Operation.Write write;
   private final long id;
   private final Rule rule;
+
+  /** Empty for an overwrite. */
+  private final Optional<Operation.CompareAndSet> request;
+
+  private final boolean excludesReference;
+  private Duration waitedForTurn = Duration.ZERO;
   private State state = new Waiting();
   private RecordVersion ballot;
   private int ballots;
@@ -85,29 +107,57 @@ final class ConditionalCoordination extends Coordination {
   private boolean hasJustPaused = true;
   private boolean hasProposed;
 
-  ConditionalCoordination(Operation.Conditional request, CoordinationContext context) {
-    this(
-        request.write(),
-        request.id(),
-        (log, digest, now) -> log.decide(request, digest, now),
-        context);
+  ConditionalCoordination(
+      Operation.CompareAndSet request, CoordinationContext context, boolean excludesReference) {
+    super(context);
+    this.write = request.write();
+    this.id = request.id();
+    this.rule = (log, observed, now) -> log.decide(request, observed, now);
+    this.request = Optional.of(request);
+    this.excludesReference = excludesReference;
+    this.ballot = write.version();
   }
 
   ConditionalCoordination(Overwrite overwrite, CoordinationContext context) {
-    this(overwrite.write(), overwrite.id(), overwrite::decide, context);
-  }
-
-  private ConditionalCoordination(
-      Operation.Write write, long id, Rule rule, CoordinationContext context) {
     super(context);
-    this.write = write;
-    this.id = id;
-    this.rule = rule;
+    this.write = overwrite.write();
+    this.id = overwrite.id();
+    this.rule = (log, observed, now) -> overwrite.decide(log, observed.digest(), now);
+    this.request = Optional.empty();
+    this.excludesReference = false;
     this.ballot = write.version();
   }
 
   @Override
   void askFirst() {
+    if (request.isEmpty() || context.quorum().replicas().size() > 1) {
+      prepare();
+      return;
+    }
+    state = new Delegating();
+    hasProposed = true;
+    RequestTrailer now =
+        new RequestTrailer.Read(RequestTrailer.Detail.FULL, context.nowUnixSeconds());
+    calls.askAll(
+        context.quorum().replicas(),
+        Purpose.QUERY,
+        calls.newRound(),
+        calls.request(request.get(), Optional.of(now)));
+  }
+
+  private void onDelegated(ReplicaReply reply) {
+    if (reply
+        instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Decided decided, _))) {
+      calls.answer(StorageResponse.of(decided));
+      return;
+    }
+    hasProposed =
+        switch (reply) {
+          case ReplicaReply.Failed(var reason) -> reason != ReplicaReply.Reason.UNREACHABLE;
+          case ReplicaReply.Answered(StorageResponse.Refused(var refusal)) ->
+              !refusal.equals(LocalDecision.DECLINED);
+          case ReplicaReply.Answered _ -> false;
+        };
     prepare();
   }
 
@@ -138,30 +188,43 @@ final class ConditionalCoordination extends Coordination {
       return;
     }
     switch (state) {
-      case Preparing(BallotRound votes) -> count(votes, call, reply).ifPresent(this::onPromised);
+      case Delegating _ -> onDelegated(reply);
+      case Preparing(BallotRound votes) -> {
+        if (isGranted(votes, call, reply)) {
+          surveyIfNeeded(votes);
+        }
+      }
+      case Surveying(BallotRound votes, _) when votes.round() == call.round() -> {
+        var _ = votes.onReply(call.replica(), reply);
+        if (!votes.awaitsVotes()) {
+          onPromised(votes);
+        }
+      }
       case Reading(MergedRecordRead read) -> read.onReply(call, unlessInexact(reply));
-      case Accepting accepting ->
-          count(accepting.votes, call, reply).ifPresent(_ -> commit(accepting));
+      case Accepting accepting -> {
+        if (isGranted(accepting.votes, call, reply)) {
+          commit(accepting);
+        }
+      }
       case Committing committing when committing.round == call.round() ->
           onCommitted(committing, call.replica(), reply);
-      case Committing _, Waiting _ -> {}
+      case Surveying _, Committing _, Waiting _ -> {}
     }
   }
 
-  /** Returns the votes once a quorum has granted the ballot. */
-  private Optional<Map<Integer, Vote>> count(
-      BallotRound votes, PendingCalls.Pending call, ReplicaReply reply) {
+  /** Counts a vote, and returns whether a quorum has granted the ballot. */
+  private boolean isGranted(BallotRound votes, PendingCalls.Pending call, ReplicaReply reply) {
     if (call.round() == votes.round()) {
       switch (votes.onReply(call.replica(), reply)) {
-        case BallotRound.Result.Granted(var granted) -> {
-          return Optional.of(granted);
+        case BallotRound.Result.Granted _ -> {
+          return true;
         }
         case BallotRound.Result.Outbid(RecordVersion higher) -> retryAbove(higher);
         case BallotRound.Result.Failed(Refusal refusal) -> refuse(refusal);
         case BallotRound.Result.Open _ -> {}
       }
     }
-    return Optional.empty();
+    return false;
   }
 
   /**
@@ -177,20 +240,38 @@ final class ConditionalCoordination extends Coordination {
         : reply;
   }
 
-  private void onPromised(Map<Integer, Vote> votes) {
+  private void surveyIfNeeded(BallotRound votes) {
+    boolean isNeeded =
+        request.isPresent()
+            && !excludesReference
+            && votes.awaitsVotes()
+            && votes.granted().values().stream()
+                .flatMap(vote -> vote.digest().stream())
+                .anyMatch(digest ->
+                    DecisionLog.hasRecentTtlChange(digest.header(), context.nowUnixSeconds()));
+    if (!isNeeded) {
+      onPromised(votes);
+      return;
+    }
+    int wake = calls.newRound();
+    state = new Surveying(votes, wake);
+    votes.askAll();
+    calls.wakeAfter(wake, SURVEY_TIMEOUT);
+  }
+
+  private void onPromised(BallotRound promises) {
     long now = context.nowUnixSeconds();
-    Optional<DecisionLog> highest =
+    Map<Integer, Vote> votes = promises.granted();
+    Optional<StoredRecord> accepted =
         votes.values().stream()
             .flatMap(vote -> vote.accepted().stream())
-            .reduce(StoredRecord::merge)
-            .filter(accepted -> accepted.header().kind() == PayloadKind.VALUE)
-            .map(accepted -> DecisionLogFormat.decode(accepted.payload()))
-            .orElse(Optional.of(DecisionLog.EMPTY));
+            .reduce(StoredRecord::merge);
+    Optional<DecisionLog> highest = DecisionLog.of(accepted, now);
     if (highest.isEmpty()) {
       refuse(Refusal.internal("this node cannot read the record's log of conditional writes"));
       return;
     }
-    DecisionLog log = highest.get().withoutOldWrite(now).withoutFutureRequests(now);
+    DecisionLog log = highest.get();
     List<Optional<StoredRecord>> digests =
         votes.values().stream()
             .map(vote -> vote.digest().filter(digest -> digest.header().isRemembered(now)))
@@ -198,7 +279,7 @@ final class ConditionalCoordination extends Coordination {
             .toList();
     boolean needsValue = write instanceof Operation.SetExp;
     if (!needsValue && digests.stream().map(log::appliedTo).distinct().count() == 1) {
-      propose(log, digests, votes.keySet());
+      propose(log, digests, promises);
       return;
     }
     MergedRecordRead read =
@@ -209,7 +290,7 @@ final class ConditionalCoordination extends Coordination {
                 propose(
                     log,
                     List.of(needsValue ? record : record.map(DecisionLog::digestOf)),
-                    votes.keySet()),
+                    promises),
             this::refuse);
     state = new Reading(read);
     read.begin();
@@ -220,12 +301,24 @@ final class ConditionalCoordination extends Coordination {
    * log}.
    */
   private void propose(
-      DecisionLog log, List<Optional<StoredRecord>> digests, Set<Integer> promised) {
-    DecisionLog.Proposal proposal = rule.decide(log, digests.getFirst(), context.nowUnixSeconds());
+      DecisionLog log, List<Optional<StoredRecord>> digests, BallotRound promises) {
+    Observed observed =
+        new Observed(
+            digests.getFirst(), promises.lacksMap(), excludesReference || promises.haveAllVoted());
+    DecisionLog.Proposal proposal = rule.decide(log, observed, context.nowUnixSeconds());
+    Duration delay = request.map(own -> log.delayOf(proposal, own.turn())).orElse(Duration.ZERO);
+    if (delay.compareTo(waitedForTurn) > 0) {
+      Duration pause = delay.dividedBy(CHECKS_PER_TURN);
+      waitedForTurn = waitedForTurn.plus(pause);
+      retryAbove(ballot, pause);
+      return;
+    }
     hasProposed = true;
     state =
         new Accepting(
-            askForVotes(Optional.of(DecisionLogFormat.encode(proposal.log())), promised),
+            askForVotes(
+                Optional.of(DecisionLogFormat.encode(proposal.log(), ballot)),
+                promises.granted().keySet()),
             proposal.answer(),
             digests.stream()
                 .flatMap(digest -> proposal.log().writeMissingIn(digest).stream())
@@ -268,10 +361,13 @@ final class ConditionalCoordination extends Coordination {
    */
   private void retryAbove(RecordVersion higher) {
     boolean wasOutOfDate = hasJustPaused && state instanceof Preparing;
-    Duration pause = wasOutOfDate ? Duration.ZERO : nextPause();
-    hasJustPaused = !wasOutOfDate;
+    retryAbove(higher, wasOutOfDate ? Duration.ZERO : nextPause());
+  }
+
+  private void retryAbove(RecordVersion higher, Duration pause) {
+    hasJustPaused = pause.isPositive();
     ballot = new RecordVersion(higher.micros() + 1 + pause.toNanos() / 1_000);
-    if (wasOutOfDate) {
+    if (pause.isZero()) {
       prepare();
     } else {
       state = new Waiting();
@@ -297,7 +393,14 @@ final class ConditionalCoordination extends Coordination {
       case Waiting _ when wake == WAKE_RETRY -> prepare();
       case Preparing(BallotRound votes) when wake == votes.round() -> votes.askAll();
       case Accepting accepting when wake == accepting.votes.round() -> accepting.votes.askAll();
-      case Waiting _, Preparing _, Reading _, Accepting _, Committing _ -> {}
+      case Surveying survey when wake == survey.wake -> onPromised(survey.votes);
+      case Waiting _,
+          Delegating _,
+          Preparing _,
+          Surveying _,
+          Reading _,
+          Accepting _,
+          Committing _ -> {}
     }
   }
 

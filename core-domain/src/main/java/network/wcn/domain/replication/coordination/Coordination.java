@@ -4,6 +4,7 @@ import java.util.List;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 
@@ -41,6 +42,11 @@ public abstract sealed class Coordination
     if (operation instanceof Operation.Write write && !write.namespace().isVerified()) {
       return new OverwritingCoordination(write, context);
     }
+    if (operation instanceof Operation.CompareAndSet request) {
+      // Longer TTLs can be enabled only while no server runs the reference.
+      boolean excludesReference = view.settings().maxTtl().compareTo(TimeToLive.MAX) > 0;
+      return new ConditionalCoordination(request, context, excludesReference);
+    }
     return operation instanceof Operation.ListKeys list
         ? new ListCoordination(list, context, view)
         : of(operation, context);
@@ -53,7 +59,10 @@ public abstract sealed class Coordination
       case Operation.Write write -> new WriteCoordination(write, context);
       case Operation.RecordRead recordRead -> new RecordReadCoordination(recordRead, context);
       case Operation.MapRead mapRead -> new MapReadCoordination(mapRead, context);
-      case Operation.Conditional conditional -> new ConditionalCoordination(conditional, context);
+      case Operation.CompareAndSet conditional ->
+          new ConditionalCoordination(conditional, context, /* excludesReference= */ false);
+      case Operation.Batch _ ->
+          throw new IllegalArgumentException("each part of a batch has its own coordination");
       case Operation.ListKeys _ -> throw new IllegalArgumentException("a listing needs the view");
     };
   }

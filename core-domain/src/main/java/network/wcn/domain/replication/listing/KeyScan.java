@@ -20,6 +20,7 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.reads.ExactExpiry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,12 @@ public final class KeyScan {
         ShardSet.Range shards,
         Optional<RecordKey> from,
         BiPredicate<RecordKey, StoredRecord> visitor);
+
+    /** Returns these records as {@code expiry} shows them. */
+    default Records shownBy(ExactExpiry expiry) {
+      return (shards, from, visitor) ->
+          walk(shards, from, (key, record) -> visitor.test(key, expiry.shown(record)));
+    }
 
     /** Returns the records of a map in memory, which has that order. */
     static Records of(NavigableMap<RecordKey, StoredRecord> all) {

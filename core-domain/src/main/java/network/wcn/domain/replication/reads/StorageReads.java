@@ -19,6 +19,7 @@ import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -26,7 +27,6 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.conditional.Acceptor;
 
 /**
  * Answers the reads that nodes send to a database, from its stored records.
@@ -60,6 +60,15 @@ public record StorageReads(
   /** Returns the same for one call, with another reader of the same database. */
   public StorageReads from(RecordReader other, BooleanSupplier isCallOverdue) {
     return new StorageReads(other, limits, missing, isCallOverdue, knowsDeletions, forgottenBy);
+  }
+
+  /**
+   * Answers a read as {@link #answer} does, with the {@link ExactExpiry} at the database's time.
+   */
+  public StorageResponse answerAt(
+      Operation.Read read, Optional<RequestTrailer.Read> asked, long clockUnixMillis) {
+    long now = asked.map(RequestTrailer.Read::nowUnixSeconds).orElse(clockUnixMillis / 1_000);
+    return from(new ExactExpiry(records, now, clockUnixMillis), isOverdue).answer(read, asked, now);
   }
 
   /**
@@ -115,10 +124,11 @@ public record StorageReads(
   }
 
   /**
-   * Returns the vote on a ballot about the record of {@code read}, which may change what is stored.
+   * Returns whether the database holds every write to the shard of {@code key} that it has
+   * acknowledged.
    */
-  public Acceptor acceptor(Operation.RecordRead read, RequestTrailer.Ballot ballot) {
-    return new Acceptor(read.recordKey(), ballot, () -> !lacks(read));
+  public boolean isComplete(RecordKey key) {
+    return !lacks(new Operation.Get(key));
   }
 
   private boolean lacks(Operation.Read read) {

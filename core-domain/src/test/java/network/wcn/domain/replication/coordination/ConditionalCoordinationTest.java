@@ -16,6 +16,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -23,6 +24,8 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConditionalCoordinationTest {
   private static final long MICROS = VotingReplicas.NOW * 1_000_000;
@@ -177,5 +180,105 @@ class ConditionalCoordinationTest {
             && millis.getMax() > 320
             && millis.getMax() < 650,
         millis::toString);
+  }
+
+  private static StoredRecord value(String text, long micros) {
+    return StoredRecord.value(
+        Bytes.utf8(text), Expiration.NEVER, new RecordVersion(MICROS + micros));
+  }
+
+  private Outcome outcomeIf(long id, Condition condition, int holdMillis) {
+    Operation.Write write = ((Operation.Conditional) take(id)).write();
+    return ((Answer.Decided)
+            replicas.answerOf(
+                new Operation.Update(
+                    write, condition, id, new Turn(write.version(), holdMillis), 0)))
+        .outcome();
+  }
+
+  private void replaceAfterTtlChange() {
+    RecordVersion changed = new RecordVersion(MICROS + 300);
+    replicas.store(
+        LOCK,
+        value("old", 100).merge(StoredRecord.bareExpiration(Expiration.NEVER, changed)),
+        0,
+        1,
+        2,
+        3,
+        4);
+    assertEquals(Outcome.APPLIED, outcomeIf(400, new Condition(changed, Optional.empty()), 0));
+  }
+
+  @Test
+  void aDelayedPlainWriteWinsOverAWriteThatFollowedATtlChange() {
+    replaceAfterTtlChange();
+    replicas.store(LOCK, value("reset", 200), 0, 1, 2, 3, 4);
+    assertEquals(5, holders("reset"));
+  }
+
+  /**
+   * The reference shows the old value with the version of the TTL change, and read repair would
+   * spread that.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWriteOutranksATtlChangeIfAReplicaMayBeOfTheReference(boolean isSilent) {
+    (isSilent ? replicas.silent : replicas.ofEarlierRelease).add(4);
+    replaceAfterTtlChange();
+    replicas.store(LOCK, value("old", 300), 0, 1, 2, 3);
+    assertEquals(value("by 400", 301), replicas.stores.getFirst().get(LOCK));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTurnThatIsNotUsedDelaysOneWriteByItsLength(boolean isSingle) {
+    replicas.isSingle = isSingle;
+    assertEquals(Outcome.CONFLICT, outcomeIf(1, Condition.NEVER, 900));
+    assertEquals(Outcome.APPLIED, outcomeOf(2));
+    assertEquals(
+        Duration.ofMillis(900), replicas.pauses.stream().reduce(Duration.ZERO, Duration::plus));
+  }
+
+  @Test
+  void aKeyIsInUseIfAnyPromiserHasAField() {
+    RecordKey field = new RecordKey.Field(LOCK.namespace(), LOCK.key(), Bytes.utf8("f"));
+    replicas.store(field, value("v", 1), 2, 3, 4);
+    assertEquals(Outcome.CONFLICT, outcomeIf(2, Condition.UNUSED, 0));
+    replicas.store(field, StoredRecord.tombstone(new RecordVersion(MICROS + 3)), 2, 3, 4);
+    assertEquals(Outcome.APPLIED, outcomeIf(4, Condition.UNUSED, 0));
+  }
+
+  @Test
+  void aSingleReplicaDecidesInOneCallAndBallotsFindItsDecision() {
+    replicas.isSingle = true;
+    assertEquals(Outcome.APPLIED, outcomeOf(1));
+    assertEquals(1, replicas.calls);
+    replicas.declines = true;
+    assertEquals(Outcome.APPLIED, outcomeOf(1));
+    assertEquals(Outcome.CONFLICT, outcomeOf(2));
+  }
+
+  @Test
+  void aLocalDecisionOutbidsABallotThatIsUnderWay() {
+    replicas.isSingle = true;
+    replicas.declines = true;
+    replicas.isLost =
+        ask -> {
+          if (isAccept(ask) && replicas.declines) {
+            replicas.declines = false;
+            assertEquals(Outcome.APPLIED, outcomeOf(1));
+          }
+          return false;
+        };
+    assertEquals(Outcome.CONFLICT, outcomeOf(9));
+  }
+
+  @Test
+  void settlingCommitsAWriteThatReadsCouldNotSee() {
+    replicas.isLost = ask -> ask.request().operation() instanceof Operation.Write;
+    assertTrue(replicas.refusalOf(take(1)).hasUnknownOutcome());
+    replicas.stop();
+    assertEquals(Outcome.CONFLICT, outcomeIf(2, Condition.NEVER, 0));
+    assertEquals(5, holders("by 1"));
   }
 }

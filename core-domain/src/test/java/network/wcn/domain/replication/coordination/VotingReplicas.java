@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
@@ -21,8 +23,12 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RepairBudget;
@@ -32,9 +38,13 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.LocalDecision;
 import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
+import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.replication.reads.StorageReads;
 
 /**
  * Six databases in memory that vote and list; the first five hold every shard. Replies come in
@@ -56,6 +66,12 @@ final class VotingReplicas implements RepairBudget {
   Predicate<CoordinatorEffect.Ask> isLost = _ -> false;
   int calls;
 
+  /** Whether the first holds every shard alone. */
+  boolean isSingle;
+
+  /** Whether it makes no local decisions, like 0.5.0. */
+  boolean declines;
+
   void store(RecordKey key, StoredRecord record, int... replicas) {
     IntStream.of(replicas)
         .forEach(replica -> stores.get(replica).merge(key, record, StoredRecord::merge));
@@ -71,8 +87,10 @@ final class VotingReplicas implements RepairBudget {
         new CoordinationContext(
             view.schedule().effectiveVersion(nanos),
             NOW,
-            Quorum.of(view, operation, nanos),
-            new ReadPlan(List.of(0, 1, 2, 3, 4), 3, Duration.ofMillis(80)),
+            isSingle ? new MajorityQuorum(List.of(0)) : Quorum.of(view, operation, nanos),
+            isSingle
+                ? ReadPlan.ofAll(List.of(0))
+                : new ReadPlan(List.of(0, 1, 2, 3, 4), 3, Duration.ofMillis(80)),
             this);
     Coordination machine = Coordination.of(operation, context, view);
     List<CoordinatorEffect> effects = new ArrayList<>(machine.begin());
@@ -116,17 +134,18 @@ final class VotingReplicas implements RepairBudget {
       return StorageResponse.of(new Answer.Expires(Optional.empty()));
     }
     return switch (request.operation()) {
-      case Operation.GetExp(RecordKey key) -> {
-        var acceptor =
-            new Acceptor(
-                key,
-                (RequestTrailer.Ballot) request.trailer().orElseThrow(),
-                () -> !incomplete.contains(replica));
-        GuardedWrite.Result result =
-            acceptor.decide(wanted -> Optional.ofNullable(store.get(wanted)));
-        result.incoming().ifPresent(record -> store(acceptor.key(), record, replica));
-        yield result.response();
-      }
+      case Operation.GetExp(RecordKey key) ->
+          apply(
+              replica,
+              new Acceptor(
+                  key,
+                  (RequestTrailer.Ballot) request.trailer().orElseThrow(),
+                  readsOf(replica),
+                  NOW * 1_000));
+      case Operation.CompareAndSet write ->
+          declines
+              ? StorageResponse.of(LocalDecision.DECLINED)
+              : apply(replica, new LocalDecision(write, readsOf(replica), NOW, NOW * 1_000));
       case Operation.Get(RecordKey key) -> {
         Optional<StoredRecord> held = Optional.ofNullable(store.get(key));
         yield new StorageResponse.Succeeded(
@@ -158,4 +177,41 @@ final class VotingReplicas implements RepairBudget {
 
   @Override
   public void end() {}
+
+  private StorageResponse apply(int replica, GuardedWrite write) {
+    GuardedWrite.Result result = write.decide(readsOf(replica).records()::read);
+    result.incoming().forEach((key, record) -> store(key, record, replica));
+    return result.response();
+  }
+
+  private StorageReads readsOf(int replica) {
+    return new StorageReads(
+        new Reader(stores.get(replica)),
+        PageLimits.DEFAULT,
+        () -> incomplete.contains(replica) ? MissingShards.all(1) : MissingShards.NONE,
+        () -> false);
+  }
+
+  private record Reader(Map<RecordKey, StoredRecord> store) implements RecordReader {
+    @Override
+    public Optional<StoredRecord> read(RecordKey key) {
+      return Optional.ofNullable(store.get(key));
+    }
+
+    @Override
+    public Optional<RecordHeader> readHeader(RecordKey key) {
+      return read(key).map(StoredRecord::header);
+    }
+
+    @Override
+    public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+      for (var entry : store.entrySet()) {
+        if (entry.getKey() instanceof RecordKey.Field field
+            && field.map().equals(map)
+            && !visitor.visit(field.field(), entry.getValue().header(), 0, Bytes::empty)) {
+          return;
+        }
+      }
+    }
+  }
 }

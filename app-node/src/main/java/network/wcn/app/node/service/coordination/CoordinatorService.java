@@ -121,6 +121,10 @@ public final class CoordinatorService implements RpcService {
 
   /** Runs an operation that its client may make. */
   public void serve(InboundCall call, Operation operation, ClusterView view) {
+    if (operation instanceof Operation.Batch batch) {
+      new BatchCall(call, batch, (own, part) -> serve(own, part, view)).runStage();
+      return;
+    }
     Optional<Refusal> refusal =
         CoordinatorAdmission.refusal(
                 operation, clockCheck.isWrong(), view.settings().maxTtl(), clock.unixSeconds())

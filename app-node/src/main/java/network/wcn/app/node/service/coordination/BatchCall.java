@@ -1,0 +1,152 @@
+package network.wcn.app.node.service.coordination;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BiConsumer;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.rpc.InboundCall;
+import network.wcn.port.time.Deadline;
+import network.wcn.wire.storage.StorageCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the parts of a client's batch as calls of their own, so that limits, quotas and admission
+ * apply to each. The response ends before the first part that has failed or does not fit.
+ * Thread-safe; never blocks.
+ */
+final class BatchCall {
+  private final InboundCall call;
+  private final Operation.Batch batch;
+  private final BiConsumer<InboundCall, Operation> coordinator;
+  private final AtomicReferenceArray<@Nullable Bytes> responses;
+  private final AtomicInteger runningCount = new AtomicInteger();
+  private final AtomicLong responseBytes = new AtomicLong();
+
+  /** Used only by the thread that ends a stage. */
+  private final List<Answer> answers = new ArrayList<>();
+
+  BatchCall(
+      InboundCall call, Operation.Batch batch, BiConsumer<InboundCall, Operation> coordinator) {
+    this.call = call;
+    this.batch = batch;
+    this.coordinator = coordinator;
+    this.responses = new AtomicReferenceArray<>(batch.parts().size());
+  }
+
+  void runStage() {
+    int first = answers.size();
+    int end = first + batch.next(answers).size();
+    runningCount.set(end - first);
+    for (int index = first; index < end; index++) {
+      coordinator.accept(new Part(index), batch.parts().get(index));
+    }
+  }
+
+  private void endStage(Runnable whenSent) {
+    for (Operation part : batch.next(answers)) {
+      Bytes response = responses.get(answers.size());
+      if (response == null
+          || !(StorageCodec.decodeResponse(StorageCodec.method(part), response)
+              instanceof StorageResponse.Succeeded(Answer answer, _))) {
+        respond(whenSent);
+        return;
+      }
+      answers.add(answer);
+    }
+    if (batch.next(answers).isEmpty() || responseBytes.get() > Operation.Batch.MAX_BYTES) {
+      respond(whenSent);
+    } else {
+      whenSent.run();
+      runStage();
+    }
+  }
+
+  private void respond(Runnable whenSent) {
+    Bytes first = responses.get(0);
+    if (first == null) {
+      call.fail();
+      whenSent.run();
+    } else if (answers.size() <= 1 || first.size() > Operation.Batch.MAX_BYTES) {
+      call.answer(first, whenSent);
+    } else {
+      call.answer(
+          StorageCodec.encodeResponse(StorageResponse.of(new Answer.Batch(answers))), whenSent);
+    }
+  }
+
+  private final class Part implements InboundCall {
+    private final int index;
+
+    Part(int index) {
+      this.index = index;
+    }
+
+    @Override
+    public void answer(Bytes response) {
+      answer(response, () -> {});
+    }
+
+    @Override
+    public void answer(Bytes response, Runnable whenSent) {
+      if (responseBytes.addAndGet(response.size()) <= Operation.Batch.MAX_BYTES || index == 0) {
+        responses.set(index, response);
+      }
+      end(whenSent);
+    }
+
+    @Override
+    public void fail() {
+      end(() -> {});
+    }
+
+    /**
+     * Only the last part holds its place in the send window: the others may be keeping it from
+     * starting.
+     */
+    private void end(Runnable whenSent) {
+      if (runningCount.decrementAndGet() == 0) {
+        endStage(whenSent);
+      } else {
+        whenSent.run();
+      }
+    }
+
+    @Override
+    public PeerId peer() {
+      return call.peer();
+    }
+
+    @Override
+    public Object connection() {
+      return call.connection();
+    }
+
+    @Override
+    public RpcMethod method() {
+      return call.method();
+    }
+
+    @Override
+    public Bytes request() {
+      return call.request();
+    }
+
+    @Override
+    public Deadline deadline() {
+      return call.deadline();
+    }
+
+    @Override
+    public boolean isAbandoned() {
+      return call.isAbandoned();
+    }
+  }
+}

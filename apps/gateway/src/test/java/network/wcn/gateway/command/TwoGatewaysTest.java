@@ -1,0 +1,122 @@
+package network.wcn.gateway.command;
+
+import static network.wcn.gateway.command.Requests.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import network.wcn.client.InMemoryNetwork;
+import network.wcn.client.Pipeline;
+import network.wcn.client.Records;
+import network.wcn.client.WcnClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
+import network.wcn.gateway.resp.Reply;
+import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the store does for gateways that share nothing else, and how many calls that takes. */
+class TwoGatewaysTest {
+  private final InMemoryNetwork network = new InMemoryNetwork(Records.UNLIMITED);
+  private final SecretKey key = SecretKey.random();
+  @AutoClose private final WcnClient client = network.connect();
+  @AutoClose private final WcnClient otherClient = network.connect();
+  private final Store one = storeOf(client);
+  private final Store other = storeOf(otherClient);
+
+  private Store storeOf(WcnClient own) {
+    return new Store(
+        own.privateNamespace(key),
+        network::now,
+        new Store.Options(Duration.ofDays(1), false, false, false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GET new, 1",
+    "EXISTS new, 1",
+    "SET new v NX, 1",
+    "SET s v NX, 1",
+    "INCR new, 1",
+    "INCR s, 1",
+    "HSET new FIELDS, 2",
+    "HSET h FIELDS, 2",
+    "HSET expiring FIELDS, 3",
+    "DEL s, 2",
+    "DEL h, 2",
+    "DEL expiring, 3",
+    "EXPIRE h 50, 3",
+    "EXPIRE expiring 50, 3"
+  })
+  void aCommandTakesFewCalls(String request, int calls) {
+    String fields =
+        IntStream.range(0, 20).mapToObj(i -> "f" + i + " v").collect(Collectors.joining(" "));
+    var _ =
+        run(
+            one,
+            "HSET h FIELDS; HSET expiring FIELDS; EXPIRE expiring 99; SET s 1"
+                .replace("FIELDS", fields));
+    long before = client.routeCounts().coordinator();
+
+    assertThat(run(one, request.replace("FIELDS", fields))).isNotInstanceOf(Reply.Failure.class);
+    assertEquals(calls, client.routeCounts().coordinator() - before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INCR limit", "HINCRBY limit f 1"})
+  void aWindowOfOneSecondLastsOneSecond(String increment) {
+    network.advance(Duration.ofMillis(1_100 - network.now().toEpochMilli() % 1_000));
+    var _ = run(one, increment + "; EXPIRE limit 1");
+    network.advance(Duration.ofMillis(990));
+    assertEquals(Reply.of(2), run(other, increment));
+    network.advance(Duration.ofMillis(20));
+    assertEquals(Reply.of(1), run(other, increment));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INCR attempts", "HINCRBY attempts f 1"})
+  void aDefaultTtlCountsAsNone(String increment) {
+    var _ = run(one, increment + "; " + increment);
+
+    assertEquals(Reply.of(-1), run(other, "TTL attempts"));
+    assertEquals(Reply.of(1), run(other, "EXPIRE attempts 60 NX"));
+    assertEquals(Reply.of(0), run(one, "EXPIRE attempts 99 NX"));
+    network.advance(Duration.ofSeconds(60));
+    assertEquals(Reply.of(1), run(one, increment));
+  }
+
+  @Test
+  void persistRemovesADefaultTtl() {
+    var _ = run(one, "INCR s; PERSIST s; INCR s");
+    network.advance(Duration.ofDays(2));
+    assertEquals(Reply.of(3), run(other, "INCR s"));
+  }
+
+  @Test
+  void aSetIsNotLostWhenExpireAndIncrOvertakeIt() {
+    var _ = run(one, "SET attempts 1000");
+    network.advance(Duration.ofMillis(1));
+    Records distant = otherClient.privateNamespace(key);
+    Pipeline reset = distant.pipeline();
+    reset.set(distant.at("attempts"), Bytes.utf8("0"), Expiration.NEVER);
+
+    assertEquals(Reply.of(1001), run(one, "EXPIRE attempts 60; INCR attempts"));
+    reset.run();
+    assertEquals(Reply.of(1), run(one, "INCR attempts"));
+  }
+
+  @Test
+  void anIncrementThatWasNotAppliedDoesNotSayThatItMayBe() {
+    network.setAvailable(false);
+    assertThat(assertThrows(ErrorReplyException.class, () -> run(one, "INCR s")).getMessage())
+        .contains("TRYAGAIN")
+        .doesNotContain("may still");
+  }
+}

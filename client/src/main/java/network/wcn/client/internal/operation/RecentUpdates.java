@@ -1,0 +1,105 @@
+package network.wcn.client.internal.operation;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client knows of the records that it has recently updated: their last state, from which it
+ * guesses the current one, and the decision to acknowledge next. Each key has one slot, which it
+ * shares with others. Losing an entry costs only speed. Thread-safe.
+ */
+final class RecentUpdates {
+  private static final int SLOTS = 4_096;
+
+  /** The limit for a key, and also for a value. */
+  private static final int MAX_BYTES = 256;
+
+  private static final int MAX_CONFIDENCE = 16;
+
+  /** A wrong guess costs about so many times what a right one saves. */
+  private static final int WRONG_GUESS_COST = 3;
+
+  private record Entry(
+      RecordKey key, Optional<LiveRecord> state, boolean hasState, long acknowledgedId) {}
+
+  private final AtomicReferenceArray<@Nullable Entry> entries = new AtomicReferenceArray<>(SLOTS);
+  private final AtomicInteger confidenceInAbsent = new AtomicInteger(MAX_CONFIDENCE);
+  private final AtomicInteger confidenceInUnchanged = new AtomicInteger(MAX_CONFIDENCE);
+
+  private static int slotOf(RecordKey key) {
+    return Math.floorMod(key.hashCode(), SLOTS);
+  }
+
+  private Optional<Entry> find(RecordKey key) {
+    return Optional.ofNullable(entries.get(slotOf(key))).filter(entry -> entry.key.equals(key));
+  }
+
+  /** See {@link Operation.Update#acknowledgedId}. */
+  long acknowledgedId(RecordKey key) {
+    return find(key).map(Entry::acknowledgedId).orElse(0L);
+  }
+
+  void put(RecordKey key, Optional<LiveRecord> state, long acknowledgedId) {
+    if (key.sizeBytes() <= MAX_BYTES) {
+      Optional<LiveRecord> small = state.filter(record -> record.value().size() <= MAX_BYTES);
+      entries.set(slotOf(key), new Entry(key, small, small.equals(state), acknowledgedId));
+    }
+  }
+
+  /** Follows this client's plain writes, but displaces no decision for them. */
+  void onPlainWrite(Operation.Write write) {
+
+    RecordKey key = write.recordKey();
+    Entry old = entries.get(slotOf(key));
+    if (old != null && old.acknowledgedId != 0 && !old.key.equals(key)) {
+      return;
+    }
+    switch (write) {
+      case Operation.Set set ->
+          put(
+              key,
+              Optional.of(new LiveRecord(set.value(), set.expiration(), set.version())),
+              acknowledgedId(key));
+      case Operation.Del _ -> put(key, Optional.empty(), acknowledgedId(key));
+      case Operation.SetExp change ->
+          find(key)
+              .flatMap(Entry::state)
+              .ifPresent(last ->
+                  put(
+                      key,
+                      Optional.of(
+                          new LiveRecord(last.value(), change.expiration(), change.version())),
+                      acknowledgedId(key)));
+    }
+  }
+
+  /** Returns the record's likely state. One that this client has not seen is taken to be absent. */
+  Optional<LiveRecord> guess(RecordKey key, long nowUnixMillis) {
+
+    return find(key)
+        .flatMap(Entry::state)
+        .filter(last -> last.expiration().unixMillis() > nowUnixMillis);
+  }
+
+  /** Returns whether such guesses have lately been right often enough to write without reading. */
+  boolean trusts(RecordKey key, Optional<LiveRecord> guess) {
+    return confidenceIn(guess).get() > 0 && find(key).map(Entry::hasState).orElse(true);
+  }
+
+  void rate(Optional<LiveRecord> guess, boolean wasRight) {
+    var _ =
+        confidenceIn(guess)
+            .updateAndGet(old ->
+                Math.clamp(
+                    old + (wasRight ? 1L : -WRONG_GUESS_COST), -MAX_CONFIDENCE, MAX_CONFIDENCE));
+  }
+
+  private AtomicInteger confidenceIn(Optional<LiveRecord> guess) {
+    return guess.isEmpty() ? confidenceInAbsent : confidenceInUnchanged;
+  }
+}

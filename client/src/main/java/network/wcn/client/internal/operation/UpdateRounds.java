@@ -1,0 +1,186 @@
+package network.wcn.client.internal.operation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import network.wcn.client.OperationException;
+import network.wcn.client.RequestId;
+import network.wcn.client.Updated;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.ListedKey;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.port.time.Ticker;
+
+/**
+ * The attempts to apply a record's queued updates. After a lost race they claim a {@link Turn}.
+ * Blocks; not thread-safe.
+ */
+public final class UpdateRounds {
+  private final NamespaceOperations operations;
+  private final RecordKey key;
+  private final RecentUpdates recent;
+  private final Ticker ticker;
+
+  /** Present after a conflict. */
+  private Optional<Turn> turn = Optional.empty();
+
+  private long startNanos;
+
+  /**
+   * The results of the first steps, which count once {@code state} is stored.
+   *
+   * @param lastWriter the index of the last step that changes the record, or -1
+   */
+  private record Plan(
+      List<CompletableFuture<Updated>> results, Optional<LiveRecord> state, int lastWriter) {}
+
+  UpdateRounds(NamespaceOperations operations, RecordKey key, RecentUpdates recent, Ticker ticker) {
+    this.operations = operations;
+    this.key = key;
+    this.recent = recent;
+    this.ticker = ticker;
+  }
+
+  /**
+   * Makes one attempt, and returns the completed results of the first steps; none after a conflict.
+   */
+  List<CompletableFuture<Updated>> run(List<UpdateQueues.Step> steps) {
+    startNanos = ticker.nanos();
+    Optional<RecordVersion> expected = steps.getFirst().expected();
+    if (turn.isEmpty() && steps.size() == 1 && expected.isPresent()) {
+      Optional<LiveRecord> assumed =
+          Optional.of(new LiveRecord(Bytes.empty(), Expiration.NEVER, expected.get()));
+      return store(
+          plan(steps, assumed, /* isMap= */ false),
+          new Condition(expected.get(), Optional.empty()));
+    }
+    return turn.isEmpty() && steps.stream().allMatch(UpdateQueues.Step::isOptimistic)
+        ? runOnGuess(steps)
+        : runOnRead(steps, _ -> {});
+  }
+
+  private List<CompletableFuture<Updated>> runOnGuess(List<UpdateQueues.Step> steps) {
+    Optional<LiveRecord> guess = recent.guess(key, operations.clock().unixMillis());
+    if (!recent.trusts(key, guess)) {
+      return runOnRead(steps, read -> recent.rate(guess, guess.equals(read)));
+    }
+    Plan plan = plan(steps, guess, /* isMap= */ false);
+    if (plan.lastWriter < 0) {
+      return runOnRead(steps, _ -> {}); // Only a write would verify the guess.
+    }
+    try {
+      List<CompletableFuture<Updated>> results =
+          store(
+              plan,
+              guess.isEmpty() && key instanceof RecordKey.Single
+                  ? Condition.UNUSED
+                  : conditionOf(guess));
+      recent.rate(guess, !results.isEmpty());
+      return results;
+    } catch (OperationException e) {
+      if (e.kind() != OperationException.Kind.INVALID
+          && e.kind() != OperationException.Kind.INTERNAL) {
+        throw e;
+      }
+      // A quota or a full disk must not fail steps that would change nothing.
+      recent.rate(guess, /* wasRight= */ false);
+      return runOnRead(steps, _ -> {});
+    }
+  }
+
+  private List<CompletableFuture<Updated>> runOnRead(
+      List<UpdateQueues.Step> steps, Consumer<Optional<LiveRecord>> whenRead) {
+    List<Operation> reads = new ArrayList<>(List.of(new Operation.Get(key)));
+    if (key instanceof RecordKey.Single
+        && steps.stream().anyMatch(UpdateQueues.Step::isOptimistic)) {
+      reads.add(new Operation.HScan(key.namespace(), key.key(), 1, Optional.empty()));
+    }
+    List<Answer> answers =
+        operations.runBatch(
+            new Operation.Batch(reads, 1, /* stopsIfFound= */ true), (_, answer) -> answer);
+    Optional<LiveRecord> read = ((Answer.Found) answers.getFirst()).record();
+    Optional<LiveRecord> exact = operations.withOwnExpiration(key, read);
+    whenRead.accept(read);
+    recent.put(key, exact, recent.acknowledgedId(key));
+    return store(plan(steps, exact, ListedKey.lives(answers.getLast())), conditionOf(read));
+  }
+
+  private static Condition conditionOf(Optional<LiveRecord> read) {
+    return read.map(record ->
+            new Condition(record.version(), Optional.of(ReplicaMetadata.hash(record.value()))))
+        .orElse(Condition.ABSENT);
+  }
+
+  private static Plan plan(
+      List<UpdateQueues.Step> steps, Optional<LiveRecord> read, boolean isMap) {
+    List<CompletableFuture<Updated>> results = new ArrayList<>();
+    Optional<LiveRecord> state = read;
+    int lastWriter = -1;
+    for (UpdateQueues.Step step : steps) {
+      CompletableFuture<Updated> result =
+          CompletableFuture.completedFuture(state)
+              .thenApply(before ->
+                  new Updated(before, step.rule().apply(before, isMap && before.isEmpty())));
+      results.add(result);
+      if (!result.isCompletedExceptionally() && result.resultNow().hasChanged()) {
+        state = result.resultNow().after();
+        lastWriter = results.size() - 1;
+        if (step.needsOwnVersion()) {
+          break;
+        }
+      }
+    }
+    return new Plan(results, state, lastWriter);
+  }
+
+  private List<CompletableFuture<Updated>> store(Plan plan, Condition condition) {
+    Optional<Turn> claimed = turn;
+    turn = Optional.empty();
+    if (plan.lastWriter < 0) {
+      return plan.results;
+    }
+    RequestId id = operations.clock().nextRequestId(key);
+    Turn own = claimed.orElseGet(() -> new Turn(id.time(), 0));
+    Optional<RecordVersion> written =
+        operations.decide(
+            new Operation.Update(
+                writeOf(key, plan.state, id),
+                condition,
+                id.random(),
+                own,
+                recent.acknowledgedId(key)));
+    if (written.isEmpty()) {
+      // Finding a key in use is no lost race.
+      turn =
+          Optional.of(
+              condition.equals(Condition.UNUSED)
+                  ? own
+                  : own.afterLoss(ticker.nanos() - startNanos));
+      return List.of();
+    }
+    Optional<LiveRecord> stored =
+        plan.state.map(
+            record -> new LiveRecord(record.value(), record.expiration(), written.get()));
+    recent.put(key, stored, condition.holdsOnlyOnce() ? id.random() : 0);
+    plan.results.set(
+        plan.lastWriter,
+        plan.results.get(plan.lastWriter).thenApply(last -> new Updated(last.before(), stored)));
+    return plan.results;
+  }
+
+  public static Operation.Write writeOf(RecordKey key, Optional<LiveRecord> next, RequestId id) {
+    return next.<Operation.Write>map(
+            record -> new Operation.Set(key, record.value(), record.expiration(), id.time()))
+        .orElseGet(() -> new Operation.Del(key, id.time()));
+  }
+}

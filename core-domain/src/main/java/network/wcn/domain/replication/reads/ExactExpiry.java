@@ -1,0 +1,68 @@
+package network.wcn.domain.replication.reads;
+
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * Applies the millisecond of an {@link Expiration} at a replica. Once it has passed, the record is
+ * shown with its expiration rounded down, so that all other rules can count in whole seconds. If
+ * replicas differ on that, read repair spreads the earlier expiration.
+ *
+ * <p>Example: a record expires at 12:00:00.300, and is stored with the second 12:00:01. A read at
+ * 12:00:00.400 sees the second 12:00:00, which has passed.
+ *
+ * @param nowUnixSeconds the coordinator's time, which alone decides outside a record's last second
+ * @param clockUnixMillis the replica's time; ignored if it is two seconds ahead of the
+ *     coordinator's
+ */
+public record ExactExpiry(RecordReader records, long nowUnixSeconds, long clockUnixMillis)
+    implements RecordReader {
+  private boolean hasJustPassed(Expiration expiration) {
+    return expiration.unixSeconds() == nowUnixSeconds + 1
+        && expiration.unixMillis() % 1_000 != 0
+        && expiration.unixMillis() <= clockUnixMillis
+        && clockUnixMillis / 1_000 <= nowUnixSeconds + 1;
+  }
+
+  private RecordHeader shown(RecordHeader header) {
+    return hasJustPassed(header.expiration())
+        ? new RecordHeader(
+            header.kind(),
+            header.payloadVersion(),
+            new Expiration(nowUnixSeconds),
+            header.version())
+        : header;
+  }
+
+  /** Returns {@code record} as this replica shows it now. */
+  public StoredRecord shown(StoredRecord record) {
+    return hasJustPassed(record.header().expiration())
+        ? new StoredRecord(shown(record.header()), record.payload())
+        : record;
+  }
+
+  @Override
+  public Optional<StoredRecord> read(RecordKey key) {
+    return records.read(key).map(this::shown);
+  }
+
+  @Override
+  public Optional<RecordHeader> readHeader(RecordKey key) {
+    return records.readHeader(key).map(this::shown);
+  }
+
+  @Override
+  public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+    records.visitMap(
+        map,
+        after,
+        (field, header, size, payload) -> visitor.visit(field, shown(header), size, payload));
+  }
+}
