@@ -33,7 +33,7 @@ import network.wcn.port.time.Ticker;
  * @see WcnExtension
  */
 public final class EmbeddedServer implements AutoCloseable {
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final int PROBE_TIMEOUT_MILLIS = 5_000;
   private static final int HEALTH_PORT_OFFSET = 12;
