@@ -1,5 +1,7 @@
 package network.wcn.app.server.machine;
 
+import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.identity.OperatorId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -128,7 +130,10 @@ public record MachineSettings(
         : Optional.empty();
   }
 
-  /** Returns the machine's voter if its settings name no other. */
+  /** Returns the operator of this machine, which its database knows once it has served. */
+public Optional<OperatorId> operator() { return databaseIdentity().flatMap(DirectoryIdentity::owner).map(DirectoryOwner::operator); }
+
+/** Returns the machine's voter if its settings name no other. */
   Optional<VoterConfig> onlyVoter() {
     return voter.flatMap(VoterSettings::config).filter(own -> own.others().isEmpty());
   }

@@ -1,5 +1,6 @@
 package network.wcn.app.server.wiring;
 
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.adapter.memory.MemoryNetwork;
 import network.wcn.adapter.memory.MemorySettings;
 import network.wcn.adapter.memory.MemoryTransport;
@@ -43,9 +44,8 @@ final class InProcessLinks {
         this::isDatabase);
   }
 
-  WcnClient connect(NetworkAccess access) {
-    return access
-        .builder()
+  /** Returns a client that uses other machines' nodes only if this one fails. */
+WcnClient connect(NetworkAccess access) { return access.builder().prefer(settings.operator().stream().toArray(OperatorId[]::new))
         .transport(
             new DialingInMemory(
                 QuicTransports.open(access.key()),
