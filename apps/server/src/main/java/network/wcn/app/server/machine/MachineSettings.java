@@ -1,7 +1,5 @@
 package network.wcn.app.server.machine;
 
-import network.wcn.domain.instance.DirectoryOwner;
-import network.wcn.domain.identity.OperatorId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,7 +22,9 @@ import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.app.voter.VoterSettings;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.instance.DirectoryIdentity;
+import network.wcn.domain.instance.DirectoryOwner;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.gateway.GatewaySettings;
 import network.wcn.relay.RelaySettings;
@@ -131,9 +131,11 @@ public record MachineSettings(
   }
 
   /** Returns the operator of this machine, which its database knows once it has served. */
-public Optional<OperatorId> operator() { return databaseIdentity().flatMap(DirectoryIdentity::owner).map(DirectoryOwner::operator); }
+  public Optional<OperatorId> operator() {
+    return databaseIdentity().flatMap(DirectoryIdentity::owner).map(DirectoryOwner::operator);
+  }
 
-/** Returns the machine's voter if its settings name no other. */
+  /** Returns the machine's voter if its settings name no other. */
   Optional<VoterConfig> onlyVoter() {
     return voter.flatMap(VoterSettings::config).filter(own -> own.others().isEmpty());
   }

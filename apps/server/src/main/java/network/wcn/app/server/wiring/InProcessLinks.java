@@ -1,6 +1,5 @@
 package network.wcn.app.server.wiring;
 
-import network.wcn.domain.identity.OperatorId;
 import network.wcn.adapter.memory.MemoryNetwork;
 import network.wcn.adapter.memory.MemorySettings;
 import network.wcn.adapter.memory.MemoryTransport;
@@ -11,6 +10,7 @@ import network.wcn.client.WcnClient;
 import network.wcn.client.wiring.QuicTransports;
 import network.wcn.clientapp.NetworkAccess;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.LinkTarget;
@@ -45,7 +45,10 @@ final class InProcessLinks {
   }
 
   /** Returns a client that uses other machines' nodes only if this one fails. */
-WcnClient connect(NetworkAccess access) { return access.builder().prefer(settings.operator().stream().toArray(OperatorId[]::new))
+  WcnClient connect(NetworkAccess access) {
+    return access
+        .builder()
+        .prefer(settings.operator().stream().toArray(OperatorId[]::new))
         .transport(
             new DialingInMemory(
                 QuicTransports.open(access.key()),
