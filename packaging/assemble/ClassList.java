@@ -47,10 +47,20 @@ void main(String[] arguments) throws IOException {
             .findFirst();
     if (file.isPresent()) {
       System.out.println(name);
-      references.add("@cp " + name + references(ClassFile.of().parse(file.get()).constantPool()));
+      if (isResolvedEarly(name)) {
+        references.add("@cp " + name + references(ClassFile.of().parse(file.get()).constantPool()));
+      }
     }
   }
   references.forEach(System.out::println);
+}
+
+/**
+ * Leaves out code whose start time matters little. Each lambda expression adds method types, and
+ * Java cannot archive its table of them once that exceeds 256 KiB.
+ */
+static boolean isResolvedEarly(String name) {
+  return !name.matches("network/wcn/(simulator|bench|tck|gateway/(lua|copy))/.*");
 }
 
 /** Returns the jars of a class path, and those that their manifests name. */
