@@ -1,10 +1,10 @@
 package network.wcn.domain.membership;
 
-import network.wcn.domain.membership.tracking.NewestVersion;
-import network.wcn.domain.membership.tracking.ChainHead;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Optional;
+import network.wcn.domain.membership.tracking.ChainHead;
+import network.wcn.domain.membership.tracking.NewestVersion;
 
 /**
  * Decides which view of the contract a node serves from, whatever providers and peers tell it.

@@ -1,9 +1,9 @@
 package network.wcn.domain.membership.tracking;
 
-import network.wcn.domain.membership.ViewSuccession;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import network.wcn.domain.membership.ViewSuccession;
 
 /**
  * The newest block that a provider of the chain knows, and the rules for which provider to believe.
