@@ -34,11 +34,16 @@ class ChangedMachinesIT {
       machines.start(1, 2, 3);
       String _ = machines.network("status --wait").done();
       storeRecords();
+      Path clientFile = directory.resolve("client.json");
+      FencedLocks locks = new FencedLocks(clientFile);
 
       replaceByNewKeys(machines, 1, 4);
+      locks.assertIntact(clientFile);
       String _ = machines.network("add 127.0.0.5 --no-wait").done();
       machines.start(5);
       String _ = machines.network("add 127.0.0.5").done();
+      String _ = machines.network("repair").done();
+      locks.assertIntact(clientFile);
       String _ = machines.network("remove 127.0.0.2 --no-wait").done();
       // The fourth machine had no voter, and gets one with its next start.
       machines.stop(5);
@@ -49,6 +54,7 @@ class ChangedMachinesIT {
 
       machines.stop(3);
       assertRecords();
+      locks.assertIntact(clientFile);
     }
   }
 

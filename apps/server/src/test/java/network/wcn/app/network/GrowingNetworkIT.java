@@ -40,9 +40,11 @@ class GrowingNetworkIT {
     NAMES.forEach(name -> TestNames.point(name, "127.0.0." + (1 + NAMES.indexOf(name))));
     assertThat(wcn("network init --host kv1.test --out %s --base-port %d", net, BASE_PORT).done())
         .contains("has no redundancy", "addressed by host name");
+    FencedLocks locks;
     try (LocalMachines machines = new LocalMachines(net)) {
       machines.startAt("kv1.test", 1);
       assertThat(machines.network("status --wait").done()).contains("1 replica");
+      locks = new FencedLocks(net.resolve("client.json"));
       try (WcnClient client = WcnClient.connect(net.resolve("client.json"))) {
         write(client.records(), 100);
         assertThat(machines.network("add kv2.test").err()).contains("add two or more at once");
@@ -58,13 +60,14 @@ class GrowingNetworkIT {
         assertThat(wcn("server --dir %s doctor", net.resolve("kv1.test")).out())
             .containsPattern("[12] of 2 can be reached");
         machines.stop("kv1.test");
+        locks.assertIntact(net.resolve("client.json"));
         assertRecords(client.records());
         write(client.records(), 10);
         client.records().del("key " + --written);
       }
       backUp(machines);
     }
-    assertRestored("127.0.0.21", 21);
+    assertRestored(locks, "127.0.0.21", 21);
   }
 
   @Test
@@ -72,6 +75,7 @@ class GrowingNetworkIT {
   void sixMachinesAreBackedUpWithTwoDownAndComeBackAsFour() throws IOException {
     Path net = root.resolve("net");
     String _ = wcn("network init --host 127.0.0.1 --out %s --base-port %d", net, BASE_PORT).done();
+    FencedLocks locks;
     try (LocalMachines machines = new LocalMachines(net)) {
       machines.start(1);
       String _ = machines.network("status --wait").done();
@@ -82,11 +86,12 @@ class GrowingNetworkIT {
         machines.start(2, 3, 4, 5, 6);
         assertThat(underLoad(client, machines, add)).contains("5 replicas and 5 voters");
       }
+      locks = new FencedLocks(net.resolve("client.json"));
       machines.stop(1);
       machines.stop(2);
       backUp(machines);
     }
-    assertRestored("127.0.0.2,127.0.0.3,127.0.0.8,127.0.0.9", 2, 3, 8, 9);
+    assertRestored(locks, "127.0.0.2,127.0.0.3,127.0.0.8,127.0.0.9", 2, 3, 8, 9);
   }
 
   private String underLoad(WcnClient client, LocalMachines machines, String command) {
@@ -118,7 +123,7 @@ class GrowingNetworkIT {
     Files.copy(root.resolve("net/owner/owner.key"), root.resolve("owner.key"));
   }
 
-  private void assertRestored(String hosts, int... numbers) throws IOException {
+  private void assertRestored(FencedLocks locks, String hosts, int... numbers) throws IOException {
     FileTree.remove(root.resolve("net"));
     String _ =
         wcn(
@@ -128,6 +133,7 @@ class GrowingNetworkIT {
     try (LocalMachines machines = new LocalMachines(root.resolve("again"))) {
       machines.start(numbers);
       String _ = machines.network("status --wait").done();
+      locks.assertIntact(root.resolve("again/client.json"));
       try (WcnClient client = WcnClient.connect(root.resolve("again/client.json"))) {
         assertRecords(client.records());
       }
