@@ -37,7 +37,6 @@ public final class Machines {
   private static final int METRICS_OFFSET = 12;
 
   private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Workplace place;
   private final Path directory;
@@ -96,10 +95,7 @@ public final class Machines {
 
   /** Waits until a page of one machine, such as {@link #READY}, answers with 200. */
   public void awaitPage(int machine, String path) throws InterruptedException {
-    while (page(machine, path).isEmpty()) {
-      place.requireAlive(processes());
-      Thread.sleep(POLL_INTERVAL);
-    }
+    place.awaitStart(host(machine) + path, () -> page(machine, path).isPresent(), processes());
   }
 
   /** Stops a machine as an upgrade does, and returns when it has ended. */

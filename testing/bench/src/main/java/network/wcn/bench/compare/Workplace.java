@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.devnet.ProjectDirectory;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 
 /**
  * The directory and the processes of one contender. Closing it kills the processes, and so does the
@@ -20,6 +23,9 @@ import network.wcn.devnet.ProjectDirectory;
 public final class Workplace implements AutoCloseable {
   /** What a devnet's servers run with: it saves context switches where servers share cores. */
   private static final List<String> BATCH_SCHEDULING = List.of("chrt", "--batch", "0");
+
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Path directory;
   private final Path checkout;
@@ -93,13 +99,34 @@ public final class Workplace implements AutoCloseable {
 
   /** Waits until one of {@code servers} accepts TCP connections, and returns {@code host:port}. */
   String awaitPort(String host, int port, List<ProcessHandle> servers) throws InterruptedException {
-    while (true) {
+    awaitStart(host + ":" + port, () -> isListening(host, port), servers);
+    return host + ":" + port;
+  }
+
+  private static boolean isListening(String host, int port) {
+    try (Socket _ = new Socket(host, port)) {
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /**
+   * Waits until a starting server responds at {@code address}.
+   *
+   * @throws CommandException if one of {@code servers} ends, or the start takes too long
+   */
+  void awaitStart(String address, BooleanSupplier responds, List<ProcessHandle> servers)
+      throws InterruptedException {
+    Deadline deadline = Deadline.after(Ticker.system(), START_TIMEOUT);
+    while (!responds.getAsBoolean()) {
       requireAlive(servers);
-      try (Socket _ = new Socket(host, port)) {
-        return host + ":" + port;
-      } catch (IOException _) {
-        Thread.sleep(Duration.ofMillis(200));
+      if (deadline.hasPassed(Ticker.system())) {
+        throw new CommandException(
+            "%s did not respond within %d minutes; the logs are in %s"
+                .formatted(address, START_TIMEOUT.toMinutes(), directory));
       }
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
