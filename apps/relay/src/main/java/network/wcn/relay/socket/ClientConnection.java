@@ -205,14 +205,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   private void reply(Inbound.Call call, Answer answer) {
     Optional<RefusedException> refusal = Outbound.refusal(call.method(), answer);
-    WebSocketFrame frame =
-        new TextWebSocketFrame(Outbound.answer(caller.client(), call.id(), call.method(), answer));
+    String text = Outbound.answer(caller.client(), call.id(), call.method(), answer);
     if (answer instanceof Answer.Fetched(var deliveries, _) && !deliveries.isEmpty() && isOpen()) {
-      sendFetched(frame, deliveries.stream().map(each -> each.message().withoutContent()).toList());
+      sendFetched(
+          new TextWebSocketFrame(text),
+          deliveries.stream().map(each -> each.message().withoutContent()).toList());
     } else if (refusal.isEmpty() || agent.takesErrorFor(call.request())) {
-      send(frame);
-    } else {
-      frame.release();
+      send(new TextWebSocketFrame(text));
     }
     refusal.ifPresent(refused -> {
       shared.metrics.refused(refused.kind());
