@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.client.internal.Futures;
@@ -34,7 +35,11 @@ import network.wcn.domain.record.RecordKey;
  */
 public final class Pipeline {
   private final NamespaceOperations operations;
-  private final List<Operation> parts = new ArrayList<>();
+
+  /** Writes get their versions when they are sent, because that may have to wait. */
+  private final List<Supplier<Operation>> parts = new ArrayList<>();
+
+  private boolean hasWrites;
   private List<Answer> answers = List.of();
   private int firstCount;
   private boolean stopsIfFound;
@@ -86,19 +91,18 @@ public final class Pipeline {
 
   /** Adds a {@link RecordHandle#set}. */
   public void set(RecordHandle record, Bytes value, Expiration expiration) {
-    parts.add(operations.newSet(keyOf(record), value, expiration));
+    write(record, key -> operations.newSet(key, value, expiration));
   }
 
   /** Adds a {@link RecordHandle#setExp}. */
   public void setExp(RecordHandle record, Expiration expiration) {
-    parts.add(
-        new Operation.SetExp(
-            keyOf(record), expiration, operations.clock().nextVersion(record.key())));
+    write(
+        record, key -> new Operation.SetExp(key, expiration, operations.clock().nextVersion(key)));
   }
 
   /** Adds a {@link RecordHandle#del}. */
   public void del(RecordHandle record) {
-    parts.add(operations.newDel(keyOf(record)));
+    write(record, operations::newDel);
   }
 
   /**
@@ -127,18 +131,46 @@ public final class Pipeline {
    * writes may then have taken effect.
    */
   public void run() {
+    Futures.await(send());
+  }
+
+  /**
+   * Starts the operations without blocking, for callers on an event loop. Unlike those of {@link
+   * AsyncRecords}, the future's callbacks run on the caller's thread or on a network thread, so
+   * <b>they must not block</b>.
+   */
+  public CompletableFuture<Void> start() {
+    boolean isSlow =
+        hasWrites && (operations.clock().mayBlock() || operations.namespace().isVerified());
+    return CompletableFuture.completedFuture(this)
+        .thenComposeAsync(Pipeline::send, isSlow ? Futures.CALLBACKS : Runnable::run);
+  }
+
+  private CompletableFuture<Void> send() {
     if (parts.isEmpty()) {
-      return;
+      return CompletableFuture.completedFuture(null);
     }
-    answers =
-        operations.runBatch(
-            new Operation.Batch(parts, firstCount == 0 ? parts.size() : firstCount, stopsIfFound),
-            (part, answer) -> Futures.await(operations.withOwnExpiration(part, answer)));
-    for (Operation part : parts.subList(0, answers.size())) {
-      if (part instanceof Operation.Write write) {
-        operations.onWritten(write);
-      }
-    }
+    List<Operation> sent = new ArrayList<>(parts.size());
+    parts.forEach(part -> sent.add(part.get()));
+    return operations
+        .sender()
+        .runBatch(
+            new Operation.Batch(sent, firstCount == 0 ? sent.size() : firstCount, stopsIfFound),
+            operations::withOwnExpiration)
+        .thenAccept(received -> {
+          answers = received;
+          for (Operation part : sent.subList(0, received.size())) {
+            if (part instanceof Operation.Write write) {
+              operations.sender().onWritten(write);
+            }
+          }
+        });
+  }
+
+  private void write(RecordHandle record, Function<RecordKey, Operation> operation) {
+    RecordKey key = keyOf(record);
+    parts.add(() -> operation.apply(key));
+    hasWrites = true;
   }
 
   private RecordKey keyOf(RecordHandle record) {
@@ -150,7 +182,7 @@ public final class Pipeline {
 
   private <T> Supplier<T> read(Operation operation, Function<Answer, T> result) {
     int index = parts.size();
-    parts.add(operation);
+    parts.add(() -> operation);
     return () -> {
       if (index >= answers.size()) {
         throw new IllegalStateException("this read was skipped, or its pipeline has not run");

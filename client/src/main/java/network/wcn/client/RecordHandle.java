@@ -14,6 +14,7 @@ import network.wcn.client.internal.CallbackFuture;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.operation.NamespaceOperations;
+import network.wcn.client.internal.operation.OperationSender;
 import network.wcn.client.internal.operation.UpdateQueues;
 import network.wcn.client.internal.operation.UpdateRounds;
 import network.wcn.client.internal.time.WriteClock;
@@ -75,7 +76,7 @@ public final class RecordHandle {
    * committed. It costs as much as a compare-and-set.
    */
   public Optional<LiveRecord> getSettled() {
-    var _ = Futures.await(operations.settle(key, newRequestId().random()));
+    var _ = Futures.await(operations.sender().settle(key, newRequestId().random()));
     return get();
   }
 
@@ -154,6 +155,7 @@ public final class RecordHandle {
     return new Updated(
         before,
         operations
+            .sender()
             .decide(
                 new Operation.Conditional(
                     UpdateRounds.writeOf(key, after, id), condition, id.random()))
@@ -236,8 +238,7 @@ public final class RecordHandle {
       case Change.SetUntil(Bytes value, Expiration expiration) -> {
         Operation.Set set = operations.newSet(key, value, allowed(expiration, stored));
         // Here, so that a value that is too large fails no other update.
-        Operation _ =
-            NamespaceOperations.checked(new Operation.Conditional(set, Condition.ABSENT, 0));
+        Operation _ = OperationSender.checked(new Operation.Conditional(set, Condition.ABSENT, 0));
         yield Optional.of(new LiveRecord(set.value(), set.expiration(), RecordVersion.NONE));
       }
     };
@@ -281,8 +282,8 @@ public final class RecordHandle {
   }
 
   private RecordVersion write(Operation.Write write) {
-    Answer _ = Futures.await(operations.run(() -> write));
-    operations.onWritten(write);
+    Answer _ = Futures.await(operations.sender().run(() -> write));
+    operations.sender().onWritten(write);
     return write.version();
   }
 }

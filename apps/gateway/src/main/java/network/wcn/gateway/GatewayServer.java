@@ -22,7 +22,7 @@ import network.wcn.gateway.connection.GatewayProtocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts a gateway together. Each command that calls the network gets a virtual thread. */
+/** Puts a gateway together. Each command that blocks gets a virtual thread. */
 public final class GatewayServer {
   private static final Logger log = LoggerFactory.getLogger(GatewayServer.class);
 

@@ -1,9 +1,11 @@
 package network.wcn.gateway.command;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
@@ -22,6 +24,7 @@ public sealed interface Action {
    *
    * @param keys each once; none if it may touch all
    * @param fields the only ones of its key that it touches; none if it may touch all
+   * @param singleCall prepares the same command in a form that does not block, if it has one
    */
   record Work(
       String command,
@@ -29,8 +32,19 @@ public sealed interface Action {
       Set<Bytes> fields,
       boolean writes,
       Store store,
-      Function<Store, Reply> steps)
+      Function<Store, Reply> steps,
+      Supplier<Optional<SingleCall>> singleCall)
       implements Action {
+    Work(
+        String command,
+        List<Bytes> keys,
+        Set<Bytes> fields,
+        boolean writes,
+        Store store,
+        Function<Store, Reply> steps) {
+      this(command, keys, fields, writes, store, steps, Optional::empty);
+    }
+
     static Work of(Command.OfRecords command, Arguments arguments, Store store) {
       return new Work(
           command.name(),
@@ -38,7 +52,13 @@ public sealed interface Action {
           command.keys().fieldsIn(arguments),
           command.writes(),
           store,
-          given -> command.handler().run(given, arguments));
+          given -> command.handler().run(given, arguments),
+          () -> SingleCall.of(command.name(), store, arguments));
+    }
+
+    /** Returns this command with only the steps that remain. */
+    public Work withSteps(Function<Store, Reply> remaining) {
+      return new Work(command, keys, fields, writes, store, remaining);
     }
 
     /**

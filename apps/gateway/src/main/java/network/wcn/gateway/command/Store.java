@@ -147,9 +147,7 @@ public final class Store {
 
   /** Returns the string for a command that answers {@code WRONGTYPE} if the key holds a hash. */
   Cell checkedString(Bytes key) {
-    return only.isPresent()
-        ? only.get()
-        : new StoredCell(this, records().at(location(key)), !separatesTypes());
+    return only.isPresent() ? only.get() : storedString(key).typeChecked();
   }
 
   StoredCell storedString(Bytes key) {

@@ -2,14 +2,12 @@ package network.wcn.gateway.command;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.client.Pipeline;
 import network.wcn.client.RecordHandle;
 import network.wcn.domain.operation.LiveRecord;
-import network.wcn.domain.record.Expiration;
 import network.wcn.wire.encryption.UnreadableValueException;
 
 /**
@@ -19,20 +17,31 @@ import network.wcn.wire.encryption.UnreadableValueException;
  *     its key holds a hash
  */
 record StoredCell(Store store, RecordHandle record, boolean refusesHash) implements Cell {
+  /** Returns this string for a command that answers {@code WRONGTYPE} if the key holds a hash. */
+  StoredCell typeChecked() {
+    return new StoredCell(store, record, !store.separatesTypes());
+  }
+
   @Override
   public Optional<Value> get() {
-    if (!refusesHash) {
-      return record.get().map(Value::of);
-    }
     Pipeline call = store.records().pipeline();
-    Supplier<Optional<LiveRecord>> string = call.get(record);
-    Supplier<Boolean> isHash = new Hash(store, record.key().key()).exists(call.ifAbsent());
+    Supplier<Optional<Value>> value = get(call);
     call.run();
-    Optional<Value> value = string.get().map(Value::of);
-    if (value.isEmpty() && isHash.get()) {
-      throw store.wrongType();
-    }
-    return value;
+    return value.get();
+  }
+
+  /** Adds the read to an empty {@code call}, without blocking. */
+  Supplier<Optional<Value>> get(Pipeline call) {
+    Supplier<Optional<LiveRecord>> string = call.get(record);
+    Supplier<Boolean> isHash =
+        refusesHash ? new Hash(store, record.key().key()).exists(call.ifAbsent()) : () -> false;
+    return () -> {
+      Optional<Value> value = string.get().map(Value::of);
+      if (value.isEmpty() && isHash.get()) {
+        throw store.wrongType();
+      }
+      return value;
+    };
   }
 
   /** Returns it as an atomic step would find it now. */
@@ -57,19 +66,26 @@ record StoredCell(Store store, RecordHandle record, boolean refusesHash) impleme
 
   @Override
   public void set(Value value) {
-    write(value.endUnixMillis(), expiration -> record.set(value.bytes(), expiration));
+    Pipeline call = store.records().pipeline();
+    set(call, value);
+    call.run();
+  }
+
+  /** Adds the write to {@code call}, without blocking. */
+  void set(Pipeline call, Value value) {
+    if (value.endUnixMillis() <= store.nowUnixMillis()) {
+      call.del(record);
+    } else {
+      call.set(record, value.bytes(), Value.expirationOf(value.endUnixMillis()));
+    }
   }
 
   @Override
   public void expire(long endUnixMillis) {
-    write(endUnixMillis, record::setExp);
-  }
-
-  private void write(long endUnixMillis, Consumer<Expiration> write) {
     if (endUnixMillis <= store.nowUnixMillis()) {
       delete();
     } else {
-      write.accept(Value.expirationOf(endUnixMillis));
+      record.setExp(Value.expirationOf(endUnixMillis));
     }
   }
 

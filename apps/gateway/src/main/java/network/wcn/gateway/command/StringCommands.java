@@ -50,8 +50,7 @@ final class StringCommands {
   }
 
   static Reply set(Store store, Arguments arguments) {
-    WriteOptions options =
-        WriteOptions.read(store, arguments, 3, arguments.count(), OPTIONS_OF_SET, 1);
+    WriteOptions options = optionsOfSet(store, arguments);
     long end = options.end().orElseGet(store::defaultEnd);
     Cell string =
         options.flags().equals(Set.of("nx"))
@@ -70,6 +69,17 @@ final class StringCommands {
               : Reply.Nil.INSTANCE;
       return options.has("get") ? Reply.orNil(old) : done;
     });
+  }
+
+  private static WriteOptions optionsOfSet(Store store, Arguments arguments) {
+    return WriteOptions.read(store, arguments, 3, arguments.count(), OPTIONS_OF_SET, 1);
+  }
+
+  /** Returns what a {@code SET} stores, unless it depends on the old value. */
+  static Optional<Value> valueOfPlainSet(Store store, Arguments arguments) {
+    return Optional.of(optionsOfSet(store, arguments))
+        .filter(options -> options.flags().isEmpty())
+        .map(options -> new Value(arguments.at(2), options.end().orElseGet(store::defaultEnd)));
   }
 
   static Reply setnx(Store store, Arguments arguments) {
@@ -117,11 +127,13 @@ final class StringCommands {
 
   static Command.Handler setex(TimeForm form) {
     return (store, arguments) -> {
-      store
-          .string(arguments.key())
-          .set(new Value(arguments.at(3), form.read(store, arguments, 2, 1)));
+      store.string(arguments.key()).set(valueOfSetex(store, arguments, form));
       return Reply.OK;
     };
+  }
+
+  static Value valueOfSetex(Store store, Arguments arguments, TimeForm form) {
+    return new Value(arguments.at(3), form.read(store, arguments, 2, 1));
   }
 
   static Reply mset(Store store, Arguments arguments) {

@@ -1,9 +1,13 @@
 package network.wcn.gateway.connection;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
+import network.wcn.gateway.command.Action;
+import network.wcn.gateway.command.SingleCall;
 
 /**
  * Runs commands on worker threads, and makes large ones wait for each other. A running command is
@@ -15,22 +19,47 @@ final class CommandRunner {
   private static final int BYTES_PER_PERMIT = 16 << 10;
 
   private final Executor workers;
+  private final Executor inline;
   private final int maxPermits;
   private final Semaphore permits;
   private final LargeKeys largeKeys = new LargeKeys();
 
-  /** A command of more than {@code maxRunningBytes} runs when no other large one does. */
-  CommandRunner(Executor workers, long maxRunningBytes) {
+  /**
+   * A command of more than {@code maxRunningBytes} runs when no other large one does.
+   *
+   * @param inline starts the commands that never block
+   */
+  CommandRunner(Executor workers, Executor inline, long maxRunningBytes) {
     this.workers = workers;
+    this.inline = inline;
     this.maxPermits = Math.toIntExact(maxRunningBytes / BYTES_PER_PERMIT);
     this.permits = new Semaphore(maxPermits, true);
   }
 
-  /** Starts a command without blocking the caller. */
+  /**
+   * Starts a command without blocking the caller.
+   *
+   * @param run runs the steps that it is given, on a worker if they may block
+   */
+  void start(Action.Work work, long requestBytes, Consumer<Action.Work> run) {
+    Optional<SingleCall> single =
+        permitsFor(work.keys(), requestBytes) == 0 ? work.singleCall().get() : Optional.empty();
+    if (single.isPresent()) {
+      inline.execute(() -> single.get().start(remaining -> run.accept(work.withSteps(remaining))));
+    } else {
+      execute(work.keys(), requestBytes, () -> run.accept(work));
+    }
+  }
+
+  /** Runs a command on a worker. */
   void execute(List<Bytes> keys, long requestBytes, Runnable command) {
-    long expectedBytes = Math.max(requestBytes, largeKeys.expectedBytes(keys));
-    int needed = (int) Math.min(expectedBytes / BYTES_PER_PERMIT, maxPermits);
+    int needed = permitsFor(keys, requestBytes);
     workers.execute(needed == 0 ? command : () -> runWith(needed, command));
+  }
+
+  private int permitsFor(List<Bytes> keys, long requestBytes) {
+    long expectedBytes = Math.max(requestBytes, largeKeys.expectedBytes(keys));
+    return (int) Math.min(expectedBytes / BYTES_PER_PERMIT, maxPermits);
   }
 
   /** Notes the size of a finished command's request and reply together. */

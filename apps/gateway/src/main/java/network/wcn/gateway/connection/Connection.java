@@ -247,7 +247,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       if ((isEnding && hasMetOutage) || (turn != null && turn.followsUnanswered())) {
         channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
       } else {
-        workers.execute(work.keys(), requestBytes, () -> run(work, /* hasTurn= */ false));
+        workers.start(work, requestBytes, remaining -> run(work, remaining, /* hasTurn= */ false));
       }
     }
 
@@ -257,14 +257,14 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
         deferred = null;
         deferredCount--;
 
-        workers.execute(work.keys(), requestBytes, () -> run(work, /* hasTurn= */ true));
+        workers.start(work, requestBytes, remaining -> run(work, remaining, /* hasTurn= */ true));
       }
     }
 
-    /** Runs on a worker. */
-    private void run(Action.Work work, boolean hasTurn) {
+    /** Runs the {@code remaining} steps of {@code work}, on any thread. */
+    private void run(Action.Work work, Action.Work remaining, boolean hasTurn) {
       Optional<Reply> result =
-          new MeteredRun(work, memory, limits.maxMessageBytes(), hasTurn).reply();
+          new MeteredRun(remaining, memory, limits.maxMessageBytes(), hasTurn).reply();
       boolean isUnanswered = result.filter(Action.Work::isUnanswered).isPresent();
       Optional<byte[]> encoded = result.map(this::encode);
       if (encoded.isPresent() && !isUnanswered) {

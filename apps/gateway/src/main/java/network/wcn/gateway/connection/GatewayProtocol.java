@@ -34,17 +34,31 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   private final Statistics statistics = new Statistics();
   private final AtomicLong lastId = new AtomicLong();
 
-  /** {@code workers} runs commands, each of which blocks its thread. */
+  /** {@code workers} runs the commands that block their thread. */
   public GatewayProtocol(
       Accounts accounts,
       Scripts scripts,
       ConnectionLimits limits,
       Executor workers,
       Metrics metrics) {
+    this(
+        accounts,
+        scripts,
+        limits,
+        new CommandRunner(workers, Runnable::run, MemoryBudget.ofProcess().runningRequestBytes()),
+        metrics);
+  }
+
+  GatewayProtocol(
+      Accounts accounts,
+      Scripts scripts,
+      ConnectionLimits limits,
+      CommandRunner workers,
+      Metrics metrics) {
     this.accounts = accounts;
     this.scripts = scripts;
     this.limits = limits;
-    this.workers = new CommandRunner(workers, MemoryBudget.ofProcess().runningRequestBytes());
+    this.workers = workers;
     this.budget = new BufferBudget(limits.maxBufferBytes());
     this.commandMetrics = new CommandMetrics(metrics);
     this.evictions = metrics.counter("wcn_gateway_evicted_connections_total");

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.client.Records;
@@ -48,11 +49,15 @@ class ConnectionTest {
   }
 
   private void serve(Accounts accounts, int maxParallel) {
+    serve(accounts, maxParallel, started::add);
+  }
+
+  private void serve(Accounts accounts, int maxParallel, Executor inline) {
     new GatewayProtocol(
             accounts,
             new Scripts(Scripts.Options.DEFAULT, 1),
             new ConnectionLimits(maxParallel, 1 << 20),
-            started::add,
+            new CommandRunner(started::add, inline, 1 << 30),
             Metrics.none())
         .addHandlers(channel);
   }
@@ -100,6 +105,25 @@ class ConnectionTest {
       run(random.nextInt(started.size()));
     }
     assertEquals(expected.toString(), received(), "-Dwcn.seed=" + seed);
+  }
+
+  @Test
+  void getAndPlainSetNeedNoWorker() {
+    serve(open, 16, Runnable::run);
+    records.hset("h", "f", "v", Duration.ofHours(1));
+    send("SET a 1 EX 9\r\nGET a\r\nSETEX a 9 2\r\nGET a\r\nSET a 3 PXAT 1\r\nGET a\r\nGET h\r\n");
+
+    assertThat(received().replace("\r\n", " ")).startsWith("+OK $1 1 +OK $1 2 +OK $-1 -WRONGTYPE");
+    assertThat(started).isEmpty();
+  }
+
+  @Test
+  void aSetThatIsLargeOrHasAReservedKeyStaysOffTheEventLoop() {
+    serve(open, 16, Runnable::run);
+    send("SET a " + "x".repeat(20_000) + "\r\nSET \"\\xffwcn!\" 1\r\n");
+
+    assertEquals("", received());
+    assertThat(started).hasSize(2);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package network.wcn.client.internal.operation;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,6 +36,9 @@ final class Batch<O, A> {
       List<O> operations, int maxInFlight, Function<O, CompletableFuture<A>> submit) {
     if (operations.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
+    }
+    if (operations.size() == 1) {
+      return submit.apply(operations.getFirst()).thenApply(Collections::singletonList);
     }
     Batch<O, A> batch = new Batch<>(operations, submit);
     for (int i = 0; i < Math.min(Math.min(MAX_IN_FLIGHT, maxInFlight), operations.size()); i++) {

@@ -9,12 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import network.wcn.client.KeyPage;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
@@ -23,32 +20,27 @@ import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.admission.CoordinatorAdmission;
-import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
 
 /**
- * Turns calls for one namespace into operations: gives them versions, encrypts and checks them, and
- * reads their answers. Its futures complete on threads of the transport.
+ * Turns calls for one namespace into operations: gives them versions, encrypts them, and reads
+ * their answers. Its futures complete on threads of the transport.
  */
 public final class NamespaceOperations {
   private final OperationRunner runner;
+  private final OperationSender sender;
   private final WriteClock clock;
   private final Namespace namespace;
 
@@ -66,6 +58,7 @@ public final class NamespaceOperations {
       Optional<RecordCipher> cipher,
       Optional<Consumer<? super UnreadableValueException>> whenSkipped) {
     this.runner = runner;
+    this.sender = new OperationSender(runner, clock);
     this.clock = clock;
     this.namespace = namespace;
     this.cipher = cipher;
@@ -97,6 +90,10 @@ public final class NamespaceOperations {
     return namespace;
   }
 
+  public OperationSender sender() {
+    return sender;
+  }
+
   public WriteClock clock() {
     return clock;
   }
@@ -110,19 +107,21 @@ public final class NamespaceOperations {
   }
 
   public CompletableFuture<Optional<LiveRecord>> get(RecordKey key) {
-    return run(() -> new Operation.Get(key)).thenApply(answer -> found(key, answer));
+    return sender.run(() -> new Operation.Get(key)).thenApply(answer -> found(key, answer));
   }
 
   public CompletableFuture<Void> set(RecordKey key, Bytes value, Duration ttl) {
-    return run(() -> newSet(key, value, clock.expiration(ttl))).thenAccept(_ -> {});
+    return sender.run(() -> newSet(key, value, clock.expiration(ttl))).thenAccept(_ -> {});
   }
 
   public CompletableFuture<Void> del(RecordKey key) {
-    return run(() -> newDel(key)).thenAccept(_ -> {});
+    return sender.run(() -> newDel(key)).thenAccept(_ -> {});
   }
 
   public CompletableFuture<Optional<Expiration>> getExp(RecordKey key) {
-    return run(() -> new Operation.GetExp(key)).thenCompose(answer -> expirationIn(key, answer));
+    return sender
+        .run(() -> new Operation.GetExp(key))
+        .thenCompose(answer -> expirationIn(key, answer));
   }
 
   /**
@@ -133,14 +132,16 @@ public final class NamespaceOperations {
     Optional<Expiration> read = ((Answer.Expires) answer).expiration();
     return read.filter(second -> clock.expirations().mayRefine(key, second)).isEmpty()
         ? CompletableFuture.completedFuture(read)
-        : run(() -> new Operation.Get(key))
+        : sender
+            .run(() -> new Operation.Get(key))
             .thenApply(found ->
                 withOwnExpiration(key, ((Answer.Found) found).record())
                     .map(LiveRecord::expiration));
   }
 
   public CompletableFuture<Void> setExp(RecordKey key, Duration ttl) {
-    return run(() -> new Operation.SetExp(key, clock.expiration(ttl), clock.nextVersion(key)))
+    return sender
+        .run(() -> new Operation.SetExp(key, clock.expiration(ttl), clock.nextVersion(key)))
         .thenAccept(_ -> {});
   }
 
@@ -148,11 +149,7 @@ public final class NamespaceOperations {
     return runner
         .updates()
         .map(queues -> queues.submit(this, key, step))
-        .orElseGet(() -> CompletableFuture.failedFuture(notVerifiable()));
-  }
-
-  private static OperationException notVerifiable() {
-    return Failures.of(new AttemptFailure.Refused(CoordinatorAdmission.NOT_VERIFIABLE), 0);
+        .orElseGet(() -> CompletableFuture.failedFuture(OperationSender.notVerifiable()));
   }
 
   public CompletableFuture<KeyPage> listKeys(Bytes prefix, int count, int cursor) {
@@ -163,14 +160,16 @@ public final class NamespaceOperations {
               "the page size must be at least 1 and the cursor 0 to 65535, got %d and %d"
                   .formatted(count, cursor)));
     }
-    return run(() -> new Operation.ListKeys(namespace, prefix, new ShardId(cursor), count))
+    return sender
+        .run(() -> new Operation.ListKeys(namespace, prefix, new ShardId(cursor), count))
         .thenCompose(answer -> withoutDeadKeys((Answer.Keys) answer));
   }
 
   /** Reads the keys on which the replicas did not agree. */
   private CompletableFuture<KeyPage> withoutDeadKeys(Answer.Keys page) {
     List<ListedKey> unsure = page.keys().stream().filter(key -> !key.isSure()).toList();
-    return runAll(unsure, key -> key.check(namespace))
+    return sender
+        .runAll(unsure, key -> key.check(namespace))
         .thenApply(answers -> {
           Iterator<Answer> checked = answers.iterator();
           List<KeyPage.Entry> live = new ArrayList<>();
@@ -184,7 +183,8 @@ public final class NamespaceOperations {
   }
 
   public CompletableFuture<Long> hcard(Bytes key) {
-    return run(() -> new Operation.HCard(new MapKey(namespace, key)))
+    return sender
+        .run(() -> new Operation.HCard(new MapKey(namespace, key)))
         .thenApply(answer -> ((Answer.Cardinality) answer).count());
   }
 
@@ -195,7 +195,8 @@ public final class NamespaceOperations {
 
   /** Returns a page with its values as they are stored. */
   CompletableFuture<MapPage> storedPage(Bytes key, int count, Optional<Bytes> cursor) {
-    return run(() -> new Operation.HScan(new MapKey(namespace, key), count, cursor))
+    return sender
+        .run(() -> new Operation.HScan(new MapKey(namespace, key), count, cursor))
         .thenApply(answer -> ((Answer.Page) answer).page());
   }
 
@@ -223,7 +224,8 @@ public final class NamespaceOperations {
   /** Returns the live records among {@code names}, in their order. */
   public <N> CompletableFuture<Map<N, LiveRecord>> getAll(
       List<N> names, Function<N, RecordKey> keyOf) {
-    return runAll(names, name -> new Operation.Get(keyOf.apply(name)))
+    return sender
+        .runAll(names, name -> new Operation.Get(keyOf.apply(name)))
         .thenApplyAsync(
             answers -> {
               Map<N, LiveRecord> records = new LinkedHashMap<>();
@@ -260,14 +262,15 @@ public final class NamespaceOperations {
 
   public CompletableFuture<Void> setAll(
       Map<Bytes, Bytes> values, Function<Bytes, RecordKey> keyOf, Duration ttl) {
-    return runAll(
+    return sender
+        .runAll(
             List.copyOf(values.entrySet()),
             entry -> newSet(keyOf.apply(entry.getKey()), entry.getValue(), clock.expiration(ttl)))
         .thenAccept(_ -> {});
   }
 
   public <N> CompletableFuture<Void> delAll(List<N> names, Function<N, RecordKey> keyOf) {
-    return runAll(names, name -> newDel(keyOf.apply(name))).thenAccept(_ -> {});
+    return sender.runAll(names, name -> newDel(keyOf.apply(name))).thenAccept(_ -> {});
   }
 
   public Operation.Set newSet(RecordKey key, Bytes value, Expiration expiration) {
@@ -316,154 +319,5 @@ public final class NamespaceOperations {
             new LiveRecord(
                 present.open(key, stored.value()), stored.expiration(), stored.version()))
         .orElse(stored);
-  }
-
-  private CompletableFuture<Answer> submit(Operation operation) {
-    Map<Long, RecordKey> open =
-        runner.updates().map(queues -> queues.unknown().before(operation)).orElse(Map.of());
-    return open.isEmpty()
-        ? runner.begin().apply(operation)
-        : Batch.run(
-                List.copyOf(open.entrySet()),
-                runner.maxInFlight(),
-                each ->
-                    settle(each.getValue(), each.getKey())
-                        .exceptionallyCompose(NamespaceOperations::unlessDiskIsFull))
-            .thenCompose(_ -> runner.begin().apply(operation));
-  }
-
-  /**
-   * Completes the record's undecided write, if any, and makes sure that the request {@code id} is
-   * not applied later.
-   */
-  public CompletableFuture<Boolean> settle(RecordKey key, long id) {
-    UnknownOutcomes unknown =
-        runner.updates().orElseThrow(NamespaceOperations::notVerifiable).unknown();
-    var request =
-        new Operation.Conditional(
-            new Operation.Del(key, new RecordVersion(clock.unixMillis() * 1_000)),
-            Condition.NEVER,
-            id);
-    return runner
-        .begin()
-        .apply(request)
-        .handle((_, failure) -> {
-          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-          // If the network takes no such requests, trying again would block the record for good.
-          if (cause == null
-              || (cause instanceof OperationException e
-                  && e.kind() == OperationException.Kind.INVALID)) {
-            unknown.remove(request);
-          }
-          if (cause instanceof OperationException e
-              && e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
-            throw Failures.of(
-                OperationException.Kind.TIMEOUT,
-                "an earlier compare-and-set of this record could not be settled yet; retry later");
-          }
-          if (cause != null) {
-            throw new CompletionException(cause);
-          }
-          return true;
-        });
-  }
-
-  /** Runs a compare-and-set, and returns the new version, or empty on a conflict; blocks. */
-  public Optional<RecordVersion> decide(Operation.CompareAndSet request) {
-    try {
-      Answer.Decided decided = (Answer.Decided) Futures.await(run(() -> request));
-      return switch (decided.outcome()) {
-        case APPLIED -> {
-          clock.expirations().onWrite(request.write(), decided.version());
-          yield Optional.of(decided.version());
-        }
-        case CONFLICT -> Optional.empty();
-        case UNKNOWN ->
-            throw Failures.unknownOutcome(
-                "too many later writes of the record were decided first", 1);
-      };
-    } catch (OperationException e) {
-      if (e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
-        runner.updates().ifPresent(queues -> queues.unknown().add(request));
-      }
-      throw e;
-    }
-  }
-
-  /** Remembers a plain write of a record handle or a pipeline. */
-  public void onWritten(Operation.Write write) {
-    clock.expirations().onWrite(write, write.version());
-    runner.updates().ifPresent(queues -> queues.recent().onPlainWrite(write));
-  }
-
-  /**
-   * Sends as many parts as fit in one call, and then one by one all that the node has not answered;
-   * blocks.
-   */
-  public List<Answer> runBatch(
-      Operation.Batch batch, BiFunction<Operation, Answer, Answer> refine) {
-    int fitting = 0;
-    long bytes = 0;
-    for (Operation part : batch.parts()) {
-      bytes += RequestLimits.sizeBytes(checked(part));
-      fitting += bytes <= Operation.Batch.MAX_BYTES && fitting < Operation.Batch.MAX_PARTS ? 1 : 0;
-    }
-    List<Answer> answers = new ArrayList<>();
-    Consumer<Answer> take =
-        answer -> answers.add(refine.apply(batch.parts().get(answers.size()), answer));
-    if (fitting > 1 && runner.takesBatches()) {
-      Operation call =
-          new Operation.Batch(
-              batch.parts().subList(0, fitting),
-              Math.min(fitting, batch.firstCount()),
-              batch.stopsIfFound());
-      ((Answer.Batch) Futures.await(submit(call))).answers().forEach(take);
-    }
-    for (List<Operation> next = batch.next(answers); !next.isEmpty(); next = batch.next(answers)) {
-      Futures.await(Batch.run(next, runner.maxInFlight(), this::submit)).forEach(take);
-    }
-    return answers;
-  }
-
-  public CompletableFuture<Answer> run(Supplier<Operation> operation) {
-    try {
-      return submit(checked(operation.get()));
-    } catch (OperationException invalid) {
-      return CompletableFuture.failedFuture(invalid);
-    }
-  }
-
-  /** Checks all operations before it sends the first. */
-  private <N> CompletableFuture<List<Answer>> runAll(
-      List<N> names, Function<N, Operation> operationOf) {
-    try {
-      List<Operation> operations =
-          names.stream().map(operationOf).map(NamespaceOperations::checked).toList();
-      return Batch.run(operations, runner.maxInFlight(), this::submit);
-    } catch (OperationException invalid) {
-      return CompletableFuture.failedFuture(invalid);
-    }
-  }
-
-  public static Operation checked(Operation operation) {
-    if (operation instanceof Operation.Extension && operation.namespace().isVerified()) {
-      throw notVerifiable();
-    }
-    Optional<Refusal> tooLarge = RequestLimits.checkSize(operation);
-    if (tooLarge.isPresent()) {
-      throw Failures.of(new AttemptFailure.Refused(tooLarge.get()), 0);
-    }
-    if (operation instanceof Operation.HScan scan && scan.count() < 0) {
-      throw Failures.of(
-          OperationException.Kind.INVALID, "the page size must be at least 1, got " + scan.count());
-    }
-    return operation;
-  }
-
-  /** A full disk refuses to settle, but deleting records to free it takes reads. */
-  private static CompletableFuture<Boolean> unlessDiskIsFull(Throwable failure) {
-    return String.valueOf(failure.getMessage()).contains(Refusal.diskFull().message().orElseThrow())
-        ? CompletableFuture.completedFuture(false)
-        : CompletableFuture.failedFuture(failure);
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import network.wcn.client.OperationException;
 import network.wcn.client.RequestId;
 import network.wcn.client.Updated;
+import network.wcn.client.internal.Futures;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
@@ -106,8 +107,12 @@ public final class UpdateRounds {
       reads.add(new Operation.HScan(key.namespace(), key.key(), 1, Optional.empty()));
     }
     List<Answer> answers =
-        operations.runBatch(
-            new Operation.Batch(reads, 1, /* stopsIfFound= */ true), (_, answer) -> answer);
+        Futures.await(
+            operations
+                .sender()
+                .runBatch(
+                    new Operation.Batch(reads, 1, /* stopsIfFound= */ true),
+                    (_, answer) -> CompletableFuture.completedFuture(answer)));
     Optional<LiveRecord> read = ((Answer.Found) answers.getFirst()).record();
     Optional<LiveRecord> exact = operations.withOwnExpiration(key, read);
     whenRead.accept(read);
@@ -152,13 +157,15 @@ public final class UpdateRounds {
     RequestId id = operations.clock().nextRequestId(key);
     Turn own = claimed.orElseGet(() -> new Turn(id.time(), 0));
     Optional<RecordVersion> written =
-        operations.decide(
-            new Operation.Update(
-                writeOf(key, plan.state, id),
-                condition,
-                id.random(),
-                own,
-                recent.acknowledgedId(key)));
+        operations
+            .sender()
+            .decide(
+                new Operation.Update(
+                    writeOf(key, plan.state, id),
+                    condition,
+                    id.random(),
+                    own,
+                    recent.acknowledgedId(key)));
     if (written.isEmpty()) {
       // Finding a key in use is no lost race.
       turn =

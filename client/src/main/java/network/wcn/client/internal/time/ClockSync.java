@@ -104,7 +104,8 @@ public final class ClockSync implements NetworkTime {
     return maxTtl;
   }
 
-  private synchronized boolean mustSynchronize() {
+  @Override
+  public synchronized boolean mustSynchronize() {
     return needsSync || clock.hasStepped(wall.unixMicros(), ticker.nanos());
   }
 

@@ -11,6 +11,11 @@ public interface NetworkTime {
   /** Returns the same for a write. After a jump of the machine's clock it waits for the nodes. */
   long unixMicrosForWrite();
 
+  /** Returns whether {@link #unixMicrosForWrite} would wait now. */
+  default boolean mustSynchronize() {
+    return false;
+  }
+
   /** Returns whether nodes have confirmed or corrected this time. Never blocks. */
   default boolean agreesWithNodes() {
     return true;

@@ -55,6 +55,11 @@ public final class WriteClock {
     }
   }
 
+  /** Returns whether the next version has to wait for the time of the nodes. */
+  public boolean mayBlock() {
+    return time.mustSynchronize();
+  }
+
   public long unixMillis() {
     return time.unixMicros() / 1_000;
   }

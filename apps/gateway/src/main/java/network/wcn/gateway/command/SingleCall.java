@@ -1,0 +1,83 @@
+package network.wcn.gateway.command;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.wcn.client.Pipeline;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.resp.Reply;
+
+/**
+ * A {@code GET} or a plain {@code SET}, prepared as one call to the network. It needs no thread to
+ * wait for it, and waking one would take longer than a read from the cache.
+ *
+ * @param reply makes the reply once {@code call} has succeeded, without blocking
+ */
+public record SingleCall(Pipeline call, Function<Store, Reply> reply) {
+  /**
+   * Returns nothing if the command has to run in the usual way, which also reports bad arguments.
+   * Never blocks.
+   */
+  static Optional<SingleCall> of(String command, Store store, Arguments arguments) {
+    if (arguments.count() < 2 || store.database().isReserved(arguments.key())) {
+      return Optional.empty();
+    }
+    try {
+      return switch (command) {
+        case "get" -> Optional.of(get(store, arguments.key()));
+        case "set" ->
+            StringCommands.valueOfPlainSet(store, arguments)
+                .map(value -> set(store, arguments.key(), value));
+        case "setex" ->
+            Optional.of(
+                set(
+                    store,
+                    arguments.key(),
+                    StringCommands.valueOfSetex(store, arguments, TimeForm.EX)));
+        case "psetex" ->
+            Optional.of(
+                set(
+                    store,
+                    arguments.key(),
+                    StringCommands.valueOfSetex(store, arguments, TimeForm.PX)));
+        default -> Optional.empty();
+      };
+    } catch (ErrorReplyException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static SingleCall get(Store store, Bytes key) {
+    Pipeline call = store.records().pipeline();
+    Supplier<Optional<Value>> value = store.storedString(key).typeChecked().get(call);
+    return new SingleCall(call, metered -> metered.reply(value.get().map(Value::bytes)));
+  }
+
+  private static SingleCall set(Store store, Bytes key, Value value) {
+    Pipeline call = store.records().pipeline();
+    store.storedString(key).set(call, value);
+    return new SingleCall(call, _ -> Reply.OK);
+  }
+
+  /**
+   * Starts the call.
+   *
+   * @param whenEnded gets the steps that return its reply or throw its failure; it must not block
+   */
+  public void start(Consumer<Function<Store, Reply>> whenEnded) {
+    CompletableFuture<Void> running = call.start();
+    var _ =
+        running.whenComplete((_, _) ->
+            whenEnded.accept(store -> {
+              if (running.isCompletedExceptionally()) {
+                throw running.exceptionNow() instanceof RuntimeException e
+                    ? e
+                    : new CompletionException(running.exceptionNow());
+              }
+              return reply.apply(store);
+            }));
+  }
+}

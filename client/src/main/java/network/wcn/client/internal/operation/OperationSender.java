@@ -1,0 +1,220 @@
+package network.wcn.client.internal.operation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.wcn.client.OperationException;
+import network.wcn.client.internal.Failures;
+import network.wcn.client.internal.Futures;
+import network.wcn.client.internal.time.WriteClock;
+import network.wcn.domain.client.AttemptFailure;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.admission.CoordinatorAdmission;
+import network.wcn.domain.replication.admission.RequestLimits;
+
+/**
+ * Checks and sends operations. Before it uses a record, it settles this client's compare-and-set
+ * requests for that record whose outcome is unknown. Its futures complete on threads of the
+ * transport.
+ */
+public final class OperationSender {
+  private final OperationRunner runner;
+  private final WriteClock clock;
+
+  OperationSender(OperationRunner runner, WriteClock clock) {
+    this.runner = runner;
+    this.clock = clock;
+  }
+
+  public CompletableFuture<Answer> run(Supplier<Operation> operation) {
+    try {
+      return submit(checked(operation.get()));
+    } catch (OperationException invalid) {
+      return CompletableFuture.failedFuture(invalid);
+    }
+  }
+
+  /** Checks all operations before it sends the first. */
+  <N> CompletableFuture<List<Answer>> runAll(List<N> names, Function<N, Operation> operationOf) {
+    try {
+      List<Operation> operations =
+          names.stream().map(operationOf).map(OperationSender::checked).toList();
+      return Batch.run(operations, runner.maxInFlight(), this::submit);
+    } catch (OperationException invalid) {
+      return CompletableFuture.failedFuture(invalid);
+    }
+  }
+
+  /**
+   * Sends as many parts as fit in one call, and then one by one all that the node has not answered.
+   *
+   * @param refine corrects a part's answer, before that decides whether the second stage runs
+   * @throws OperationException if a part is invalid
+   */
+  public CompletableFuture<List<Answer>> runBatch(
+      Operation.Batch batch, BiFunction<Operation, Answer, CompletableFuture<Answer>> refine) {
+    int fitting = 0;
+    long bytes = 0;
+    for (Operation part : batch.parts()) {
+      bytes += RequestLimits.sizeBytes(checked(part));
+      fitting += bytes <= Operation.Batch.MAX_BYTES && fitting < Operation.Batch.MAX_PARTS ? 1 : 0;
+    }
+    BatchRun run = new BatchRun(batch, refine);
+    if (fitting <= 1 || !runner.takesBatches()) {
+      return run.sendRest();
+    }
+    return submit(
+            new Operation.Batch(
+                batch.parts().subList(0, fitting),
+                Math.min(fitting, batch.firstCount()),
+                batch.stopsIfFound()))
+        .thenCompose(answer -> run.take(((Answer.Batch) answer).answers()));
+  }
+
+  /** Collects the answers of a batch. Its steps run one after another. */
+  private final class BatchRun {
+    private final Operation.Batch batch;
+    private final BiFunction<Operation, Answer, CompletableFuture<Answer>> refine;
+    private final List<Answer> answers = new ArrayList<>();
+
+    BatchRun(
+        Operation.Batch batch, BiFunction<Operation, Answer, CompletableFuture<Answer>> refine) {
+      this.batch = batch;
+      this.refine = refine;
+    }
+
+    CompletableFuture<List<Answer>> sendRest() {
+      List<Operation> next = batch.next(answers);
+      return next.isEmpty()
+          ? CompletableFuture.completedFuture(answers)
+          : Batch.run(next, runner.maxInFlight(), OperationSender.this::submit)
+              .thenCompose(this::take);
+    }
+
+    CompletableFuture<List<Answer>> take(List<Answer> received) {
+      CompletableFuture<?> taken = CompletableFuture.completedFuture(answers);
+      for (Answer answer : received) {
+        taken =
+            taken
+                .thenCompose(_ -> refine.apply(batch.parts().get(answers.size()), answer))
+                .thenAccept(answers::add);
+      }
+      return taken.thenCompose(_ -> sendRest());
+    }
+  }
+
+  public static Operation checked(Operation operation) {
+    if (operation instanceof Operation.Extension && operation.namespace().isVerified()) {
+      throw notVerifiable();
+    }
+    Optional<Refusal> tooLarge = RequestLimits.checkSize(operation);
+    if (tooLarge.isPresent()) {
+      throw Failures.of(new AttemptFailure.Refused(tooLarge.get()), 0);
+    }
+    if (operation instanceof Operation.HScan scan && scan.count() < 0) {
+      throw Failures.of(
+          OperationException.Kind.INVALID, "the page size must be at least 1, got " + scan.count());
+    }
+    return operation;
+  }
+
+  static OperationException notVerifiable() {
+    return Failures.of(new AttemptFailure.Refused(CoordinatorAdmission.NOT_VERIFIABLE), 0);
+  }
+
+  private CompletableFuture<Answer> submit(Operation operation) {
+    Map<Long, RecordKey> open =
+        runner.updates().map(queues -> queues.unknown().before(operation)).orElse(Map.of());
+    return open.isEmpty()
+        ? runner.begin().apply(operation)
+        : Batch.run(
+                List.copyOf(open.entrySet()),
+                runner.maxInFlight(),
+                each ->
+                    settle(each.getValue(), each.getKey())
+                        .exceptionallyCompose(OperationSender::unlessDiskIsFull))
+            .thenCompose(_ -> runner.begin().apply(operation));
+  }
+
+  /** A full disk refuses to settle, but deleting records to free it takes reads. */
+  private static CompletableFuture<Boolean> unlessDiskIsFull(Throwable failure) {
+    return String.valueOf(failure.getMessage()).contains(Refusal.diskFull().message().orElseThrow())
+        ? CompletableFuture.completedFuture(false)
+        : CompletableFuture.failedFuture(failure);
+  }
+
+  /**
+   * Completes the record's undecided write, if any, and makes sure that the request {@code id} is
+   * not applied later.
+   */
+  public CompletableFuture<Boolean> settle(RecordKey key, long id) {
+    UnknownOutcomes unknown =
+        runner.updates().orElseThrow(OperationSender::notVerifiable).unknown();
+    var request =
+        new Operation.Conditional(
+            new Operation.Del(key, new RecordVersion(clock.unixMillis() * 1_000)),
+            Condition.NEVER,
+            id);
+    return runner
+        .begin()
+        .apply(request)
+        .handle((_, failure) -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          // If the network takes no such requests, trying again would block the record for good.
+          if (cause == null
+              || (cause instanceof OperationException e
+                  && e.kind() == OperationException.Kind.INVALID)) {
+            unknown.remove(request);
+          }
+          if (cause instanceof OperationException e
+              && e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
+            throw Failures.of(
+                OperationException.Kind.TIMEOUT,
+                "an earlier compare-and-set of this record could not be settled yet; retry later");
+          }
+          if (cause != null) {
+            throw new CompletionException(cause);
+          }
+          return true;
+        });
+  }
+
+  /** Runs a compare-and-set, and returns the new version, or empty on a conflict; blocks. */
+  public Optional<RecordVersion> decide(Operation.CompareAndSet request) {
+    try {
+      Answer.Decided decided = (Answer.Decided) Futures.await(run(() -> request));
+      return switch (decided.outcome()) {
+        case APPLIED -> {
+          clock.expirations().onWrite(request.write(), decided.version());
+          yield Optional.of(decided.version());
+        }
+        case CONFLICT -> Optional.empty();
+        case UNKNOWN ->
+            throw Failures.unknownOutcome(
+                "too many later writes of the record were decided first", 1);
+      };
+    } catch (OperationException e) {
+      if (e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
+        runner.updates().ifPresent(queues -> queues.unknown().add(request));
+      }
+      throw e;
+    }
+  }
+
+  /** Remembers a plain write of a record handle or a pipeline. */
+  public void onWritten(Operation.Write write) {
+    clock.expirations().onWrite(write, write.version());
+    runner.updates().ifPresent(queues -> queues.recent().onPlainWrite(write));
+  }
+}
