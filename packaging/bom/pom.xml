@@ -55,6 +55,11 @@
       </dependency>
       <dependency>
         <groupId>network.wcn</groupId>
+        <artifactId>wcn-adapters-quic</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
         <artifactId>wcn-client-core</artifactId>
         <version>${project.version}</version>
       </dependency>

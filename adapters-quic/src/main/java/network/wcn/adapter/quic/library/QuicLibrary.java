@@ -12,6 +12,8 @@ import network.wcn.adapter.quic.QuicStack;
 import network.wcn.adapter.quic.QuicTransport;
 import network.wcn.adapter.quic.kwik.KwikStack;
 import network.wcn.adapter.quic.netty.NettyStack;
+import network.wcn.port.rpc.TransportProvider;
+import network.wcn.port.rpc.UnknownTransportException;
 import network.wcn.wire.handshake.IssuedCertificate;
 
 /** The QUIC libraries to choose from: Netty's native one, and kwik in pure Java. */
@@ -38,9 +40,15 @@ public enum QuicLibrary {
     return chosen(Optional.ofNullable(System.getenv("WCN_TRANSPORT")));
   }
 
-  /** Returns Netty, unless kwik is named or Netty's native library does not load. */
+  /**
+   * Returns Netty, unless kwik is named or Netty's native library does not load. The name may be
+   * that of a {@link TransportProvider}, which can wrap QUIC.
+   */
   public static QuicLibrary chosen(Optional<String> name) {
-    QuicLibrary wanted = name.map(QuicLibrary::named).orElse(NETTY);
+    QuicLibrary wanted =
+        name.filter(given -> TransportProvider.named(given).isEmpty())
+            .map(QuicLibrary::named)
+            .orElse(NETTY);
     return wanted == NETTY && !NettyStack.isAvailable() ? KWIK : wanted;
   }
 
@@ -49,10 +57,7 @@ public enum QuicLibrary {
     return Arrays.stream(values())
         .filter(each -> each.toString().equals(name))
         .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "WCN_TRANSPORT has to be netty, kwik or a transport on the class path, got \"%s\""
-                    .formatted(name)));
+        .orElseThrow(() -> new UnknownTransportException(name));
   }
 
   /** Makes a fresh certificate and starts one event loop. */

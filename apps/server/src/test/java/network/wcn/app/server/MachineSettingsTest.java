@@ -1,5 +1,6 @@
 package network.wcn.app.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -54,6 +55,13 @@ class MachineSettingsTest {
   @Test
   void theFolderOfAllMachinesIsNotThatOfOne() {
     assertTrue(refusal(folder.resolve(".."), Map.of()).contains("has no db.env and node.env"));
+  }
+
+  @Test
+  void aWrongVariableOfTheEnvironmentIsReportedOnceAndNotBlamedOnAFile() {
+    assertThat(refusal(folder, Map.of("WCN_TRANSPORT", "neti")))
+        .containsOnlyOnce("WCN_TRANSPORT (environment)")
+        .doesNotContain(".env");
   }
 
   @Test

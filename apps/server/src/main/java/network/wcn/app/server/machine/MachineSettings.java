@@ -57,22 +57,25 @@ public record MachineSettings(
   public static MachineSettings from(MachineFolder folder) {
     MachineSettings settings = read(folder);
     List<Problem> problems = new ArrayList<>();
-    settings.files.forEach(
-        (file, in) -> in.problems().forEach(problem -> problems.add(inFile(file, problem))));
+    settings.files.forEach((file, in) ->
+        in.problems().forEach(problem -> problems.add(withSource(folder, file, problem))));
     if (!problems.isEmpty()) {
-      throw new ConfigurationException(problems);
+      throw new ConfigurationException(problems.stream().distinct().toList());
     }
     settings.files.values().forEach(in -> in.finishAndWarn(settings));
     return settings;
   }
 
   /**
-   * Returns {@code problem} so that it names its file, since the files have variables in common.
+   * Returns {@code problem} so that it names its file or the environment, since the files have
+   * variables in common.
    */
-  static Problem inFile(String file, Problem problem) {
+  private static Problem withSource(MachineFolder folder, String file, Problem problem) {
+    String source = folder.environment().containsKey(problem.variable()) ? "environment" : file;
     return problem.variable().contains(file)
         ? problem
-        : new Problem(problem.variable() + " (" + file + ")", problem.given(), problem.expected());
+        : new Problem(
+            problem.variable() + " (" + source + ")", problem.given(), problem.expected());
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.identity.StrayKeys;
+import network.wcn.port.rpc.UnknownTransportException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExecutionException;
@@ -147,10 +148,10 @@ public final class CommandShell {
     if (failure instanceof InputException wrong) {
       return Optional.of(new CommandException(String.valueOf(wrong.getMessage()), wrong));
     }
-    if (failure instanceof ConfigurationException wrong) {
-      String message = String.valueOf(wrong.getMessage());
+    if (failure instanceof ConfigurationException || failure instanceof UnknownTransportException) {
+      String message = String.valueOf(failure.getMessage());
       return Optional.of(
-          new CommandException(ExitStatus.WRONG_SETTINGS, "WrongSettings", message, wrong));
+          new CommandException(ExitStatus.WRONG_SETTINGS, "WrongSettings", message, failure));
     }
     for (CommandLine group = command; group != null; group = group.getParent()) {
       if (group.getCommand() instanceof CommandGroup named) {

@@ -1,8 +1,11 @@
 package network.wcn.app.base.wiring;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.Optional;
+import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.metrics.PrometheusMetrics;
@@ -11,6 +14,7 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.TransportProvider;
+import network.wcn.port.rpc.UnknownTransportException;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
@@ -64,5 +68,18 @@ class ServerModuleTest {
   @Test
   void anUnknownTransportIsRefusedWithTheInstalledOnes() {
     assertThatThrownBy(() -> settings("owls")).hasMessageContaining("netty, kwik, pigeons");
+  }
+
+  @Test
+  void aTransportThatWrapsQuicGetsTheDefaultLibrary() {
+    assertThat(QuicLibrary.chosen(Optional.of("pigeons")))
+        .isEqualTo(QuicLibrary.chosen(Optional.empty()));
+  }
+
+  @Test
+  void aMisspelledTransportIsAnsweredWithTheInstalledOnes() {
+    assertThatThrownBy(() -> QuicLibrary.chosen(Optional.of("pigeon")))
+        .isInstanceOf(UnknownTransportException.class)
+        .hasMessageContaining("netty, kwik, pigeons");
   }
 }
