@@ -19,19 +19,15 @@ final class CommandRunner {
   private static final int BYTES_PER_PERMIT = 16 << 10;
 
   private final Executor workers;
-  private final Executor inline;
+
   private final int maxPermits;
   private final Semaphore permits;
   private final LargeKeys largeKeys = new LargeKeys();
 
-  /**
-   * A command of more than {@code maxRunningBytes} runs when no other large one does.
-   *
-   * @param inline starts the commands that never block
-   */
-  CommandRunner(Executor workers, Executor inline, long maxRunningBytes) {
+  /** A command of more than {@code maxRunningBytes} runs when no other large one does. */
+  CommandRunner(Executor workers, long maxRunningBytes) {
     this.workers = workers;
-    this.inline = inline;
+
     this.maxPermits = Math.toIntExact(maxRunningBytes / BYTES_PER_PERMIT);
     this.permits = new Semaphore(maxPermits, true);
   }
@@ -39,13 +35,15 @@ final class CommandRunner {
   /**
    * Starts a command without blocking the caller.
    *
+   * @param loop starts a command that never blocks. As a task it runs once all sockets have been
+   *     read, and doing one stage for many requests at a time needs less CPU
    * @param run runs the steps that it is given, on a worker if they may block
    */
-  void start(Action.Work work, long requestBytes, Consumer<Action.Work> run) {
+  void start(Action.Work work, long requestBytes, Executor loop, Consumer<Action.Work> run) {
     Optional<SingleCall> single =
         permitsFor(work.keys(), requestBytes) == 0 ? work.singleCall().get() : Optional.empty();
     if (single.isPresent()) {
-      inline.execute(() -> single.get().start(remaining -> run.accept(work.withSteps(remaining))));
+      loop.execute(() -> single.get().start(remaining -> run.accept(work.withSteps(remaining))));
     } else {
       execute(work.keys(), requestBytes, () -> run.accept(work));
     }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       new Reply.Failure("TRYAGAIN not run: the network did not answer an earlier command");
 
   private final Channel channel;
+  private final Executor loop;
   private final Session session;
   private final BufferBudget.Share memory;
   private final ConnectionLimits limits;
@@ -62,6 +64,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
   Connection(
       Channel channel,
+      Executor loop,
       Session session,
       BufferBudget.Share memory,
       ConnectionLimits limits,
@@ -69,6 +72,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       CommandMetrics metrics,
       Runnable evict) {
     this.channel = channel;
+    this.loop = loop;
     this.session = session;
     this.memory = memory;
     this.limits = limits;
@@ -247,7 +251,8 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       if ((isEnding && hasMetOutage) || (turn != null && turn.followsUnanswered())) {
         channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
       } else {
-        workers.start(work, requestBytes, remaining -> run(work, remaining, /* hasTurn= */ false));
+        workers.start(
+            work, requestBytes, loop, remaining -> run(work, remaining, /* hasTurn= */ false));
       }
     }
 
@@ -257,7 +262,8 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
         deferred = null;
         deferredCount--;
 
-        workers.start(work, requestBytes, remaining -> run(work, remaining, /* hasTurn= */ true));
+        workers.start(
+            work, requestBytes, loop, remaining -> run(work, remaining, /* hasTurn= */ true));
       }
     }
 

@@ -41,24 +41,10 @@ public final class GatewayProtocol implements TcpListener.Protocol {
       ConnectionLimits limits,
       Executor workers,
       Metrics metrics) {
-    this(
-        accounts,
-        scripts,
-        limits,
-        new CommandRunner(workers, Runnable::run, MemoryBudget.ofProcess().runningRequestBytes()),
-        metrics);
-  }
-
-  GatewayProtocol(
-      Accounts accounts,
-      Scripts scripts,
-      ConnectionLimits limits,
-      CommandRunner workers,
-      Metrics metrics) {
     this.accounts = accounts;
     this.scripts = scripts;
     this.limits = limits;
-    this.workers = workers;
+    this.workers = new CommandRunner(workers, MemoryBudget.ofProcess().runningRequestBytes());
     this.budget = new BufferBudget(limits.maxBufferBytes());
     this.commandMetrics = new CommandMetrics(metrics);
     this.evictions = metrics.counter("wcn_gateway_evicted_connections_total");
@@ -69,10 +55,10 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   public void serve(SocketChannel connection) {
     // A client may close its side as soon as it has asked.
     connection.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-    addHandlers(connection);
+    addHandlers(connection, connection.eventLoop());
   }
 
-  void addHandlers(Channel channel) {
+  void addHandlers(Channel channel, Executor loop) {
     Session session = new Session(lastId.incrementAndGet(), accounts, scripts, statistics);
     statistics.opened().increment();
     var _ = channel.closeFuture().addListener(_ -> statistics.closed().increment());
@@ -96,7 +82,14 @@ public final class GatewayProtocol implements TcpListener.Protocol {
         .pipeline()
         .addLast(
             new Connection(
-                channel, session, memory, limits, workers, commandMetrics, () -> evict(channel)));
+                channel,
+                loop,
+                session,
+                memory,
+                limits,
+                workers,
+                commandMetrics,
+                () -> evict(channel)));
   }
 
   private void evict(Channel channel) {

@@ -16,8 +16,7 @@ class CommandRunnerTest {
     List<String> started = new CopyOnWriteArrayList<>();
     CompletableFuture<Boolean> end = new CompletableFuture<>();
     CommandRunner runner =
-        new CommandRunner(
-            task -> threads.add(Thread.startVirtualThread(task)), Runnable::run, 1 << 20);
+        new CommandRunner(task -> threads.add(Thread.startVirtualThread(task)), 1 << 20);
     runner.execute(
         List.of(),
         8 << 20,

@@ -52,14 +52,14 @@ class ConnectionTest {
     serve(accounts, maxParallel, started::add);
   }
 
-  private void serve(Accounts accounts, int maxParallel, Executor inline) {
+  private void serve(Accounts accounts, int maxParallel, Executor loop) {
     new GatewayProtocol(
             accounts,
             new Scripts(Scripts.Options.DEFAULT, 1),
             new ConnectionLimits(maxParallel, 1 << 20),
-            new CommandRunner(started::add, inline, 1 << 30),
+            started::add,
             Metrics.none())
-        .addHandlers(channel);
+        .addHandlers(channel, loop);
   }
 
   private void send(String text) {
@@ -109,7 +109,7 @@ class ConnectionTest {
 
   @Test
   void getAndPlainSetNeedNoWorker() {
-    serve(open, 16, Runnable::run);
+    serve(open, 16, channel.eventLoop());
     records.hset("h", "f", "v", Duration.ofHours(1));
     send("SET a 1 EX 9\r\nGET a\r\nSETEX a 9 2\r\nGET a\r\nSET a 3 PXAT 1\r\nGET a\r\nGET h\r\n");
 
@@ -119,7 +119,7 @@ class ConnectionTest {
 
   @Test
   void aSetThatIsLargeOrHasAReservedKeyStaysOffTheEventLoop() {
-    serve(open, 16, Runnable::run);
+    serve(open, 16, channel.eventLoop());
     send("SET a " + "x".repeat(20_000) + "\r\nSET \"\\xffwcn!\" 1\r\n");
 
     assertEquals("", received());
