@@ -57,7 +57,7 @@ final class CopyOptions extends Output {
     Store.Options options =
         new Store.Options(
             TimeToLive.UNLIMITED,
-            settings.store().shortensLifetimes(),
+            settings.store().shortensTtls(),
             /* allowsNonAtomic= */ false,
             /* separatesTypes= */ true);
     CopyReport report = new CopyReport(this);

@@ -40,12 +40,30 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
 
   /** Returns the exact time if it is known, and otherwise the whole second. */
   public long unixMillis() {
-    return unixSeconds() * 1_000 - (detail() == 0 || isDefault() ? 0 : 1_000 - detail());
+    return unixSeconds() * 1_000 - (isExact() ? 1_000 - detail() : 0);
   }
 
   /** Returns whether this is known to come from {@link #ofDefault}. */
   public boolean isDefault() {
     return detail() == DEFAULT_TTL;
+  }
+
+  /** Returns whether this is known to come from {@link #ofUnixMillis}. */
+  public boolean isExact() {
+    return detail() != 0 && !isDefault();
+  }
+
+  /** Returns whether the writer has set a TTL: this is neither {@link #NEVER} nor a default. */
+  public boolean isExplicit() {
+    return !isDefault() && compareTo(NEVER) < 0;
+  }
+
+  /**
+   * Compares TTLs as their writers see them: to the millisecond, and with everything that is not
+   * {@linkplain #isExplicit explicit} counting as infinite.
+   */
+  public boolean isLaterThan(Expiration other) {
+    return other.isExplicit() && (!isExplicit() || unixMillis() > other.unixMillis());
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 
@@ -38,7 +39,7 @@ final class AtomicScript {
         return runOn(
             new ScriptRecord(store.database(), declaredKeys.getFirst(), Optional.empty()),
             ofTransaction.get(),
-            Value.NEVER);
+            Expiration.NEVER);
       } catch (ScriptHost.RecordNeededException _) {
         throw Unsupported.SCRIPT_SCOPE.refusalOf("a queued script on a hash or an undeclared key");
       }
@@ -67,7 +68,8 @@ final class AtomicScript {
 
       Hash hash = store.hash(key);
       return hash.write(
-          List.of(field), end -> hash.field(field).atomically(draft -> runOn(record, draft, end)));
+          List.of(field),
+          ifNew -> hash.field(field).atomically(draft -> runOn(record, draft, ifNew)));
     }
     return store
         .string(key)
@@ -75,18 +77,16 @@ final class AtomicScript {
           if (draft.isHash()) {
             throw Unsupported.SCRIPT_SCOPE.refusalOf("a script on a whole hash");
           }
-          return runOn(record, draft, Value.NEVER);
+          return runOn(record, draft, Expiration.NEVER);
         });
   }
 
-  private Reply runOn(ScriptRecord record, Draft draft, long endOfNewField) {
+  private Reply runOn(ScriptRecord record, Draft draft, Expiration ofNewField) {
     // The script's own meter counts the replies of its commands.
     Store inMemory = store.metered(_ -> {}).ofOnly(draft);
     return runWith(
         new ScriptHost(
-            inMemory,
-            isReadOnly,
-            Optional.of(new ScriptHost.Loaded(record, draft, endOfNewField))));
+            inMemory, isReadOnly, Optional.of(new ScriptHost.Loaded(record, draft, ofNewField))));
   }
 
   /** The reply is counted before the commit, because many can wait for theirs at once. */

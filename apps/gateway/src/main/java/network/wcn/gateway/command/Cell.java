@@ -3,8 +3,9 @@ package network.wcn.gateway.command;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 
-/** One string, or one field of a hash. A write with an end that has passed deletes it. */
+/** One string, or one field of a hash. A write with an expiration in the past deletes it. */
 sealed interface Cell permits StoredCell, Draft {
   Optional<Value> get();
 
@@ -12,8 +13,8 @@ sealed interface Cell permits StoredCell, Draft {
     return get().map(Value::bytes);
   }
 
-  /** Returns when it ends, without reading its value. */
-  Optional<Long> end();
+  /** Returns when it expires, without reading its value. */
+  Optional<Expiration> expiration();
 
   /**
    * Returns whether it exists, so that the next write replaces it even if its writer's clock is
@@ -23,8 +24,8 @@ sealed interface Cell permits StoredCell, Draft {
 
   void set(Value value);
 
-  /** Gives it another end, if it exists. */
-  void expire(long endUnixMillis);
+  /** Changes its expiration, if it exists. */
+  void expire(Expiration expiration);
 
   void delete();
 

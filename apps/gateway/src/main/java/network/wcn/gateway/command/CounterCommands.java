@@ -6,9 +6,10 @@ import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
-/** The commands that add to a string or a field. Each is atomic, and keeps the lifetime. */
+/** The commands that add to a string or a field. Each is atomic, and keeps the TTL. */
 final class CounterCommands {
   private static final String NO_FLOAT = "ERR value is not a valid float";
 
@@ -32,7 +33,7 @@ final class CounterCommands {
       return add(
           store.checkedString(arguments.key()),
           sign * amount,
-          store.defaultEnd(),
+          store.defaultExpiration(),
           Arguments.NO_INTEGER);
     };
   }
@@ -42,12 +43,12 @@ final class CounterCommands {
   }
 
   /** Returns the write, which takes the field and the expiration of a new one. */
-  static BiFunction<Cell, Long, Reply> hincrby(Arguments arguments) {
+  static BiFunction<Cell, Expiration, Reply> hincrby(Arguments arguments) {
     long amount = arguments.integer(3);
-    return (field, end) -> add(field, amount, end, "ERR hash value is not an integer");
+    return (field, ifNew) -> add(field, amount, ifNew, "ERR hash value is not an integer");
   }
 
-  private static Reply add(Cell cell, long amount, long endIfNew, String noInteger) {
+  private static Reply add(Cell cell, long amount, Expiration ifNew, String noInteger) {
     return cell.atomically(draft -> {
       long old =
           draft
@@ -58,23 +59,24 @@ final class CounterCommands {
       if (amount > 0 ? old > Long.MAX_VALUE - amount : old < Long.MIN_VALUE - amount) {
         throw new ErrorReplyException("ERR increment or decrement would overflow");
       }
-      draft.replace(Bytes.utf8(Long.toString(old + amount)), endIfNew);
+      draft.replace(Bytes.utf8(Long.toString(old + amount)), ifNew);
       return Reply.of(old + amount);
     });
   }
 
   static Reply incrbyfloat(Store store, Arguments arguments) {
     BigDecimal amount = amount(arguments, 2, "ERR increment would produce NaN or Infinity");
-    return addDecimal(store.checkedString(arguments.key()), amount, store.defaultEnd(), NO_FLOAT);
+    return addDecimal(
+        store.checkedString(arguments.key()), amount, store.defaultExpiration(), NO_FLOAT);
   }
 
   static Reply hincrbyfloat(Store store, Arguments arguments) {
     return HashCommands.writeField(store, arguments, hincrbyfloat(arguments));
   }
 
-  static BiFunction<Cell, Long, Reply> hincrbyfloat(Arguments arguments) {
+  static BiFunction<Cell, Expiration, Reply> hincrbyfloat(Arguments arguments) {
     BigDecimal amount = amount(arguments, 3, "ERR value is NaN or Infinity");
-    return (field, end) -> addDecimal(field, amount, end, "ERR hash value is not a float");
+    return (field, ifNew) -> addDecimal(field, amount, ifNew, "ERR hash value is not a float");
   }
 
   private static BigDecimal amount(Arguments arguments, int index, String infinite) {
@@ -90,7 +92,7 @@ final class CounterCommands {
     return new BigDecimal(word.toUtf8());
   }
 
-  private static Reply addDecimal(Cell cell, BigDecimal amount, long endIfNew, String noFloat) {
+  private static Reply addDecimal(Cell cell, BigDecimal amount, Expiration ifNew, String noFloat) {
     return cell.atomically(draft -> {
       BigDecimal sum =
           draft.bytes().map(old -> decimal(old, noFloat)).orElse(BigDecimal.ZERO).add(amount);
@@ -99,7 +101,7 @@ final class CounterCommands {
               sum.setScale(DECIMAL_PLACES, RoundingMode.HALF_EVEN)
                   .stripTrailingZeros()
                   .toPlainString());
-      draft.replace(text, endIfNew);
+      draft.replace(text, ifNew);
       return Reply.of(text);
     });
   }

@@ -20,7 +20,7 @@ record Database(int index) {
   static final Database FIRST = new Database(0);
 
   private static final Bytes RESERVED = Bytes.of((byte) 0xff).concat(Bytes.utf8("wcn"));
-  private static final Bytes END_OF_HASH = RESERVED.concat(Bytes.utf8("e"));
+  private static final Bytes TTL_OF_HASH = RESERVED.concat(Bytes.utf8("e"));
 
   /** Returns whether {@code key} is a {@link ReservedKey}, which has two possible locations. */
   boolean isReserved(Bytes key) {
@@ -55,15 +55,15 @@ record Database(int index) {
     int tag = Byte.toUnsignedInt(stored.unsafeArray()[RESERVED.size()]);
     return tag == 0
         ? stored.startsWith(FIRST.stored(RESERVED))
-        : tag < COUNT || stored.startsWith(END_OF_HASH);
+        : tag < COUNT || stored.startsWith(TTL_OF_HASH);
   }
 
   private Bytes prefix() {
     return RESERVED.concat(Bytes.of((byte) index));
   }
 
-  /** Returns the key of the {@link HashLifetime} records of the hash at {@code stored}. */
-  static Bytes endOfHash(Bytes stored) {
-    return END_OF_HASH.concat(stored);
+  /** Returns the key of the {@link HashTtl} records of the hash at {@code stored}. */
+  static Bytes ttlOfHash(Bytes stored) {
+    return TTL_OF_HASH.concat(stored);
   }
 }

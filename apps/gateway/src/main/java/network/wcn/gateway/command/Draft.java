@@ -46,24 +46,14 @@ final class Draft implements Cell {
     return isHash;
   }
 
-  /** Returns whether its TTL was stored without saying if it is a default one. */
-  boolean hasUnmarkedTtl() {
-    return read.map(LiveRecord::expiration)
-        .filter(stored ->
-            stored.detail() == 0
-                && !stored.equals(Expiration.NEVER)
-                && end().equals(Optional.of(stored.unixMillis())))
-        .isPresent();
-  }
-
   @Override
   public Optional<Value> get() {
     return value;
   }
 
   @Override
-  public Optional<Long> end() {
-    return value.map(Value::endUnixMillis);
+  public Optional<Expiration> expiration() {
+    return value.map(Value::expiration);
   }
 
   @Override
@@ -73,23 +63,23 @@ final class Draft implements Cell {
 
   @Override
   public void set(Value next) {
-    value = next.endUnixMillis() > nowUnixMillis ? Optional.of(next) : Optional.empty();
+    value = Optional.of(next).filter(_ -> next.expiration().unixMillis() > nowUnixMillis);
     isWritten = true;
   }
 
-  /** Stores {@code bytes} with the end that it has, or else with {@code endIfNew}. */
-  void replace(Bytes bytes, long endIfNew) {
-    set(new Value(bytes, end().orElse(endIfNew)));
+  /** Stores {@code bytes} with the expiration that it has, or else with {@code ifNew}. */
+  void replace(Bytes bytes, Expiration ifNew) {
+    set(new Value(bytes, expiration().orElse(ifNew)));
   }
 
   @Override
-  public void expire(long endUnixMillis) {
-    value.ifPresent(old -> set(new Value(old.bytes(), endUnixMillis)));
+  public void expire(Expiration expiration) {
+    value.ifPresent(old -> set(new Value(old.bytes(), expiration)));
   }
 
   @Override
   public void delete() {
-    expire(0);
+    expire(new Expiration(0));
   }
 
   /** Deletes it, and returns what it was. */
@@ -107,12 +97,7 @@ final class Draft implements Cell {
   Change change() {
     return isWritten
         ? value
-            .<Change>map(last ->
-                new Change.SetUntil(
-                    last.bytes(),
-                    hasUnmarkedTtl()
-                        ? read.orElseThrow().expiration()
-                        : Value.expirationOf(last.endUnixMillis())))
+            .<Change>map(last -> new Change.SetUntil(last.bytes(), last.expiration()))
             .orElse(Change.DELETE)
         : Change.NONE;
   }

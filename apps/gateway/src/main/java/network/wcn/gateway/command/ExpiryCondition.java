@@ -3,6 +3,8 @@ package network.wcn.gateway.command;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapTtl;
 
 /**
  * The options of {@code EXPIRE} and its like.
@@ -11,7 +13,7 @@ import java.util.Set;
  */
 record ExpiryCondition(Set<String> flags, boolean needsMark) {
   /** That of {@code PERSIST}, which also removes a default TTL. */
-  static final ExpiryCondition HAS_LIFETIME = new ExpiryCondition(Set.of("persist"), false);
+  static final ExpiryCondition HAS_TTL = new ExpiryCondition(Set.of("persist"), false);
 
   /** Reads the words from {@code from} up to {@code to}. */
   static ExpiryCondition read(Store store, Arguments arguments, int from, int to) {
@@ -30,44 +32,44 @@ record ExpiryCondition(Set<String> flags, boolean needsMark) {
       throw new ErrorReplyException("ERR GT and LT options at the same time are not compatible");
     }
     return new ExpiryCondition(
-        flags, (flags.contains("nx") || flags.contains("xx")) && store.defaultEnd() != Value.NEVER);
+        flags,
+        (flags.contains("nx") || flags.contains("xx")) && store.defaultExpiration().isDefault());
   }
 
-  boolean allows(long oldEnd, long newEnd) {
-    // An end that the network has rounded up is compared with one that it would round up.
-    long compared = oldEnd % 1000 == 0 ? Math.ceilDiv(newEnd, 1000) * 1000 : newEnd;
-    return !flags.contains(oldEnd >= Value.NEVER ? "xx" : "nx")
-        && (!flags.contains("persist") || oldEnd != Value.NEVER)
-        && (!flags.contains("gt") || compared > oldEnd)
-        && (!flags.contains("lt") || compared < oldEnd);
+  boolean allows(Expiration old, Expiration wanted) {
+    // An expiration that the network has rounded up is compared with one that it would round up.
+    Expiration compared = old.isExact() || !wanted.isExact() ? wanted : wanted.withDetail(0);
+    return !flags.contains(old.isExplicit() ? "nx" : "xx")
+        && (!flags.contains("persist") || !old.equals(Expiration.NEVER))
+        && (!flags.contains("gt") || compared.isLaterThan(old))
+        && (!flags.contains("lt") || old.isLaterThan(compared));
   }
 
   /**
-   * Gives a cell another end, and returns whether this allows that; nothing if there is no cell.
+   * Changes a cell's expiration, and returns whether this allows that; nothing if there is no cell.
    *
-   * @param noEnd the end of a cell without a lifetime of its own, and the latest that it can get
+   * @param ofHash the expiration of a field's hash; {@link Expiration#NEVER} for a string
    */
-  Optional<Boolean> expire(Cell cell, long end, long noEnd) {
-    if (!flags.isEmpty()) {
-      return cell.atomically(draft ->
-          draft
-              .end()
-              .map(old -> {
-                if (needsMark && old != noEnd && draft.hasUnmarkedTtl()) {
-                  throw Unsupported.TTL_CONDITION.refusalOf("NX or XX on a TTL");
-                }
-                return expireIf(
-                    allows(old == noEnd ? Value.NEVER : old, end), draft, Value.within(end, noEnd));
-              }));
+  Optional<Boolean> expire(Cell cell, Expiration wanted, Expiration ofHash) {
+    Expiration limited = MapTtl.limit(wanted, ofHash);
+    if (flags.isEmpty()) {
+      return Optional.of(expireIf(cell.findsToChange(), cell, limited)).filter(found -> found);
     }
-    return expireIf(cell.findsToChange(), cell, Value.within(end, noEnd))
-        ? Optional.of(true)
-        : Optional.empty();
+    return cell.atomically(draft ->
+        draft
+            .expiration()
+            .map(stored -> {
+              Expiration old = MapTtl.ownExpiration(stored, ofHash);
+              if (needsMark && old.isExplicit() && !old.isExact()) {
+                throw Unsupported.TTL_CONDITION.refusalOf("NX or XX on a TTL");
+              }
+              return expireIf(allows(old, wanted), draft, limited);
+            }));
   }
 
-  private static boolean expireIf(boolean isAllowed, Cell cell, long end) {
+  private static boolean expireIf(boolean isAllowed, Cell cell, Expiration expiration) {
     if (isAllowed) {
-      cell.expire(end);
+      cell.expire(expiration);
     }
     return isAllowed;
   }

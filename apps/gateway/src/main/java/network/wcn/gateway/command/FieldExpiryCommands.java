@@ -7,12 +7,14 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.gateway.resp.Reply;
 
-/** The commands that set or read the lifetimes of fields. All end in {@code FIELDS count ...}. */
+/** The commands that set or read the TTLs of fields. All end in {@code FIELDS count ...}. */
 final class FieldExpiryCommands {
   private static final Reply MISSING = Reply.of(-2);
-  private static final Reply NO_LIFETIME = Reply.of(-1);
+  private static final Reply NO_TTL = Reply.of(-1);
   private static final Reply CHANGED = Reply.of(1);
   private static final Reply DELETED = Reply.of(2);
 
@@ -24,16 +26,16 @@ final class FieldExpiryCommands {
       ExpiryCondition condition = ExpiryCondition.read(store, arguments, 3, start);
 
       List<Bytes> names = wordsBehindCount(arguments, start, 1);
-      long end = form.read(store, arguments, 2, 0);
-      Reply done = end > store.nowUnixMillis() ? CHANGED : DELETED;
+      Expiration wanted = form.read(store, arguments, 2, 0);
+      Reply done = store.isPast(wanted) ? DELETED : CHANGED;
       Hash hash = store.hash(arguments.key());
       return writeEach(
           hash,
           names,
-          (name, noEnd) -> {
-            Optional<Boolean> isAllowed = condition.expire(hash.field(name), end, noEnd);
+          (name, ofHash) -> {
+            Optional<Boolean> isAllowed = condition.expire(hash.field(name), wanted, ofHash);
             if (isAllowed.orElse(false)) {
-              hash.lifetime().markOwnEnd(name, end);
+              hash.ttl().markOwnTtl(name, wanted);
             }
             return isAllowed.map(is -> is ? done : Reply.of(0)).orElse(MISSING);
           });
@@ -41,31 +43,32 @@ final class FieldExpiryCommands {
   }
 
   static Reply hpersist(Store store, Arguments arguments) {
-    long end = store.allowedEnd(Value.NEVER);
+    Expiration wanted = store.grant(Expiration.NEVER);
     Hash hash = store.hash(arguments.key());
     return writeEach(
         hash,
         onlyFields(arguments),
-        (name, noEnd) ->
-            ExpiryCondition.HAS_LIFETIME
-                .expire(hash.field(name), end, noEnd)
-                .map(had -> had ? CHANGED : NO_LIFETIME)
+        (name, ofHash) ->
+            ExpiryCondition.HAS_TTL
+                .expire(hash.field(name), wanted, ofHash)
+                .map(had -> had ? CHANGED : NO_TTL)
                 .orElse(MISSING));
   }
 
   static Reply hgetex(Store store, Arguments arguments) {
     int start = indexOfFields(arguments, 2);
     List<Bytes> names = wordsBehindCount(arguments, start, 1);
-    Optional<Long> end = WriteOptions.read(store, arguments, 2, start, Set.of("persist"), 0).end();
+    Optional<Expiration> wanted =
+        WriteOptions.read(store, arguments, 2, start, Set.of("persist"), 0).expiration();
     Hash hash = store.hash(arguments.key());
     return writeEach(
         hash,
         names,
-        (name, noEnd) -> {
+        (name, ofHash) -> {
           Optional<Bytes> value = hash.field(name).bytes();
-          if (value.isPresent() && end.isPresent()) {
-            hash.field(name).expire(Value.within(end.get(), noEnd));
-            hash.lifetime().markOwnEnd(name, end.get());
+          if (value.isPresent() && wanted.isPresent()) {
+            hash.field(name).expire(MapTtl.limit(wanted.get(), ofHash));
+            hash.ttl().markOwnTtl(name, wanted.get());
           }
           return store.reply(value);
         });
@@ -90,15 +93,17 @@ final class FieldExpiryCommands {
       throw Unsupported.CONDITION.refusalOf("this condition");
     }
     Hash hash = store.hash(arguments.key());
-    return hash.lifetime()
+    return hash.ttl()
         .write(
             fields.keySet(),
-            noEnd -> {
-              long end = Value.within(options.end().orElseGet(store::defaultEnd), noEnd);
+            ofHash -> {
+              Expiration wanted =
+                  MapTtl.limit(options.expiration().orElseGet(store::defaultExpiration), ofHash);
               List<Boolean> stored =
                   Store.inParallel(
                       fields.entrySet(),
-                      pair -> set(hash, pair.getKey(), new Value(pair.getValue(), end), options));
+                      pair ->
+                          set(hash, pair.getKey(), new Value(pair.getValue(), wanted), options));
               return Reply.of(stored.contains(true));
             });
   }
@@ -108,11 +113,10 @@ final class FieldExpiryCommands {
     Cell field = hash.field(name);
     if (options.flags().isEmpty()) {
       field.set(value);
-    } else if (!field.atomically(
-        draft -> options.set(draft, value.bytes(), value.endUnixMillis()))) {
+    } else if (!field.atomically(draft -> options.set(draft, value.bytes(), value.expiration()))) {
       return false;
     }
-    options.end().ifPresent(end -> hash.lifetime().markOwnEnd(name, end));
+    options.expiration().ifPresent(wanted -> hash.ttl().markOwnTtl(name, wanted));
     return true;
   }
 
@@ -120,20 +124,20 @@ final class FieldExpiryCommands {
     return (store, arguments) -> {
       List<Bytes> names = onlyFields(arguments);
       Hash hash = store.hash(arguments.key());
-      long noEnd = hash.lifetime().end();
+      Expiration ofHash = hash.ttl().read();
       return forEach(
           names,
           name ->
               form.show(
-                  hash.field(name).end().map(end -> end == noEnd ? Value.NEVER : end),
+                  hash.field(name).expiration().map(stored -> MapTtl.ownExpiration(stored, ofHash)),
                   store.nowUnixMillis()));
     };
   }
 
-  /** {@code step} gets a field's name, and the end of the whole hash, which no field outlives. */
+  /** {@code step} gets a field's name, and the expiration of the whole hash. */
   private static Reply writeEach(
-      Hash hash, List<Bytes> names, BiFunction<Bytes, Long, Reply> step) {
-    return hash.lifetime().write(names, noEnd -> forEach(names, name -> step.apply(name, noEnd)));
+      Hash hash, List<Bytes> names, BiFunction<Bytes, Expiration, Reply> step) {
+    return hash.ttl().write(names, ofHash -> forEach(names, name -> step.apply(name, ofHash)));
   }
 
   /** Returns the reply for each field. If one is named twice, they take turns. */

@@ -3,7 +3,6 @@ package network.wcn.gateway.command;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +10,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.wcn.client.Pipeline;
 import network.wcn.client.RecordHandle;
 import network.wcn.client.Records;
@@ -22,7 +22,6 @@ import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
-import network.wcn.wire.encryption.UnreadableValueException;
 
 /** A hash, which is a map of the network. Its methods block. */
 final class Hash {
@@ -36,8 +35,8 @@ final class Hash {
     this.stored = stored;
   }
 
-  HashLifetime lifetime() {
-    return new HashLifetime(store, this, Database.endOfHash(stored));
+  HashTtl ttl() {
+    return new HashTtl(store, this, Database.ttlOfHash(stored));
   }
 
   Cell field(Bytes name) {
@@ -73,11 +72,11 @@ final class Hash {
   int setAll(Map<Bytes, Bytes> fields, Set<Bytes> counted) {
     Pipeline reads = store.records().pipeline();
     IntSupplier existing = count(reads, counted);
-    long end = lifetime().endForWrite(reads);
-    Expiration expiration = Value.expirationOf(store.orDefault(end));
+    Expiration ofHash = ttl().readForWrite(reads);
+    Expiration expiration = ttl().ofNewField(ofHash);
     Pipeline writes = store.records().pipeline();
     fields.forEach((name, value) -> writes.set(at(name), value, expiration));
-    lifetime().finishWrite(writes, fields.keySet(), end);
+    ttl().finishWrite(writes, fields.keySet(), ofHash);
     return existing.getAsInt();
   }
 
@@ -88,7 +87,7 @@ final class Hash {
     reads.run();
     Pipeline writes = store.records().pipeline();
     names.forEach(name -> writes.del(at(name)));
-    var _ = lifetime().unlessEmpty(lifetime().endAfter(writes));
+    var _ = ttl().unlessEmpty(ttl().readAfter(writes));
     return existing.getAsInt();
   }
 
@@ -125,9 +124,9 @@ final class Hash {
     return next;
   }
 
-  /** Runs a write of fields, which gets the end of one that is given no lifetime. */
-  Reply write(Collection<Bytes> names, LongFunction<Reply> write) {
-    return lifetime().write(names, end -> write.apply(store.orDefault(end)));
+  /** Runs a write of fields, which gets the expiration for a field that is given no TTL. */
+  Reply write(Collection<Bytes> names, Function<Expiration, Reply> write) {
+    return ttl().write(names, ofHash -> write.apply(ttl().ofNewField(ofHash)));
   }
 
   long size() {
@@ -139,11 +138,10 @@ final class Hash {
   }
 
   boolean exists() {
-    try {
-      return !page(1, Optional.empty()).entries().isEmpty();
-    } catch (UnreadableValueException _) {
-      return true;
-    }
+    Pipeline call = store.records().pipeline();
+    Supplier<Boolean> exists = exists(call);
+    call.run();
+    return exists.get();
   }
 
   /** Gives all fields to {@code consumer}, page by page; returns whether there are any. */
@@ -166,35 +164,37 @@ final class Hash {
     return cursor.isPresent();
   }
 
-  /** Returns when it ends, if it exists: without an end of its own, with its last field. */
-  Optional<Long> end() {
+  /** Returns when it expires, if it exists: without a TTL of its own, with its last field. */
+  Optional<Expiration> expiration() {
     if (!exists()) {
       return Optional.empty();
     }
-    return Optional.of(lifetime().end())
-        .filter(end -> end != Value.NEVER)
+    return Optional.of(ttl().read())
+        .filter(Expiration::isExplicit)
         .or(() -> {
-          List<Long> endsOfPages = new ArrayList<>();
-          forEachPage(
-              page -> endsOfPages.add(page.stream().mapToLong(Hash::endOf).max().orElseThrow()));
-          return endsOfPages.stream().max(Comparator.naturalOrder());
+          List<Expiration> ofPages = new ArrayList<>();
+          forEachPage(page ->
+              last(page.stream().map(entry -> entry.record().expiration()))
+                  .ifPresent(ofPages::add));
+          return last(ofPages.stream());
         });
   }
 
-  static long endOf(MapEntry entry) {
-    return Value.endOf(entry.record().expiration());
+  private static Optional<Expiration> last(Stream<Expiration> expirations) {
+    return expirations.reduce((one, other) -> other.isLaterThan(one) ? other : one);
   }
 
-  /** Copies all fields with their lifetimes into a hash that has none. */
+  /** Copies all fields with their TTLs into a hash that has none. */
   void copyTo(Hash other) {
     forEachPage(page -> Store.forEach(page, entry -> copy(entry, other)));
-    other.lifetime().setEnd(lifetime().end());
+    other.ttl().setNote(store.records().pipeline(), ttl().read());
   }
 
   private void copy(MapEntry entry, Hash other) {
-    other.field(entry.field()).set(new Value(entry.record().value(), endOf(entry)));
-    if (lifetime().isOwnEnd(entry.field(), endOf(entry))) {
-      other.lifetime().markOwnEnd(entry.field(), endOf(entry));
+    Value value = Value.of(entry.record());
+    other.field(entry.field()).set(value);
+    if (ttl().isOwnTtl(entry.field(), value.expiration())) {
+      other.ttl().markOwnTtl(entry.field(), value.expiration());
     }
   }
 
@@ -220,7 +220,7 @@ final class Hash {
       last.del(string()); // Also if there is none: a failed write could still take effect.
     }
     if (hadFields.get()) {
-      lifetime().setEnd(last, Value.NEVER);
+      ttl().setNote(last, Expiration.NEVER);
     } else {
       last.run();
     }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
 /** The commands of hashes, which are the network's maps; but for {@link FieldExpiryCommands}. */
@@ -35,7 +36,7 @@ final class HashCommands {
   }
 
   static Reply hexists(Store store, Arguments arguments) {
-    return Reply.of(field(store, arguments).end().isPresent());
+    return Reply.of(field(store, arguments).expiration().isPresent());
   }
 
   static Reply hlen(Store store, Arguments arguments) {
@@ -52,22 +53,23 @@ final class HashCommands {
     return Reply.OK;
   }
 
-  /** Runs a write of the command's one field, which gets the end that a new field has. */
-  static Reply writeField(Store store, Arguments arguments, BiFunction<Cell, Long, Reply> write) {
+  /** Runs a write of the command's one field, which gets the expiration for a new field. */
+  static Reply writeField(
+      Store store, Arguments arguments, BiFunction<Cell, Expiration, Reply> write) {
     return store
         .hash(arguments.key())
-        .write(List.of(arguments.at(2)), end -> write.apply(field(store, arguments), end));
+        .write(List.of(arguments.at(2)), ifNew -> write.apply(field(store, arguments), ifNew));
   }
 
   static Reply hsetnx(Store store, Arguments arguments) {
     return writeField(
         store,
         arguments,
-        (field, end) ->
+        (field, ifNew) ->
             field.atomically(draft -> {
               boolean isNew = draft.get().isEmpty();
               if (isNew) {
-                draft.set(new Value(arguments.at(3), end));
+                draft.set(new Value(arguments.at(3), ifNew));
               }
               return Reply.of(isNew);
             }));

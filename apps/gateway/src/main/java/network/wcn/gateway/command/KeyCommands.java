@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
 /**
@@ -46,13 +47,14 @@ final class KeyCommands {
     };
   }
 
-  private static boolean expire(Store store, Bytes key, long end, ExpiryCondition condition) {
-    if (condition.flags().isEmpty() && end <= store.nowUnixMillis()) {
+  private static boolean expire(
+      Store store, Bytes key, Expiration wanted, ExpiryCondition condition) {
+    if (condition.flags().isEmpty() && store.isPast(wanted)) {
       return delete(store, key);
     }
     Optional<Hash> hash = store.possibleHash(key);
     if (hash.isEmpty() || !condition.flags().isEmpty()) {
-      Optional<Boolean> ofString = condition.expire(store.string(key), end, Value.NEVER);
+      Optional<Boolean> ofString = condition.expire(store.string(key), wanted, Expiration.NEVER);
       if (ofString.isPresent() || hash.isEmpty()) {
         return ofString.orElse(false);
       }
@@ -60,24 +62,23 @@ final class KeyCommands {
     Pipeline call = store.records().pipeline();
     Supplier<Boolean> isString = call.exists(hash.get().string());
     Supplier<Boolean> isHash = hash.get().exists(call.ifAbsent());
-    Supplier<Long> oldEnd = hash.get().lifetime().endToChange(call);
+    Supplier<Expiration> old = hash.get().ttl().readToChange(call);
     call.run();
     boolean isAllowed =
         isString.get()
             ? condition.flags().isEmpty()
-            : isHash.get() && condition.allows(oldEnd.get(), end);
+            : isHash.get() && condition.allows(old.get(), wanted);
     if (isAllowed && isString.get()) {
-      store.string(key).expire(end);
+      store.string(key).expire(wanted);
     } else if (isAllowed) {
-      hash.get().lifetime().expire(oldEnd.get(), end);
+      hash.get().ttl().change(old.get(), wanted);
     }
     return isAllowed;
   }
 
   static Reply persist(Store store, Arguments arguments) {
     return Reply.of(
-        expire(
-            store, arguments.key(), store.allowedEnd(Value.NEVER), ExpiryCondition.HAS_LIFETIME));
+        expire(store, arguments.key(), store.grant(Expiration.NEVER), ExpiryCondition.HAS_TTL));
   }
 
   static Command.Handler ttl(TimeForm form) {
@@ -85,8 +86,8 @@ final class KeyCommands {
         form.show(
             store
                 .string(arguments.key())
-                .end()
-                .or(() -> store.possibleHash(arguments.key()).flatMap(Hash::end)),
+                .expiration()
+                .or(() -> store.possibleHash(arguments.key()).flatMap(Hash::expiration)),
             store.nowUnixMillis());
   }
 

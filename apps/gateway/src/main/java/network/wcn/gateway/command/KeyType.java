@@ -25,7 +25,7 @@ enum KeyType {
   static Optional<KeyType> of(Store store, Bytes key) {
     Optional<Hash> hash = store.possibleHash(key);
     if (hash.isEmpty()) {
-      return store.string(key).end().map(_ -> STRING);
+      return store.string(key).expiration().map(_ -> STRING);
     }
     Pipeline call = store.records().pipeline();
     Supplier<Optional<Expiration>> string = call.getExp(hash.get().string());

@@ -10,6 +10,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.copy.CopyReport;
 import network.wcn.gateway.copy.Item;
 import network.wcn.gateway.copy.Source;
@@ -75,9 +76,9 @@ public final class NamespaceSource implements Source {
         return later;
       }
       Item.Name name = new Item.Name(database.database().index(), key);
-      long hashEnd = hash.lifetime().end();
+      Expiration ofHash = hash.ttl().read();
       return consumer ->
-          page.entries().forEach(entry -> consumer.accept(itemOf(name, hashEnd, entry)));
+          page.entries().forEach(entry -> consumer.accept(itemOf(name, ofHash, entry)));
     } catch (UnreadableValueException _) {
       return later;
     }
@@ -90,7 +91,7 @@ public final class NamespaceSource implements Source {
       if (value.isEmpty()) {
         report.expired(name, Optional.empty());
       }
-      return value.map(found -> Item.ofString(name, found.bytes(), expiry(found.endUnixMillis())));
+      return value.map(found -> Item.ofString(name, found.bytes(), expiry(found.expiration())));
     } catch (UnreadableValueException e) {
       reportUnreadable(name, e);
       return Optional.empty();
@@ -100,27 +101,28 @@ public final class NamespaceSource implements Source {
   private void readHash(Store database, Bytes key, Consumer<Item> consumer) {
     Item.Name name = new Item.Name(database.database().index(), key);
     Hash hash = database.hash(key);
-    long hashEnd = hash.lifetime().end();
+    Expiration ofHash = hash.ttl().read();
     boolean exists =
         hash.forEachPage(
             store.records().skippingUnreadable(e -> reportUnreadable(name, e)),
-            page -> page.forEach(entry -> consumer.accept(itemOf(name, hashEnd, entry))));
+            page -> page.forEach(entry -> consumer.accept(itemOf(name, ofHash, entry))));
     if (!exists) {
       report.expired(name, Optional.empty());
     }
   }
 
-  private static Item itemOf(Item.Name name, long hashEnd, MapEntry entry) {
-    Optional<Long> ownExpiry = expiry(Hash.endOf(entry)).filter(end -> end < hashEnd);
+  private static Item itemOf(Item.Name name, Expiration ofHash, MapEntry entry) {
+    Expiration ofField = entry.record().expiration();
+    Optional<Long> ownExpiry = expiry(ofField).filter(_ -> ofHash.isLaterThan(ofField));
     return new Item(
-        name, Optional.of(entry.field()), entry.record().value(), expiry(hashEnd), ownExpiry);
+        name, Optional.of(entry.field()), entry.record().value(), expiry(ofHash), ownExpiry);
   }
 
   private void reportUnreadable(Item.Name name, UnreadableValueException failure) {
     report.skipped(name, failure.field(), String.valueOf(failure.getMessage()));
   }
 
-  private static Optional<Long> expiry(long endUnixMillis) {
-    return Optional.of(endUnixMillis).filter(end -> end < Value.NEVER);
+  private static Optional<Long> expiry(Expiration expiration) {
+    return Optional.of(expiration).filter(Expiration::isExplicit).map(Expiration::unixMillis);
   }
 }

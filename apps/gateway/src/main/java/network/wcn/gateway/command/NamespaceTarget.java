@@ -11,6 +11,7 @@ import java.util.stream.Gatherers;
 import network.wcn.client.OperationException;
 import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.copy.CopyReport;
 import network.wcn.gateway.copy.Item;
@@ -39,7 +40,7 @@ public final class NamespaceTarget implements Target {
 
   @Override
   public void write(List<Item> items) {
-    if (store.latestEnd() < Value.NEVER
+    if (store.latestExpiration().isExplicit()
         && items.stream().anyMatch(item -> item.expiry().isEmpty())) {
       report.warn(
           "keys without a TTL get this network's maximum, "
@@ -58,7 +59,7 @@ public final class NamespaceTarget implements Target {
             first.name(),
             database -> {
               // A hash whose TTL is too long must not be written without it.
-              var _ = first.keyExpiry().map(database::allowedEnd);
+              var _ = first.keyExpiry().map(TimeForm::expirationAt).map(database::grant);
               database.prepareWrite(first.name().key());
               Arguments arguments = commandFor(items);
               Reply _ =
@@ -105,10 +106,10 @@ public final class NamespaceTarget implements Target {
               Hash hash = database.hash(name.key());
               Pipeline call = database.records().pipeline();
               Supplier<Boolean> exists = hash.exists(call);
-              Supplier<Long> oldEnd = hash.lifetime().endToChange(call);
+              Supplier<Expiration> old = hash.ttl().readToChange(call);
               call.run();
               if (exists.get()) {
-                hash.lifetime().expire(oldEnd.get(), database.allowedEnd(unixMillis));
+                hash.ttl().change(old.get(), database.grant(TimeForm.expirationAt(unixMillis)));
               }
             })
         .ifPresent(reason -> report.skipped(name, Optional.empty(), "its TTL: " + reason));

@@ -29,7 +29,7 @@ final class ReservedKey {
     this.escaped = Database.FIRST.stored(key);
     this.isAmbiguous = Database.isEncoded(key);
     // A TTL note never has a note of its own, so this key is free, and listings skip it.
-    this.marker = store.stringAt(Database.endOfHash(Database.endOfHash(escaped)));
+    this.marker = store.stringAt(Database.ttlOfHash(Database.ttlOfHash(escaped)));
   }
 
   /** Returns the stored key that commands use now. */
@@ -57,11 +57,11 @@ final class ReservedKey {
 
   private void hideOriginal() {
     if (location().equals(unchanged)) {
-      marker.set(new Value(COPYING, store.latestEnd()));
+      marker.set(new Value(COPYING, store.latestExpiration()));
       store.stringAt(unchanged).get().ifPresent(store.stringAt(escaped)::set);
       new Hash(store, unchanged).copyTo(new Hash(store, escaped));
     }
-    marker.set(new Value(COPIED, store.latestEnd()));
+    marker.set(new Value(COPIED, store.latestExpiration()));
   }
 
   private void deleteOriginal() {
@@ -73,6 +73,6 @@ final class ReservedKey {
   }
 
   private boolean exists(Bytes stored) {
-    return store.stringAt(stored).end().isPresent() || new Hash(store, stored).exists();
+    return store.stringAt(stored).expiration().isPresent() || new Hash(store, stored).exists();
   }
 }

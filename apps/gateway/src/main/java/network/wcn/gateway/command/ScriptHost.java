@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 
@@ -21,7 +22,7 @@ final class ScriptHost implements Script.Host {
   private boolean hasUsedRecord;
 
   /** The record that has been read for this run. */
-  record Loaded(ScriptRecord record, Draft draft, long endOfNewField) {}
+  record Loaded(ScriptRecord record, Draft draft, Expiration ofNewField) {}
 
   /** Stops a run whose first record has not been read. */
   static final class RecordNeededException extends RuntimeException {
@@ -98,11 +99,11 @@ final class ScriptHost implements Script.Host {
     }
     hasUsedRecord = true;
     return needed.field().isPresent()
-        ? runOnField(loaded.get().draft, loaded.get().endOfNewField, arguments)
+        ? runOnField(loaded.get().draft, loaded.get().ofNewField, arguments)
         : command.handler().run(store, arguments);
   }
 
-  private static Reply runOnField(Draft field, long endIfNew, Arguments arguments) {
+  private static Reply runOnField(Draft field, Expiration ifNew, Arguments arguments) {
     Optional<Bytes> old = field.bytes();
     String name = arguments.name();
     return switch (name) {
@@ -111,11 +112,11 @@ final class ScriptHost implements Script.Host {
       case "hexists" -> Reply.of(old.isPresent());
       case "hstrlen" -> Reply.of(old.map(Bytes::size).orElse(0));
       case "hdel" -> Reply.of(field.take().isPresent());
-      case "hincrby" -> CounterCommands.hincrby(arguments).apply(field, endIfNew);
-      case "hincrbyfloat" -> CounterCommands.hincrbyfloat(arguments).apply(field, endIfNew);
+      case "hincrby" -> CounterCommands.hincrby(arguments).apply(field, ifNew);
+      case "hincrbyfloat" -> CounterCommands.hincrbyfloat(arguments).apply(field, ifNew);
       case "hset", "hmset", "hsetnx" -> {
         if (old.isEmpty() || !name.equals("hsetnx")) {
-          arguments.pairs(2).values().forEach(value -> field.set(new Value(value, endIfNew)));
+          arguments.pairs(2).values().forEach(value -> field.set(new Value(value, ifNew)));
         }
         yield name.equals("hmset") ? Reply.OK : Reply.of(old.isEmpty());
       }

@@ -16,6 +16,7 @@ import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.record.TtlPolicy;
 import network.wcn.gateway.resp.Reply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,17 +32,12 @@ public final class Store {
   /**
    * What the gateway's operator has chosen.
    *
-   * @param defaultTtl of what is written without a lifetime; the network's limit counts if that is
-   *     shorter
-   * @param shortensLifetimes whether one beyond the network's limit is shortened, and not refused
+   * @param defaultTtl see {@link TtlPolicy}, also for {@code shortensTtls}
    * @param allowsNonAtomic whether commands run that are atomic in Redis and cannot be here
    * @param separatesTypes whether a string and a hash may share a name, without {@code WRONGTYPE}
    */
   public record Options(
-      Duration defaultTtl,
-      boolean shortensLifetimes,
-      boolean allowsNonAtomic,
-      boolean separatesTypes) {}
+      Duration defaultTtl, boolean shortensTtls, boolean allowsNonAtomic, boolean separatesTypes) {}
 
   /** What all commands of a user share. */
   private record Shared(
@@ -198,43 +194,36 @@ public final class Store {
     return only.isPresent() ? Optional.empty() : Optional.of(hash(key));
   }
 
-  /** Returns the end of what is written without a lifetime now. */
-  long defaultEnd() {
-    return Value.imposed(Math.min(endAfter(shared.options.defaultTtl), latestEnd()));
+  boolean isPast(Expiration expiration) {
+    return expiration.unixMillis() <= nowUnixMillis();
   }
 
-  /** Returns the latest expiration that the network allows now, in Unix milliseconds. */
-  long latestEnd() {
-    return endAfter(records().maxTtl());
+  private TtlPolicy ttlPolicy() {
+    return new TtlPolicy(
+        shared.options.defaultTtl, records().maxTtl(), shared.options.shortensTtls);
   }
 
-  /** Returns the end of a field without a lifetime, in a hash with this end. */
-  long orDefault(long endOfHash) {
-    return endOfHash == Value.NEVER ? defaultEnd() : endOfHash;
+  /** Returns the expiration of what is written without a TTL now. */
+  Expiration defaultExpiration() {
+    return ttlPolicy().defaultExpiration(nowUnixMillis());
   }
 
-  private long endAfter(Duration ttl) {
-    return ttl.toSeconds() >= Expiration.NEVER.unixSeconds()
-        ? Value.NEVER
-        : Math.min(Value.NEVER, nowUnixMillis() + ttl.toMillis());
+  Expiration latestExpiration() {
+    return ttlPolicy().latest(nowUnixMillis());
   }
 
   /**
-   * Returns the end that a client asks for, as far as the network allows it.
+   * Returns the expiration that a client asks for, as far as the network allows it.
    *
    * @throws ErrorReplyException if it is too late, and may not be shortened
    */
-  long allowedEnd(long wantedUnixMillis) {
-    Duration max = records().maxTtl();
-    long latest = endAfter(max);
-    // A record ends at a whole second, so what PTTL shows may be a little more than the limit.
-    if (wantedUnixMillis >= latest + 1000 && !shared.options.shortensLifetimes) {
-      throw Unsupported.LONG_TTL.refusalSaying(
-          "this TTL is not supported: the network's maximum is " + TimeToLive.describe(max));
-    }
-    return wantedUnixMillis == Value.NEVER
-        ? Value.imposed(latest)
-        : Math.min(wantedUnixMillis, latest);
+  Expiration grant(Expiration wanted) {
+    return ttlPolicy()
+        .grant(wanted, nowUnixMillis())
+        .orElseThrow(() ->
+            Unsupported.LONG_TTL.refusalSaying(
+                "this TTL is not supported: the network's maximum is "
+                    + TimeToLive.describe(records().maxTtl())));
   }
 
   /** Refuses {@code subject} unless what is not atomic here is allowed. */

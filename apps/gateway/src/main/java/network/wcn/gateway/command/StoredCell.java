@@ -8,6 +8,7 @@ import network.wcn.client.OperationException;
 import network.wcn.client.Pipeline;
 import network.wcn.client.RecordHandle;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.Expiration;
 import network.wcn.wire.encryption.UnreadableValueException;
 
 /**
@@ -50,8 +51,8 @@ record StoredCell(Store store, RecordHandle record, boolean refusesHash) impleme
   }
 
   @Override
-  public Optional<Long> end() {
-    return record.getExp().map(Value::endOf);
+  public Optional<Expiration> expiration() {
+    return record.getExp();
   }
 
   /** That takes its version, which only a read of the value tells. */
@@ -73,19 +74,19 @@ record StoredCell(Store store, RecordHandle record, boolean refusesHash) impleme
 
   /** Adds the write to {@code call}, without blocking. */
   void set(Pipeline call, Value value) {
-    if (value.endUnixMillis() <= store.nowUnixMillis()) {
+    if (store.isPast(value.expiration())) {
       call.del(record);
     } else {
-      call.set(record, value.bytes(), Value.expirationOf(value.endUnixMillis()));
+      call.set(record, value.bytes(), value.expiration());
     }
   }
 
   @Override
-  public void expire(long endUnixMillis) {
-    if (endUnixMillis <= store.nowUnixMillis()) {
+  public void expire(Expiration expiration) {
+    if (store.isPast(expiration)) {
       delete();
     } else {
-      record.setExp(Value.expirationOf(endUnixMillis));
+      record.setExp(expiration);
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
 /**
@@ -41,30 +42,31 @@ final class StringCommands {
   }
 
   static Reply getex(Store store, Arguments arguments) {
-    Optional<Long> end =
-        WriteOptions.read(store, arguments, 2, arguments.count(), Set.of("persist"), 1).end();
+    Optional<Expiration> expiration =
+        WriteOptions.read(store, arguments, 2, arguments.count(), Set.of("persist"), 1)
+            .expiration();
     Cell string = store.checkedString(arguments.key());
     Optional<Bytes> value = string.bytes();
-    value.flatMap(_ -> end).ifPresent(string::expire);
+    value.flatMap(_ -> expiration).ifPresent(string::expire);
     return store.reply(value);
   }
 
   static Reply set(Store store, Arguments arguments) {
     WriteOptions options = optionsOfSet(store, arguments);
-    long end = options.end().orElseGet(store::defaultEnd);
+    Expiration expiration = options.expiration().orElseGet(store::defaultExpiration);
     Cell string =
         options.flags().equals(Set.of("nx"))
             ? store.string(arguments.key())
             : store.checkedString(arguments.key());
     if (options.flags().isEmpty()) {
-      string.set(new Value(arguments.at(2), end));
+      string.set(new Value(arguments.at(2), expiration));
       return Reply.OK;
     }
 
     return string.atomically(draft -> {
       Optional<Bytes> old = draft.bytes();
       Reply done =
-          !draft.isHash() && options.set(draft, arguments.at(2), end)
+          !draft.isHash() && options.set(draft, arguments.at(2), expiration)
               ? Reply.OK
               : Reply.Nil.INSTANCE;
       return options.has("get") ? Reply.orNil(old) : done;
@@ -79,7 +81,8 @@ final class StringCommands {
   static Optional<Value> valueOfPlainSet(Store store, Arguments arguments) {
     return Optional.of(optionsOfSet(store, arguments))
         .filter(options -> options.flags().isEmpty())
-        .map(options -> new Value(arguments.at(2), options.end().orElseGet(store::defaultEnd)));
+        .map(options ->
+            new Value(arguments.at(2), options.expiration().orElseGet(store::defaultExpiration)));
   }
 
   static Reply setnx(Store store, Arguments arguments) {
@@ -120,7 +123,7 @@ final class StringCommands {
         .checkedString(arguments.key())
         .atomically(draft -> {
           Bytes longer = draft.bytes().orElse(Bytes.empty()).concat(arguments.at(2));
-          draft.replace(longer, store.defaultEnd());
+          draft.replace(longer, store.defaultExpiration());
           return Reply.of(longer.size());
         });
   }
@@ -137,10 +140,10 @@ final class StringCommands {
   }
 
   static Reply mset(Store store, Arguments arguments) {
-    long end = store.defaultEnd();
+    Expiration expiration = store.defaultExpiration();
     Store.forEach(
         arguments.pairs(1).entrySet(),
-        pair -> store.string(pair.getKey()).set(new Value(pair.getValue(), end)));
+        pair -> store.string(pair.getKey()).set(new Value(pair.getValue(), expiration)));
     return Reply.OK;
   }
 }

@@ -1,9 +1,10 @@
 package network.wcn.gateway.command;
 
 import java.util.Optional;
+import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
-/** The four ways in which commands give and answer the end of a record, named like options. */
+/** The four ways in which commands give and answer an expiration, named like options. */
 enum TimeForm {
   /** Seconds from now. */
   EX(1000, false),
@@ -34,28 +35,33 @@ enum TimeForm {
   }
 
   /**
-   * Reads the lifetime in a word, and returns its end in milliseconds since the Unix epoch.
+   * Reads the time in a word.
    *
    * @param min the least number that this command takes
    * @throws ErrorReplyException if it is no such number, or more than the network allows
    */
-  long read(Store store, Arguments arguments, int index, long min) {
+  Expiration read(Store store, Arguments arguments, int index, long min) {
     long number = arguments.integer(index);
     long startMillis = isAbsolute ? 0 : store.nowUnixMillis();
     if (number < Math.max(min, Long.MIN_VALUE / unitMillis)
         || number > (Long.MAX_VALUE - startMillis) / unitMillis) {
       throw ErrorReplyException.invalidExpiry(arguments.name());
     }
-    return store.allowedEnd(Math.min(startMillis + number * unitMillis, Value.NEVER - 1000));
+    return store.grant(expirationAt(startMillis + number * unitMillis));
   }
 
-  /** Returns an end in this form: -1 for none, and -2 if there is no record. */
-  Reply show(Optional<Long> end, long nowUnixMillis) {
-    if (end.isEmpty() || end.get() >= Value.NEVER) {
-      return Reply.of(end.isEmpty() ? -2 : -1);
+  /** Returns the nearest expiration that can be stored as a TTL. */
+  static Expiration expirationAt(long unixMillis) {
+    return Expiration.ofUnixMillis(Math.clamp(unixMillis, 0, Expiration.NEVER.unixMillis() - 1000));
+  }
+
+  /** Returns an expiration in this form: -1 for no TTL, and -2 if there is no record. */
+  Reply show(Optional<Expiration> expiration, long nowUnixMillis) {
+    if (expiration.isEmpty() || !expiration.get().isExplicit()) {
+      return Reply.of(expiration.isEmpty() ? -2 : -1);
     }
-    long millis = isAbsolute ? end.get() : Math.max(0, end.get() - nowUnixMillis);
-    // Rounding down undoes the rounding up of the write; an exact end is rounded as Redis does.
-    return Reply.of((end.get() % 1000 == 0 ? millis : millis + unitMillis / 2) / unitMillis);
+    long millis = Math.max(0, expiration.get().unixMillis() - (isAbsolute ? 0 : nowUnixMillis));
+    // Rounding down undoes the network's rounding up. An exact time is rounded as Redis does.
+    return Reply.of((expiration.get().isExact() ? millis + unitMillis / 2 : millis) / unitMillis);
   }
 }

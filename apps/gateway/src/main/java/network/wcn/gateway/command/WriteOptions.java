@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 
 /**
  * The options of {@code SET} and its like.
  *
- * @param end what a lifetime or {@code PERSIST} asks for
+ * @param expiration what a TTL or {@code PERSIST} asks for
  * @param flags the other options, in lower case
  * @param compared the word behind {@code IFEQ} or {@code IFNE}
  */
-record WriteOptions(Optional<Long> end, Set<String> flags, Optional<Bytes> compared) {
+record WriteOptions(Optional<Expiration> expiration, Set<String> flags, Optional<Bytes> compared) {
   /** Of each of these groups a command takes one option. */
   private static final List<Set<String>> EXCLUSIVE =
       List.of(
@@ -24,7 +25,7 @@ record WriteOptions(Optional<Long> end, Set<String> flags, Optional<Bytes> compa
   /**
    * Reads the words from {@code from} up to {@code to}.
    *
-   * @param known the options of this command beside the four of lifetimes
+   * @param known the options of this command beside the four for TTLs
    * @param min the least time that this command takes
    */
   static WriteOptions read(
@@ -49,14 +50,14 @@ record WriteOptions(Optional<Long> end, Set<String> flags, Optional<Bytes> compa
       }
     }
     given.retainAll(known);
-    Optional<Long> end =
+    Optional<Expiration> expiration =
         given.remove("persist")
-            ? Optional.of(store.allowedEnd(Value.NEVER))
+            ? Optional.of(store.grant(Expiration.NEVER))
             : timeIndex.map(i ->
                 TimeForm.ofOption(arguments.option(i - 1))
                     .orElseThrow()
                     .read(store, arguments, i, min));
-    return new WriteOptions(end, given, compared);
+    return new WriteOptions(expiration, given, compared);
   }
 
   private static boolean excludeEachOther(Set<String> given) {
@@ -74,10 +75,10 @@ record WriteOptions(Optional<Long> end, Set<String> flags, Optional<Bytes> compa
   }
 
   /** Stores a value if the conditions hold, and returns whether they do. */
-  boolean set(Draft cell, Bytes value, long endUnlessKept) {
+  boolean set(Draft cell, Bytes value, Expiration unlessKept) {
     boolean isAllowed = allow(cell.bytes());
     if (isAllowed) {
-      cell.set(new Value(value, cell.end().filter(_ -> has("keepttl")).orElse(endUnlessKept)));
+      cell.set(new Value(value, cell.expiration().filter(_ -> has("keepttl")).orElse(unlessKept)));
     }
     return isAllowed;
   }

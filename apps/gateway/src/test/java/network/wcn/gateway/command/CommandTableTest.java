@@ -12,10 +12,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Holds the table of commands in the page against the code. */
+/** Holds the tables of commands in the page against the code. */
 class CommandTableTest {
   private static final Pattern NAME = Pattern.compile("`([A-Z_]+)`");
-  private static final String REFUSED = "**Refused:** ";
   private static final String SERVED = "served";
 
   @Test
@@ -23,27 +22,32 @@ class CommandTableTest {
     Map<String, String> inCode = new TreeMap<>();
     Commands.SERVED.forEach(command -> inCode.put(command.name(), SERVED));
     for (Unsupported kind : Unsupported.values()) {
-      kind.commands().forEach(name -> inCode.put(name, kind.reason()));
+      kind.commands()
+          .forEach(name -> inCode.put(name, kind.reason().toLowerCase(Locale.ROOT) + "."));
     }
 
     Map<String, String> inPage = new TreeMap<>();
-    for (String row : rows()) {
-      List<String> cells = List.of(row.split(" \\|", -1));
-      String text = cells.get(1).strip();
-      String verdict =
-          text.startsWith(REFUSED) ? text.substring(REFUSED.length()).split("\\.", -1)[0] : SERVED;
-      NAME.matcher(cells.getFirst())
-          .results()
-          .forEach(name -> inPage.put(name.group(1).toLowerCase(Locale.ROOT), verdict));
-    }
+    rows("kind").forEach(cells -> putAll(inPage, cells.get(1), SERVED));
+    rows("command").forEach(cells -> putAll(inPage, cells.getFirst(), SERVED));
+    rows("refused command")
+        .forEach(cells ->
+            putAll(inPage, cells.getFirst(), cells.get(1).strip().toLowerCase(Locale.ROOT)));
 
     assertEquals(inCode, inPage);
   }
 
-  private static List<String> rows() throws IOException {
+  private static void putAll(Map<String, String> verdicts, String cell, String verdict) {
+    NAME.matcher(cell)
+        .results()
+        .forEach(name -> verdicts.put(name.group(1).toLowerCase(Locale.ROOT), verdict));
+  }
+
+  /** Returns the cells of the table whose first column has this heading. */
+  private static List<List<String>> rows(String heading) throws IOException {
     return Files.readAllLines(Path.of("../../docs/reference/redis-commands.md")).stream()
-        .dropWhile(line -> !line.startsWith("| command |"))
+        .dropWhile(line -> !line.startsWith("| " + heading + " |"))
         .takeWhile(line -> line.startsWith("|"))
+        .map(line -> List.of(line.split(" \\|", -1)))
         .toList();
   }
 }

@@ -93,6 +93,16 @@ class TwoGatewaysTest {
   }
 
   @Test
+  void anExpirationOnAWholeSecondIsNotTakenForARoundedOne() {
+    network.advance(Duration.ofMillis(1_000 - network.now().toEpochMilli() % 1_000));
+    var _ = run(one, "SET s v EX 100");
+    network.advance(Duration.ofMillis(1));
+
+    assertEquals(Reply.of(100), run(other, "TTL s"));
+    assertEquals(Reply.of(1), run(other, "PEXPIRE s 99500 LT"));
+  }
+
+  @Test
   void persistRemovesADefaultTtl() {
     var _ = run(one, "INCR s; PERSIST s; INCR s");
     network.advance(Duration.ofDays(2));

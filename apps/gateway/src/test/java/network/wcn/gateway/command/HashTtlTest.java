@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HashLifetimeTest {
+class HashTtlTest {
   private static final Store.Options OPTIONS =
       new Store.Options(Records.UNLIMITED, false, true, false);
 
@@ -49,7 +49,7 @@ class HashLifetimeTest {
         "HSETEX h FXX EX 50 FIELDS 1 f 1; HSETEX h FNX EX 70 FIELDS 1 f 1; HINCRBY h f 1",
         "HSET g f 1 other 1; HEXPIRE g 50 FIELDS 1 f; RENAME g h"
       })
-  void aFieldKeepsItsOwnLifetimeWhenThatOfItsHashChanges(String requests) {
+  void aFieldKeepsItsOwnTtlWhenThatOfItsHashChanges(String requests) {
     var _ = run(store, "HSET h f 1 other 1; " + requests + "; EXPIRE h 100; EXPIRE h 900");
     assertEquals(List.of(50L, 900L), List.of(secondsOf("h", "f"), secondsOf("h", "other")));
 
@@ -59,7 +59,7 @@ class HashLifetimeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"HSET h f 2", "HPERSIST h FIELDS 1 f", "HSET h f 2; EXPIRE h 50"})
-  void aFieldThatHasLostItsOwnLifetimeFollowsItsHash(String requests) {
+  void aFieldThatHasLostItsOwnTtlFollowsItsHash(String requests) {
     var _ = run(store, "HSETEX h EX 50 FIELDS 1 f 1; " + requests + "; EXPIRE h 900");
     assertEquals(900, secondsOf("h", "f"));
   }
@@ -83,7 +83,7 @@ class HashLifetimeTest {
         "HGETEX h PERSIST FIELDS 1 f",
         "EXPIRE h 200"
       })
-  void whereverAnotherClientChangesTheLifetimeAllFieldsEndWithTheHash(String request) {
+  void whereverAnotherClientChangesTheTtlAllFieldsEndWithTheHash(String request) {
     AtomicInteger untilCut = new AtomicInteger();
     InstantSource cutting =
         () -> {

@@ -1,0 +1,53 @@
+package network.wcn.domain.record;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * The rules for a TTL on a whole map. Replicas expire only fields, so a map's expiration is copied
+ * to each field, and kept in a separate record for fields that are written later. A field can also
+ * have an earlier expiration of its own. {@link Expiration#NEVER} stands for a map without a TTL.
+ *
+ * <p>A client that changes the map's TTL writes the separate record and then the fields. A client
+ * that writes a field reads the separate record again afterwards. So at least one of the two sees
+ * the other's write, and corrects the field.
+ */
+public final class MapTtl {
+  private MapTtl() {}
+
+  /** Returns the expiration for a field that asks for {@code wanted}: none outlives its map. */
+  public static Expiration limit(Expiration wanted, Expiration ofMap) {
+    return wanted.isLaterThan(ofMap) ? ofMap : wanted;
+  }
+
+  /** Returns a field's expiration, or {@link Expiration#NEVER} if that is only its map's. */
+  public static Expiration ownExpiration(Expiration ofField, Expiration ofMap) {
+    return ofField.isExplicit() && ofField.unixMillis() == ofMap.unixMillis()
+        ? Expiration.NEVER
+        : ofField;
+  }
+
+  /**
+   * Returns whether a field takes the new expiration when that of its map changes.
+   *
+   * @param hasOwnTtl whether the field was given its expiration individually; finding out takes a
+   *     read, so it is asked last
+   */
+  public static boolean follows(
+      Expiration ofField, Expiration from, Expiration to, BooleanSupplier hasOwnTtl) {
+    return ofField.isLaterThan(to) || ofField.equals(from) || !hasOwnTtl.getAsBoolean();
+  }
+
+  /**
+   * Returns whether another client has changed the map's TTL while fields were being written.
+   *
+   * @param used the map's expiration that the fields were given
+   * @param latest what was read after writing them
+   */
+  public static boolean hasChanged(Expiration used, Expiration latest, long nowUnixMillis) {
+    if (latest.isExplicit()) {
+      return !latest.equals(used);
+    }
+    // The separate record expires with the map, and that must not be taken for a removed TTL.
+    return used.isExplicit() && used.unixMillis() >= nowUnixMillis + 1_000;
+  }
+}

@@ -1,0 +1,45 @@
+package network.wcn.domain.record;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Chooses expirations for writers that may leave out the TTL or ask for too long a one, as Redis
+ * clients do. An expiration that the writer did not ask for is {@linkplain Expiration#ofDefault
+ * marked}, so that it cannot be mistaken for the writer's own.
+ *
+ * @param defaultTtl of a record that is written without a TTL; it is capped at {@code maxTtl}
+ * @param maxTtl what the network allows
+ * @param shortensTtls whether a TTL above {@code maxTtl} is capped instead of rejected
+ */
+public record TtlPolicy(Duration defaultTtl, Duration maxTtl, boolean shortensTtls) {
+  /** Returns the expiration of a record that is written without a TTL. */
+  public Expiration defaultExpiration(long nowUnixMillis) {
+    Duration ttl = defaultTtl.compareTo(maxTtl) < 0 ? defaultTtl : maxTtl;
+    return Expiration.ofDefault(after(ttl, nowUnixMillis).unixSeconds());
+  }
+
+  /** Returns the latest expiration that the network allows. */
+  public Expiration latest(long nowUnixMillis) {
+    return after(maxTtl, nowUnixMillis);
+  }
+
+  /** Returns what is stored for a writer that asks for {@code wanted}, or empty to reject it. */
+  public Optional<Expiration> grant(Expiration wanted, long nowUnixMillis) {
+    Expiration latest = latest(nowUnixMillis);
+    if (wanted.unixMillis() <= latest.unixMillis()) {
+      return Optional.of(wanted);
+    }
+    // Some servers round up to a second, so a TTL that was read back can exceed the maximum.
+    if (wanted.unixMillis() >= latest.unixMillis() + 1_000 && !shortensTtls) {
+      return Optional.empty();
+    }
+    return Optional.of(wanted.isExplicit() ? latest : Expiration.ofDefault(latest.unixSeconds()));
+  }
+
+  private static Expiration after(Duration ttl, long nowUnixMillis) {
+    return ttl.toSeconds() >= Expiration.NEVER.unixSeconds() - nowUnixMillis / 1_000 - 1
+        ? Expiration.NEVER
+        : Expiration.ofUnixMillis(nowUnixMillis + ttl.toMillis());
+  }
+}

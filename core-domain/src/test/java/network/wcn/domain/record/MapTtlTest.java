@@ -1,0 +1,57 @@
+package network.wcn.domain.record;
+
+import static network.wcn.domain.record.Expiration.NEVER;
+import static network.wcn.domain.record.Expiration.ofDefault;
+import static network.wcn.domain.record.Expiration.ofUnixMillis;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class MapTtlTest {
+  private static final Expiration EARLY = ofUnixMillis(10_200);
+  private static final Expiration MIDDLE = ofUnixMillis(50_200);
+  private static final Expiration LATE = ofUnixMillis(90_200);
+
+  @Test
+  void noFieldOutlivesItsMap() {
+    assertEquals(EARLY, MapTtl.limit(EARLY, MIDDLE));
+    assertEquals(50_200, MapTtl.limit(ofUnixMillis(50_201), MIDDLE).unixMillis());
+    assertEquals(MIDDLE, MapTtl.limit(NEVER, MIDDLE));
+  }
+
+  @Test
+  void theTtlOfAMapReplacesEvenAShorterDefaultTtl() {
+    assertEquals(LATE, MapTtl.limit(ofDefault(20), LATE));
+    assertTrue(MapTtl.limit(ofDefault(20), NEVER).isDefault());
+  }
+
+  @Test
+  void aFieldThatExpiresWithItsMapHasNoTtlOfItsOwn() {
+    assertEquals(NEVER, MapTtl.ownExpiration(MIDDLE, MIDDLE));
+    assertEquals(50_199, MapTtl.ownExpiration(ofUnixMillis(50_199), MIDDLE).unixMillis());
+  }
+
+  @Test
+  void onlyAnEarlierTtlOfItsOwnKeepsAFieldFromFollowingItsMap() {
+    assertFalse(MapTtl.follows(EARLY, MIDDLE, LATE, () -> true));
+    assertTrue(MapTtl.follows(EARLY, MIDDLE, LATE, () -> false));
+    assertTrue(MapTtl.follows(MIDDLE, MIDDLE, LATE, () -> true));
+    assertTrue(MapTtl.follows(MIDDLE, LATE, EARLY, () -> true));
+  }
+
+  @Test
+  void aWriterNoticesThatTheTtlWasSetChangedOrRemoved() {
+    assertTrue(MapTtl.hasChanged(NEVER, MIDDLE, 0));
+    assertTrue(MapTtl.hasChanged(LATE, MIDDLE, 0));
+    assertTrue(MapTtl.hasChanged(MIDDLE, NEVER, 0));
+    assertFalse(MapTtl.hasChanged(MIDDLE, MIDDLE, 0));
+    assertFalse(MapTtl.hasChanged(ofDefault(20), NEVER, 0));
+  }
+
+  @Test
+  void aTtlThatHasRunOutDoesNotCountAsRemoved() {
+    assertFalse(MapTtl.hasChanged(MIDDLE, NEVER, 50_100));
+  }
+}
