@@ -47,6 +47,16 @@ class ScriptsTest {
     return client.pipeline(List.of(requests));
   }
 
+  @Test
+  void aRefusalNamesAnUnknownCommandUnlessItCouldBeAPassword() {
+    List<String> replies =
+        send(eval("redis.call('JSON.GET')", "0"), eval("redis.call('sixteen_letters_')", "0"));
+
+    assertThat(replies.getFirst())
+        .contains("NOPERM Unknown command called from script: 'json.get';");
+    assertThat(replies.getLast()).contains("NOPERM Unknown command called from script;");
+  }
+
   /** These are the steps of Laravel's login throttle. */
   @Test
   void aThrottleThatCreatesItsCounterByScriptStopsAtItsLimitUntilTheWindowEnds() {

@@ -76,9 +76,12 @@ final class ScriptHost implements Script.Host {
 
   /** Redis may know the command, so the script must not go on as if it did not. */
   private static ErrorReplyException unknown(Arguments arguments) {
-    return Unsupported.of(arguments.name())
+    String name = arguments.name();
+    String shown = name.matches(Unsupported.LOGGABLE_NAME) ? ": '" + name + "'" : "";
+    return Unsupported.of(name)
         .map(cause -> refusal(cause, arguments))
-        .orElseGet(() -> Unsupported.COMMAND.refusalSaying("Unknown command called from script"));
+        .orElseGet(
+            () -> Unsupported.COMMAND.refusalSaying("Unknown command called from script" + shown));
   }
 
   private static ErrorReplyException refusal(Unsupported cause, Arguments arguments) {

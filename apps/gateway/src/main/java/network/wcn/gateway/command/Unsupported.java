@@ -67,6 +67,12 @@ public enum Unsupported {
   SCRIPT_LIMIT("a script reached a limit", "see docs/use/redis-scripts.md#limits"),
   SCRIPTS_OFF("scripts are turned off", "set GATEWAY_SCRIPTS=true");
 
+  /**
+   * Matches the names of unknown commands that may be logged. They are shorter than any password,
+   * which somebody may have typed as a command.
+   */
+  public static final String LOGGABLE_NAME = "[\\w.]{1,15}";
+
   private static final Map<String, Unsupported> BY_COMMAND =
       Arrays.stream(values())
           .flatMap(kind -> kind.commands().stream().map(name -> Map.entry(name, kind)))

@@ -19,9 +19,8 @@ final class Refusals {
   private static final Logger log = LoggerFactory.getLogger(Refusals.class);
 
   private static final String UNKNOWN = "ERR unknown command '";
-
-  /** Shorter than any password, which somebody may have typed as a command. */
-  private static final Pattern UNKNOWN_NAME = Pattern.compile(UNKNOWN + "[\\w.]{1,15}'");
+  private static final Pattern UNKNOWN_NAME =
+      Pattern.compile(UNKNOWN + Unsupported.LOGGABLE_NAME + "'");
 
   private static final int MAX_KINDS_PER_CAUSE = 128;
   private static final int MAX_LOGGED_CHARACTERS = 300;
