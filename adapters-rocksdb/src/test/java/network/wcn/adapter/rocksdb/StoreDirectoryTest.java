@@ -123,6 +123,13 @@ final class StoreDirectoryTest {
   }
 
   @Test
+  void theRefusalOfAnotherEnginesDatabaseNamesTheSettingThatOpensIt() throws IOException {
+    Files.writeString(parent.resolve("FORMAT"), "sqlite 1\n");
+    String message = refused(parent).toString();
+    assertTrue(message.contains("set STORAGE_BACKEND"), message);
+  }
+
+  @Test
   void anInterruptedCreationGoesOn() throws IOException {
     Path directory = made();
     Files.move(directory.resolve("FORMAT"), directory.resolve("FORMAT.partial"));

@@ -9,6 +9,10 @@ public record StoreFormat(String engine, int number) {
       "If it is this server's database and the file was lost or damaged, put the file"
           + " back, or keep the directory and start with an empty one, which is rebuilt from the other replicas";
 
+  private static final String IF_OTHER_ENGINE =
+      "If another storage engine made it, set STORAGE_BACKEND to that engine, and WCN_CLASS_PATH"
+          + " too unless it is built in. ";
+
   String text() {
     return engine + " " + number;
   }
@@ -16,7 +20,8 @@ public record StoreFormat(String engine, int number) {
   /** Refuses {@code text}, found in {@code directory}, if this engine cannot read what it names. */
   void check(Path directory, String text) {
     String[] words = text.split(" ", -1);
-    if (words.length != 2 || !words[0].equals(engine) || !words[1].matches("[1-9][0-9]{0,5}")) {
+    boolean isWellFormed = words.length == 2 && words[1].matches("[1-9][0-9]{0,5}");
+    if (!isWellFormed || !words[0].equals(engine)) {
       throw new StoreException(
           StoreException.Kind.FOREIGN,
           directory
@@ -25,6 +30,7 @@ public record StoreFormat(String engine, int number) {
               + "\" where \""
               + engine
               + " <n>\" is expected. "
+              + (isWellFormed ? IF_OTHER_ENGINE : "")
               + IF_DAMAGED);
     }
     if (Integer.parseInt(words[1]) > number) {

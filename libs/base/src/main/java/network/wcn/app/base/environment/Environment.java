@@ -233,7 +233,9 @@ public final class Environment {
   private String checkedForExamples(Given variable, String text) {
     if (ExampleKeys.contains(text)) {
       problem(
-          variable.name(), "contains a publicly known key", "one of your own: wcn key generate");
+          variable.name(),
+          "contains a publicly known key",
+          "one of your own: " + ExampleKeys.commandToReplace(text));
     }
     return text;
   }

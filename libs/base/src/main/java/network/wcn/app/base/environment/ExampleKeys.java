@@ -3,11 +3,13 @@ package network.wcn.app.base.environment;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Recognises secret keys that others know or can guess, so that no server starts with one. */
 final class ExampleKeys {
   private static final int SIZE_BYTES = 32;
+  private static final Pattern HEX_KEY = Pattern.compile("(0x)?\\p{XDigit}{64}");
 
   /** Random keys have about 30 different bytes. */
   private static final int FEW_DIFFERENT_BYTES = 12;
@@ -37,16 +39,20 @@ final class ExampleKeys {
   static boolean contains(String text) {
     byte[] key;
     try {
-      String digits = text.startsWith("0x") ? text.substring(2) : text;
       key =
-          digits.length() == 2 * SIZE_BYTES
-              ? HexFormat.of().parseHex(digits)
+          HEX_KEY.matcher(text).matches()
+              ? HexFormat.of().parseHex(text, text.length() - 2 * SIZE_BYTES, text.length())
               : Base64.getDecoder().decode(text);
     } catch (IllegalArgumentException _) {
       return false;
     }
     return key.length == SIZE_BYTES
         && (PUBLISHED.contains(HexFormat.of().formatHex(key)) || hasPattern(key));
+  }
+
+  /** Returns a command that prints a new key in the same encoding as {@code key}. */
+  static String commandToReplace(String key) {
+    return HEX_KEY.matcher(key).matches() ? "openssl rand -hex 32" : "wcn key generate";
   }
 
   private static boolean hasPattern(byte[] key) {

@@ -99,6 +99,14 @@ class EnvironmentTest {
   }
 
   @Test
+  void theAdviceForAKnownHexKeyMakesAnotherHexKey() {
+    String known = "0x" + "07".repeat(32);
+
+    assertTrue(ExampleKeys.contains(known));
+    assertEquals("openssl rand -hex 32", ExampleKeys.commandToReplace(known));
+  }
+
+  @Test
   void aKeyWithoutPaddingIsRefused() {
     problemsOf(Map.of("PORT", "1", "SECRET_KEY", KEY.replace("=", "")));
   }
