@@ -19,7 +19,7 @@ final class ProviderOptions {
       paramLabel = "URL",
       description =
           "URL of the chain's RPC provider or of a voter, with the scheme ws, wss, http,"
-              + " https or raft (default: "
+              + " https, raft or that of a chain adapter (default: "
               + ContractVariables.URL
               + ").")
   private @Nullable String url;
