@@ -30,7 +30,7 @@ public final class GatewayServer {
   private final ClientApp app;
   private final InstantSource clock;
 
-  /** {@code clock} is the one from which the client library counts lifetimes. */
+  /** {@code clock} is the one from which the client library counts TTLs. */
   GatewayServer(GatewaySettings settings, ClientApp app, InstantSource clock) {
     this.settings = settings;
     this.app = app;

@@ -70,7 +70,7 @@ public sealed interface Action {
       return runOn(store.metered(reserve));
     }
 
-    /** Returns whether it may empty a hash, which ends the lifetime that later fields would get. */
+    /** Returns whether it may empty a hash, which removes the TTL that later fields would get. */
     public boolean removesFields() {
       return command.equals("hdel") || command.equals("hgetdel");
     }
