@@ -38,7 +38,7 @@ record ExpiryCondition(Set<String> flags, boolean needsMark) {
 
   boolean allows(Expiration old, Expiration wanted) {
     // An expiration that the network has rounded up is compared with one that it would round up.
-    Expiration compared = old.isExact() || !wanted.isExact() ? wanted : wanted.withDetail(0);
+    Expiration compared = old.isExact() ? wanted : wanted.withDetail(0);
     return !flags.contains(old.isExplicit() ? "nx" : "xx")
         && (!flags.contains("persist") || !old.equals(Expiration.NEVER))
         && (!flags.contains("gt") || compared.isLaterThan(old))
@@ -53,7 +53,7 @@ record ExpiryCondition(Set<String> flags, boolean needsMark) {
   Optional<Boolean> expire(Cell cell, Expiration wanted, Expiration ofHash) {
     Expiration limited = MapTtl.limit(wanted, ofHash);
     if (flags.isEmpty()) {
-      return Optional.of(expireIf(cell.findsToChange(), cell, limited)).filter(found -> found);
+      return expireIf(cell.findsToChange(), cell, limited) ? Optional.of(true) : Optional.empty();
     }
     return cell.atomically(draft ->
         draft

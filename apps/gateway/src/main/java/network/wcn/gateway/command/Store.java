@@ -32,7 +32,8 @@ public final class Store {
   /**
    * What the gateway's operator has chosen.
    *
-   * @param defaultTtl see {@link TtlPolicy}, also for {@code shortensTtls}
+   * @param defaultTtl the TTL of a key that is written without one
+   * @param shortensTtls whether a TTL above the network's maximum is capped instead of refused
    * @param allowsNonAtomic whether commands run that are atomic in Redis and cannot be here
    * @param separatesTypes whether a string and a hash may share a name, without {@code WRONGTYPE}
    */
