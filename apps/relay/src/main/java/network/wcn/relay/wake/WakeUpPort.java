@@ -59,6 +59,7 @@ public final class WakeUpPort implements WakeUpSender {
   private static final Bytes IPV4_MAPPED = Bytes.fromHex("00000000000000000000ffff");
 
   private final SecureRandom random = new SecureRandom();
+  private final WakeUpCodec codec = new WakeUpCodec();
   private final Map<Bytes, ScheduledFuture<?>> unconfirmed = new HashMap<>();
   private final Metrics.Counter confirmed;
   private final Metrics.Counter unanswered;
@@ -133,22 +134,22 @@ public final class WakeUpPort implements WakeUpSender {
   }
 
   private void take(Bytes packet, InetSocketAddress sender, Consumer<WakeUp> relay) {
-    if (WakeUpPacket.isConfirmation(packet)) {
-      ScheduledFuture<?> repetition = unconfirmed.remove(WakeUpPacket.nonce(packet));
+    if (WakeUpCodec.isConfirmation(packet)) {
+      ScheduledFuture<?> repetition = unconfirmed.remove(WakeUpCodec.nonce(packet));
       if (repetition != null) {
         repetition.cancel(false);
         confirmed.increment();
       }
       return;
     }
-    Optional<WakeUp> wakeUp = WakeUpPacket.open(packet, address.key());
+    Optional<WakeUp> wakeUp = codec.open(packet, address.key());
     if (wakeUp.isEmpty()) {
       invalid.increment();
       return;
     }
     received.increment();
     relay.accept(wakeUp.get());
-    write(WakeUpPacket.confirmation(packet), sender);
+    write(WakeUpCodec.confirmation(packet), sender);
   }
 
   @Override
@@ -161,10 +162,10 @@ public final class WakeUpPort implements WakeUpSender {
    * content.
    */
   private void attempt(RelayAddress relay, WakeUp wakeUp, int attemptsBefore) {
-    byte[] drawn = new byte[WakeUpPacket.NONCE_SIZE_BYTES];
+    byte[] drawn = new byte[WakeUpCodec.NONCE_SIZE_BYTES];
     random.nextBytes(drawn);
     Bytes nonce = Bytes.wrap(drawn);
-    write(WakeUpPacket.seal(wakeUp, relay.key(), nonce), socketAddress(relay));
+    write(codec.seal(wakeUp, relay.key(), nonce), socketAddress(relay));
     if (unconfirmed.size() >= MAX_UNCONFIRMED) {
       unanswered.increment();
       return;

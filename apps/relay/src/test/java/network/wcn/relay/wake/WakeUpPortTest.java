@@ -44,6 +44,7 @@ class WakeUpPortTest {
           new Position(2, 3));
   private static final WakeUp WAKE_UP = new WakeUp(CLIENT, LARGEST, Optional.of(LARGEST.id()));
 
+  private final WakeUpCodec codec = new WakeUpCodec();
   private final EventLoop thread =
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()).next();
   private final InetSocketAddress anyPort =
@@ -68,8 +69,8 @@ class WakeUpPortTest {
       thread.execute(() -> port.send(new RelayAddress(location, KEY), WAKE_UP));
       Bytes first = receive(peer);
       Bytes second = receive(peer);
-      assertEquals(Optional.of(WAKE_UP.shortened()), WakeUpPacket.open(second, KEY));
-      assertEquals(Optional.of(WAKE_UP), WakeUpPacket.open(first, KEY));
+      assertEquals(Optional.of(WAKE_UP.shortened()), codec.open(second, KEY));
+      assertEquals(Optional.of(WAKE_UP), codec.open(first, KEY));
       assertTrue(second.size() + Message.MAX_SMALL_BYTES + 8 <= 1280, "size " + second.size());
     }
   }
@@ -78,15 +79,15 @@ class WakeUpPortTest {
   void onlyAWakeUpWithTheKeyOfTheRouteIsTakenAndConfirmed() throws IOException {
     List<WakeUp> taken = new CopyOnWriteArrayList<>();
     port.start(taken::add);
-    Bytes good = WakeUpPacket.seal(WAKE_UP, port.address().key(), KEY.slice(0, 12));
-    Bytes wrongKey = WakeUpPacket.seal(WAKE_UP, KEY, CLIENT.publicKey().slice(0, 12));
+    Bytes good = codec.seal(WAKE_UP, port.address().key(), KEY.slice(0, 12));
+    Bytes wrongKey = codec.seal(WAKE_UP, KEY, CLIENT.publicKey().slice(0, 12));
     try (DatagramSocket peer = new DatagramSocket(anyPort)) {
       for (Bytes packet : List.of(Bytes.of((byte) 1), wrongKey, good.slice(0, 500), good)) {
         peer.send(
             new DatagramPacket(
                 packet.toArray(), packet.size(), WakeUpPort.socketAddress(port.address())));
       }
-      assertEquals(WakeUpPacket.confirmation(good), receive(peer));
+      assertEquals(WakeUpCodec.confirmation(good), receive(peer));
       assertEquals(List.of(WAKE_UP), taken);
     }
   }

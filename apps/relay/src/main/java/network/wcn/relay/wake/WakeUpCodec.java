@@ -15,7 +15,7 @@ import network.wcn.relay.rules.WakeUp;
 import network.wcn.relay.store.TopicRecords;
 
 /**
- * The bytes of a wake-up and of its confirmation.
+ * Encodes and decodes wake-ups and their confirmations. Not thread-safe.
  *
  * <pre>
  * wake-up       1, nonce (12), AES-256-GCM under the receiver's key of:
@@ -24,7 +24,7 @@ import network.wcn.relay.store.TopicRecords;
  * confirmation  2, the nonce of the wake-up
  * </pre>
  */
-final class WakeUpPacket {
+final class WakeUpCodec {
   static final int NONCE_SIZE_BYTES = 12;
 
   private static final byte WAKE_UP = 1;
@@ -39,9 +39,18 @@ final class WakeUpPacket {
   private static final int FIELD_AT = PREVIOUS_AT + 32;
   private static final int VALUE_AT = FIELD_AT + TopicRecords.FIELD_SIZE_BYTES;
 
-  private WakeUpPacket() {}
+  /** Creating a cipher takes longer than using it for one packet. */
+  private final Cipher cipher;
 
-  static Bytes seal(WakeUp wakeUp, Bytes key, Bytes nonce) {
+  WakeUpCodec() {
+    try {
+      this.cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has AES-GCM", e);
+    }
+  }
+
+  Bytes seal(WakeUp wakeUp, Bytes key, Bytes nonce) {
     Message message = wakeUp.message();
     Bytes plain =
         Bytes.utf8(message.topic().hex())
@@ -54,12 +63,12 @@ final class WakeUpPacket {
   }
 
   /** Returns the wake-up in a packet, if it was sealed with {@code key}. */
-  static Optional<WakeUp> open(Bytes packet, Bytes key) {
+  Optional<WakeUp> open(Bytes packet, Bytes key) {
     if (packet.size() < HEADER_SIZE_BYTES + VALUE_AT + TAG_SIZE_BYTES || packet.at(0) != WAKE_UP) {
       return Optional.empty();
     }
     Bytes sealed = packet.slice(HEADER_SIZE_BYTES, packet.size());
-    return crypt(Cipher.DECRYPT_MODE, key, nonce(packet), sealed).flatMap(WakeUpPacket::decode);
+    return crypt(Cipher.DECRYPT_MODE, key, nonce(packet), sealed).flatMap(WakeUpCodec::decode);
   }
 
   private static Optional<WakeUp> decode(Bytes plain) {
@@ -86,9 +95,8 @@ final class WakeUpPacket {
     return packet.slice(1, HEADER_SIZE_BYTES);
   }
 
-  private static Optional<Bytes> crypt(int mode, Bytes key, Bytes nonce, Bytes input) {
+  private Optional<Bytes> crypt(int mode, Bytes key, Bytes nonce, Bytes input) {
     try {
-      Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
       cipher.init(
           mode,
           new SecretKeySpec(key.unsafeArray(), "AES"),
@@ -97,7 +105,7 @@ final class WakeUpPacket {
     } catch (AEADBadTagException _) {
       return Optional.empty();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has AES-GCM", e);
+      throw new IllegalStateException("a wake-up needs a key of 32 bytes and a new nonce", e);
     }
   }
 }
