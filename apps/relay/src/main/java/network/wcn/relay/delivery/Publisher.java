@@ -18,6 +18,7 @@ import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
 import network.wcn.relay.rules.Route;
 import network.wcn.relay.rules.Topic;
+import network.wcn.relay.rules.TopicState;
 
 /**
  * Stores the messages of one connection in one topic, and wakes the relays of their subscribers.
@@ -57,6 +58,13 @@ final class Publisher {
     this.store = context.store();
     this.topic = topic;
     this.known = new Publications(client, context.options().random().nextLong());
+  }
+
+  /** Takes a read of the whole topic that has just ended, in place of its own first read. */
+  void startFrom(TopicState whole) {
+    known.add(whole);
+    isRead = true;
+    readAtNanos = context.timers().nanos();
   }
 
   /**

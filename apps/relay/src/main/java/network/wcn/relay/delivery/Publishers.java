@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import network.wcn.relay.rules.Caller;
 import network.wcn.relay.rules.Publication;
 import network.wcn.relay.rules.Topic;
+import network.wcn.relay.rules.TopicState;
 
 /**
  * Publishes for one connection, and keeps the {@link Publisher}s of the topics that it has lately
@@ -59,6 +60,13 @@ final class Publishers {
                     Futures.inOrder(
                         ofTopic,
                         each -> hold.repeat(() -> publisher.apply(each.topic()).publish(each)))));
+  }
+
+  /** Saves the read before the first message, if {@code page} is the whole topic. */
+  void prepare(Topic topic, TopicState page) {
+    if (page.nextMicros().isEmpty() && !byTopic.containsKey(topic)) {
+      publisherOf(topic).startFrom(page);
+    }
   }
 
   private Publisher publisherOf(Topic topic) {

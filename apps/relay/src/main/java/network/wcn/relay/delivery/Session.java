@@ -17,6 +17,7 @@ import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Outbox;
 import network.wcn.relay.rules.RefusedException;
 import network.wcn.relay.rules.Topic;
+import network.wcn.relay.rules.TopicState;
 import network.wcn.relay.rules.WakeUp;
 
 /** One connection of a client: runs its requests, and pushes its messages. */
@@ -98,7 +99,7 @@ public final class Session {
     request.subscription().ifPresent(subscribing::add);
     return Futures.inOrder(
             request.subscription().stream().toList(),
-            topic -> hold.repeat(() -> subscriptions.subscribe(this, topic)))
+            topic -> subscribe(topic, hold, /* mayPublishSoon= */ true))
         .thenCompose(_ -> publishers.publish(request.publications(), sinceNanos));
   }
 
@@ -109,7 +110,7 @@ public final class Session {
     return Futures.inParallel(
             new LinkedHashSet<>(named),
             topic ->
-                Futures.outcome(hold.repeat(() -> subscriptions.subscribe(this, topic)))
+                Futures.outcome(subscribe(topic, hold, /* mayPublishSoon= */ named.size() == 1))
                     .thenAccept(outcome -> {
                       if (outcome.isPresent() && outcome.get().kind().isTransient()) {
                         throw outcome.get();
@@ -117,6 +118,16 @@ public final class Session {
                       outcome.ifPresent(refusal -> refusals.put(topic, refusal));
                     }))
         .thenApply(_ -> new Answer.Subscribed(named, refusals));
+  }
+
+  /**
+   * An SDK subscribes to a single topic when it pairs, and then publishes there. It subscribes to
+   * many at once when it reconnects, and most of those stay idle.
+   */
+  private CompletableFuture<?> subscribe(Topic topic, Hold hold, boolean mayPublishSoon) {
+    Consumer<TopicState> whenRead =
+        mayPublishSoon ? page -> publishers.prepare(topic, page) : _ -> {};
+    return hold.repeat(() -> subscriptions.subscribe(this, topic, whenRead));
   }
 
   private CompletableFuture<?> receive(Map.Entry<Topic, Set<Long>> pushIds) {

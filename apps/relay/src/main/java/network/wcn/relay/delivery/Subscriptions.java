@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import network.wcn.relay.rules.Backlog;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Cursor;
@@ -60,8 +61,13 @@ final class Subscriptions {
     return topics.size();
   }
 
-  /** Subscribes a connection, and offers it the waiting messages. */
-  CompletableFuture<Boolean> subscribe(Session session, Topic topic) {
+  /**
+   * Subscribes a connection, and offers it the waiting messages.
+   *
+   * @param whenRead gets the topic's first page
+   */
+  CompletableFuture<Boolean> subscribe(
+      Session session, Topic topic, Consumer<TopicState> whenRead) {
     boolean isNew = !session.topics().contains(topic);
     int max = context.limits().maxSubscriptions();
     if (isNew && session.topics().size() >= max) {
@@ -84,7 +90,10 @@ final class Subscriptions {
     return store
         .read(topic)
         .thenCompose(page -> withRoute(session, topic, page))
-        .thenCompose(page -> offer(topic, subscribers, page, Map.of(session, backlog)))
+        .thenCompose(page -> {
+          whenRead.accept(page);
+          return offer(topic, subscribers, page, Map.of(session, backlog));
+        })
         .thenApply(_ -> true)
         .whenComplete((_, failure) -> {
           if (failure != null && isNew) {

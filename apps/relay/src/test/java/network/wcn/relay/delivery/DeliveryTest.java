@@ -83,8 +83,20 @@ class DeliveryTest {
     world.store.operationCount = 0;
     publish("first");
     publish("second");
-    assertEquals(1 + 2 + 2, world.store.operationCount);
+    assertEquals(2 + 2, world.store.operationCount);
     assertEquals(List.of("first", "second"), wallet.pushed);
+  }
+
+  @Test
+  void aMessageLongAfterTheSubscriptionReadsTheTopicFirst() {
+    wallet.acknowledges = false;
+    world.run(SWEEP.plusSeconds(10));
+    world.store.operationCount = 0;
+
+    publish("late");
+
+    assertEquals(1 + 2, world.store.operationCount);
+    assertEquals(List.of("late"), wallet.pushed);
   }
 
   @Test
