@@ -198,7 +198,10 @@ public record DecisionLog(
       return new Proposal(claimed, Answer.Decided.CONFLICT);
     }
     // Delete an expired record, so that a coordinator with a slower clock cannot see it as live.
-    boolean hasExpired = live.isEmpty() && base.equals(expected);
+    // A record without a value is left alone: a new tombstone could hide a plain write in flight.
+    boolean hasValue =
+        current.filter(record -> record.header().kind() == PayloadKind.VALUE).isPresent();
+    boolean hasExpired = hasValue && live.isEmpty() && base.equals(expected);
     return claimed
         .withWrite(hasExpired ? Optional.of(StoredRecord.tombstone(next)) : write)
         .adding(new Decision(request.id(), requested, RecordVersion.NONE));

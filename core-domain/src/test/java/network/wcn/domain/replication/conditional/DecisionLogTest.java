@@ -129,6 +129,19 @@ class DecisionLogTest {
   }
 
   @Test
+  void aConflictWithADeleteThatATtlChangeHasOvertakenHidesNoPlainWrite() {
+    RecordVersion ttlChange = new RecordVersion(MICROS);
+    record =
+        Optional.of(
+            StoredRecord.tombstone(new RecordVersion(MICROS - 5))
+                .merge(StoredRecord.bareExpiration(new Expiration(NOW + 9), ttlChange)));
+
+    assertEquals(Answer.Decided.CONFLICT, set(1, new Condition(ttlChange, Optional.empty())));
+
+    assertEquals(Optional.empty(), log.write());
+  }
+
+  @Test
   void theHashTellsTwoValuesOfOneVersionApart() {
     record = Optional.of(OLD);
     Function<String, Condition> was =
