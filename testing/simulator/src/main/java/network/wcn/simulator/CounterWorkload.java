@@ -137,7 +137,8 @@ final class CounterWorkload {
       Runnable then = () -> world.after(world.micros(100, 20_000), this::next);
 
       int choice = checksFairness ? 0 : random.nextInt(delayNanos == 0 ? 5 : 10);
-      if (choice < 3) {
+      // A reference replica that has missed a write gives its stale value a TTL change's version.
+      if (choice < (world.traits.isMixed() ? 5 : 3)) {
         increment(then);
       } else if (choice < 5) {
         changeTtl(then);
