@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import network.wcn.domain.identity.PeerId;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -194,9 +196,13 @@ final class Replica implements AutoCloseable {
 
   /** Returns how many members have not answered the leader lately; 0 on a follower. */
   long silentCount() {
-    return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+    return followers().stream()
         .filter(follower -> follower.getLastRpcElapsedTimeMs() > MAX_SILENCE.toMillis())
         .count();
+  }
+
+  private List<ServerRpcProto> followers() {
+    return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
   }
 
   long lastIndex() {
@@ -216,20 +222,39 @@ final class Replica implements AutoCloseable {
     }
   }
 
-  /** Asks Ratis to give up the leadership, and does not wait for that. */
+  /**
+   * Hands the leadership to the follower that has answered last, and does not wait for that. Only
+   * if that fails does it simply step down, because a former leader tends to win the next election.
+   */
   void stepDown() {
+    Optional<RaftPeerId> successor =
+        followers().stream()
+            .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
+            .map(follower -> RaftPeerId.valueOf(follower.getId().getId()));
+    Future<?> _ =
+        transferLeadership(successor)
+            .thenCompose(isDone ->
+                isDone
+                    ? CompletableFuture.completedFuture(true)
+                    : transferLeadership(Optional.empty()));
+  }
+
+  private CompletableFuture<Boolean> transferLeadership(Optional<RaftPeerId> successor) {
     try {
-      Future<?> _ =
-          server.transferLeadershipAsync(
+      return server
+          .transferLeadershipAsync(
               new TransferLeadershipRequest(
                   self,
                   server.getId(),
                   group,
                   callCount.incrementAndGet(),
-                  null,
-                  WRITE_TIMEOUT.toMillis()));
+                  successor.orElse(null),
+                  WRITE_TIMEOUT.toMillis()))
+          .thenApply(RaftClientReply::isSuccess)
+          .exceptionally(_ -> false);
     } catch (IOException e) {
       log.warn("This voter could not transfer its leadership", e);
+      return CompletableFuture.completedFuture(false);
     }
   }
 

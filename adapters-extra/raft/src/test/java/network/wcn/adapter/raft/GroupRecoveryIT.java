@@ -170,7 +170,6 @@ class GroupRecoveryIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void aLeaderWhoseDiskHangsLetsAnotherLead() {
     int leader = voters.leader();
 
