@@ -281,7 +281,7 @@ final class AdmissionHistory {
 
   /**
    * A history can leave more failed members than the rules deal with, so the stakers expel all
-   * strangers but one.
+   * strangers. They spare one if two founders are left, because it takes two to outvote it.
    */
   private void mendByVote() {
     AdmissionRules rules = OpenChain.RULES;
@@ -292,9 +292,11 @@ final class AdmissionHistory {
     chain.send(
         open.timelock,
         new OpenCall.UpdateClusterSettings(new ContractSettings(4_096, FOUNDERS, Bytes.empty())));
+    List<Standing> members = open.network.roster().members();
+    int spared = members.stream().filter(member -> member.joinedAt() == 0).count() >= 2 ? 1 : 0;
     int strangers = 0;
-    for (Standing member : open.network.roster().members()) {
-      boolean isExpelled = member.joinedAt() != 0 && ++strangers > 1;
+    for (Standing member : members) {
+      boolean isExpelled = member.joinedAt() != 0 && ++strangers > spared;
       chain.send(open.timelock, new OpenCall.SetExpelled(member.address(), isExpelled));
     }
   }
