@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import network.wcn.domain.keyspace.ShardSet;
 
 /**
@@ -15,6 +15,9 @@ final class Faults {
   private final World world;
   private final SplittableRandom random;
   private final Set<SimulatedOperator> away = new LinkedHashSet<>();
+
+  /** Those that were away, and may have missed deletes. */
+  private Set<SimulatedOperator> returned = Set.of();
 
   Faults(World world) {
     this.world = world;
@@ -137,10 +140,18 @@ final class Faults {
   private void breakDisk(SimulatedOperator operator, long lastsNanos) {
     if (world.traits.breaksDisks()
         && away.isEmpty()
+        && !mayUndoDeletes(operator)
         && world.operators.stream().noneMatch(other -> other.database.lacks(ShardSet.ALL))) {
       operator.database.lose(true);
       world.after(lastsNanos, () -> refill(operator));
     }
+  }
+
+  /** GC by timeout needs a majority that has neither missed a delete nor lost its data. */
+  private boolean mayUndoDeletes(SimulatedOperator losingDisk) {
+    return !world.hasFullRepair()
+        && !returned.isEmpty()
+        && !isMinority(operator -> operator == losingDisk || returned.contains(operator));
   }
 
   private void crash(SimulatedNode node, long lastsNanos) {
@@ -175,15 +186,17 @@ final class Faults {
    * Returns whether a majority of each shard's replicas keeps its data if those away lose theirs.
    */
   private boolean canBearLoss() {
-    IntPredicate isLost =
-        slot ->
-            away.contains(world.operator(slot))
-                || world.operator(slot).database.lacks(ShardSet.ALL);
     return world.traits.geography().isEmpty()
-        || world.chain.keyspacesInUse().stream()
-            .flatMap(keyspace -> Workload.shards(world.settings).stream().map(keyspace::replicas))
-            .allMatch(replicas ->
-                replicas.slots().stream().filter(isLost::test).count() < replicas.majority());
+        || isMinority(operator -> away.contains(operator) || operator.database.lacks(ShardSet.ALL));
+  }
+
+  /** Returns whether these operators are less than a majority of each shard's replicas. */
+  private boolean isMinority(Predicate<SimulatedOperator> isCounted) {
+    return world.chain.keyspacesInUse().stream()
+        .flatMap(keyspace -> Workload.shards(world.settings).stream().map(keyspace::replicas))
+        .allMatch(replicas ->
+            replicas.slots().stream().map(world::operator).filter(isCounted).count()
+                < replicas.majority());
   }
 
   /** Switches the databases on again that were away, with what they had then, or with less. */
@@ -199,6 +212,7 @@ final class Faults {
       operator.database.restart();
       refill(operator);
     }
+    returned = Set.copyOf(away);
     away.clear();
   }
 

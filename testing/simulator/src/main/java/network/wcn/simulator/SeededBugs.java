@@ -368,7 +368,7 @@ public final class SeededBugs {
           bug("clientsAreAnsweredTwice", 0, "ClientCall", "settled = true;", ""),
           bug(
                   "joinersKeepOldData",
-                  287,
+                  246,
                   "OperatorShards",
                   "!isHeld(shard) && (view",
                   "!isHeld(shard) && isHeld(shard) && (view")
@@ -388,14 +388,14 @@ public final class SeededBugs {
               "> Long.MAX_VALUE;"),
           bug(
                   "aDatabaseThatLostItsDataAnswersReads",
-                  96,
+                  124,
                   "StorageReads",
                   "if (lacks(read)) {",
                   "if (read == null) {")
               .in(QUIET),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
-                  513,
+                  786,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "joiners.size()")
@@ -409,7 +409,7 @@ public final class SeededBugs {
               .in(PLACED),
           bug(
                   "copiesTakeOldValuesWithoutAVote",
-                  203,
+                  318,
                   "ShardCopy",
                   "minHolders > 0 && !isVerified",
                   "minHolders > 5 && !isVerified")

@@ -118,6 +118,10 @@ final class World {
     }
   }
 
+  boolean hasFullRepair() {
+    return !repairs.isEmpty();
+  }
+
   /** Tells the nodes that run full repair that something may have changed. */
   void wakeRepairs() {
     repairs.forEach(SimulatedFullRepair::wake);
