@@ -281,7 +281,7 @@ final class AdmissionHistory {
 
   /**
    * A history can leave more failed members than the rules deal with, so the stakers expel all
-   * strangers. They spare one if two founders are left, because it takes two to outvote it.
+   * strangers. They keep one if two founders are left: with fewer, it cannot be marked as stalled.
    */
   private void mendByVote() {
     AdmissionRules rules = OpenChain.RULES;

@@ -129,7 +129,7 @@ class DecisionLogTest {
   }
 
   @Test
-  void aConflictWithADeleteThatATtlChangeHasOvertakenHidesNoPlainWrite() {
+  void aConflictWritesNoTombstoneOverADeletedRecordWithALaterTtlChange() {
     RecordVersion ttlChange = new RecordVersion(MICROS);
     record =
         Optional.of(
