@@ -110,8 +110,7 @@ class LargeDatabaseBenchIT {
     }
     long fullBytes = FileTree.sizeBytes(data);
     try (Run run = new Run("start after kill -9", data, count, Duration.ofDays(2), Map.of())) {
-      run.warmUp(run.load::read);
-      run.load.overwrite(); // A database forgets only as far as a write confirms its clock.
+      run.warmUp(run.load::mix); // GC goes only as far as writes have confirmed the clock.
       run.underLoad("clean-up two days later", () -> run.post("/storage/v1/gc"));
     }
     long leftBytes = FileTree.sizeBytes(data);
