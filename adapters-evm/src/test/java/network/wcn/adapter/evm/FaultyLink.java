@@ -85,6 +85,8 @@ final class FaultyLink implements AutoCloseable {
     try {
       while (true) {
         Socket near = server.accept();
+        // Added before the check, so that either the check or cut() closes it.
+        sockets.add(near);
         if (isCut()) {
           closeQuietly(near);
         } else {
@@ -97,11 +99,9 @@ final class FaultyLink implements AutoCloseable {
   }
 
   private void connect(Socket near) {
-    try {
-      Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
+    try (Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
       near.setTcpNoDelay(true);
       far.setTcpNoDelay(true);
-      sockets.add(near);
       sockets.add(far);
       Thread.ofVirtual().start(() -> pump(near, far));
       pump(far, near);
