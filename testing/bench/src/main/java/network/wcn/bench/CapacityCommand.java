@@ -108,6 +108,7 @@ final class CapacityCommand implements Runnable {
     List<String> lines = new ArrayList<>();
     lines.add("%-8s %5s %9s %20s".formatted("load", "cores", "machines", "ops/s of 256"));
     for (MeasuredCosts costs : workloads) {
+      warnIfExtrapolated(costs);
       for (int count : cores) {
         OptionalInt machines = costs.machinesFor(load, count);
         long limit = Math.round(costs.operationsPerSecond(MAX_OPERATORS, count));
@@ -128,6 +129,16 @@ final class CapacityCommand implements Runnable {
         "Machines needed for %d operations per second at half of their CPU capacity."
             .formatted(load));
     output.answer(String.join("\n", lines), new JsonObject().put("load", load).put("rows", rows));
+  }
+
+  private void warnIfExtrapolated(MeasuredCosts costs) {
+    int largest = costs.cpuMicros().lastKey();
+    if (largest < MAX_OPERATORS) {
+      output.warn(
+          ("the largest measured network that kept up with the %s load has %d machines;"
+                  + " estimates for larger networks use its cost and may be too optimistic")
+              .formatted(costs.workload(), largest));
+    }
   }
 
   private void showOperators(double ofNodes, double ofDatabases) {

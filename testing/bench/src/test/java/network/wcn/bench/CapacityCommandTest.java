@@ -72,6 +72,27 @@ class CapacityCommandTest {
   }
 
   @Test
+  void anEstimateBeyondTheLargestNetworkThatKeptUpComesWithAWarning(@TempDir Path directory)
+      throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("scale.json"),
+            """
+            {"rows": [
+              {"machines": 64, "load": "records", "operations_per_second": 2000, "cpu_us": 300},
+              {"machines": 256, "load": "records", "operations_per_second": 2000, "cpu_us": 900,
+               "missed_percent": 30},
+              {"machines": 256, "load": "relay", "operations_per_second": 2000, "cpu_us": 500}]}
+            """);
+
+    CommandRun run = run("--measured " + file);
+
+    assertEquals(ExitStatus.DONE, run.status(), run::told);
+    assertTrue(run.err().contains("kept up with the records load has 64 machines"), run::told);
+    assertFalse(run.err().contains("relay"), run::told);
+  }
+
+  @Test
   void aFileWithoutMeasurementsIsRefused(@TempDir Path directory) throws IOException {
     CommandRun run = run("--measured " + Files.writeString(directory.resolve("other.json"), "[]"));
 
