@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import org.junit.jupiter.api.Test;
 
-/** Tests of outages rely on nothing passing a link once it is cut. */
+/** Checks that a link forwards nothing after a cut, which the outage tests depend on. */
 class FaultyLinkTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final int ROUNDS = 200;

@@ -110,7 +110,8 @@ class LargeDatabaseBenchIT {
     }
     long fullBytes = FileTree.sizeBytes(data);
     try (Run run = new Run("start after kill -9", data, count, Duration.ofDays(2), Map.of())) {
-      run.warmUp(run.load::mix); // GC goes only as far as writes have confirmed the clock.
+      // The warm-up must write: GC keeps the records that expired after the latest write.
+      run.warmUp(run.load::mix);
       run.underLoad("clean-up two days later", () -> run.post("/storage/v1/gc"));
     }
     long leftBytes = FileTree.sizeBytes(data);
