@@ -26,6 +26,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.auth.RequestSummary;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
@@ -267,15 +268,11 @@ class FuzzTest {
           if (!name.endsWith("_data")) {
             add("StorageCodec.decodeRequest", r -> StorageCodec.decodeRequest(method, r), requests);
             add(
-                "StorageCodec.operationOfNodes",
-                r -> StorageCodec.operationOfNodes(method, r),
-                requests);
-            add(
-                "StorageCodec.keyspaceVersion",
+                "StorageCodec.summarize",
                 r -> {
-                  OptionalLong version = StorageCodec.keyspaceVersion(method, r);
-                  assertEquals(StorageCodec.decodeRequest(method, r).keyspaceVersion(), version);
-                  return version;
+                  RequestSummary summary = StorageCodec.summarize(method, r);
+                  assertEquals(RequestSummary.of(StorageCodec.decodeRequest(method, r)), summary);
+                  return summary;
                 },
                 requests);
             add(

@@ -10,7 +10,6 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 
 /**
@@ -37,24 +36,20 @@ import network.wcn.domain.operation.Refusal;
 public final class NodeRights {
   private NodeRights() {}
 
-  /** Returns why {@code peer} may not read or write a record now, or empty if it may. */
-  public static Optional<Refusal> refusalOfOperation(
-      ClusterView view, PeerId peer, OptionalLong keyspaceVersion, long nowUnixNanos) {
-    if (!view.isNode(peer)) {
+  /**
+   * Returns why {@code peer} may not make {@code request} now, or empty if it may. Writes to {@link
+   * Namespace#OF_NODES} are forbidden, because they could forge this operator's migration progress.
+   */
+  public static Optional<Refusal> check(
+      ClusterView view, PeerId peer, RequestSummary request, long nowUnixNanos) {
+    if (!view.isNode(peer) || request.changesNodeRecords()) {
       return Optional.of(Refusal.unauthorized());
     }
+    OptionalLong keyspaceVersion = request.keyspaceVersion();
     boolean isAccepted =
         keyspaceVersion.isPresent()
             && view.schedule().acceptsOperation(keyspaceVersion.getAsLong(), nowUnixNanos);
     return isAccepted ? Optional.empty() : Optional.of(Refusal.keyspaceVersionMismatch());
-  }
-
-  /**
-   * Returns whether another node may request {@code operation} at all. Writes to {@link
-   * Namespace#OF_NODES} are forbidden, because they could forge this operator's migration progress.
-   */
-  public static boolean mayAsk(Operation operation) {
-    return operation instanceof Operation.Read || !operation.namespace().equals(Namespace.OF_NODES);
   }
 
   /**
@@ -65,9 +60,9 @@ public final class NodeRights {
       ClusterView view,
       PeerId peer,
       OperatorId replica,
-      OptionalLong keyspaceVersion,
+      RequestSummary request,
       long nowUnixNanos) {
-    return refusalOfOperation(view, peer, keyspaceVersion, nowUnixNanos).isEmpty()
+    return check(view, peer, request, nowUnixNanos).isEmpty()
         ? view.slotOf(replica)
         : OptionalInt.empty();
   }

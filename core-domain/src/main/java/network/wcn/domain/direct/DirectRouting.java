@@ -13,7 +13,6 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.Quorum;
-import network.wcn.domain.routing.ReadPlanner;
 import network.wcn.domain.routing.Routes;
 
 /**
@@ -35,7 +34,6 @@ import network.wcn.domain.routing.Routes;
 public final class DirectRouting {
   private static final int MAX_FAILURES = 16;
   private static final long PAUSE_NANOS = 1_000_000_000L;
-  private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   private final RepairBudget repairs;
   private final NetworkClock clock = new NetworkClock();
@@ -89,9 +87,9 @@ public final class DirectRouting {
         || operation instanceof Operation.Extension) {
       return Optional.empty();
     }
-    long unixNanos = time.getAsLong();
-    long unixSeconds = unixNanos / NANOS_PER_SECOND;
-    Quorum quorum = Quorum.of(view, operation, unixNanos);
+    CoordinationContext context =
+        CoordinationContext.of(view, operation, time.getAsLong(), replicas, () -> ++reads, repairs);
+    Quorum quorum = context.quorum();
     Set<Integer> ready = new HashSet<>();
     for (int slot : quorum.replicas()) {
       Reach reach = replicas.reach(slot);
@@ -105,17 +103,11 @@ public final class DirectRouting {
     if (!quorum.isReachedBy(ready)
         || RequestLimits.DEFAULT
             .withMaxTtl(view.settings().maxTtl())
-            .check(operation, unixSeconds)
+            .check(operation, context.nowUnixSeconds())
             .isPresent()) {
       return Optional.empty();
     }
-    return Optional.of(
-        new CoordinationContext(
-            view.schedule().effectiveVersion(unixNanos),
-            unixSeconds,
-            quorum,
-            ReadPlanner.plan(operation, quorum.primary().replicas(), replicas, () -> ++reads),
-            repairs));
+    return Optional.of(context);
   }
 
   private boolean isPaused(long nowNanos) {

@@ -20,9 +20,11 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.verified.Owners;
 import org.junit.jupiter.api.Test;
 
@@ -72,16 +74,14 @@ class RightsTest {
 
   @Test
   void replicasServeOnlyNodesThatNameTheKeyspaceInForce() {
-    OptionalLong current = OptionalLong.of(view.contract().keyspaceVersion());
+    RequestSummary current = summaryOf(new Operation.Get(Namespace.SHARED, KEY));
     long now = NOW * 1_000_000_000;
 
-    assertEquals(Optional.empty(), NodeRights.refusalOfOperation(view, NODE, current, now));
-    assertEquals(
-        Optional.of(Refusal.unauthorized()),
-        NodeRights.refusalOfOperation(view, GUEST, current, now));
+    assertEquals(Optional.empty(), NodeRights.check(view, NODE, current, now));
+    assertEquals(Optional.of(Refusal.unauthorized()), NodeRights.check(view, GUEST, current, now));
     assertEquals(
         Optional.of(Refusal.keyspaceVersionMismatch()),
-        NodeRights.refusalOfOperation(view, NODE, OptionalLong.empty(), now));
+        NodeRights.check(view, NODE, new RequestSummary(OptionalLong.empty(), false), now));
   }
 
   @Test
@@ -143,7 +143,7 @@ class RightsTest {
 
   @Test
   void onlyWhatANodeWouldServeItselfIsForwarded() {
-    OptionalLong current = OptionalLong.of(view.contract().keyspaceVersion());
+    RequestSummary current = summaryOf(new Operation.Get(Namespace.SHARED, KEY));
     OperatorId third = ViewFixture.id(3);
     long now = NOW * 1_000_000_000;
 
@@ -151,7 +151,8 @@ class RightsTest {
     assertEquals(OptionalInt.empty(), NodeRights.slotToForwardTo(view, GUEST, third, current, now));
     assertEquals(
         OptionalInt.empty(),
-        NodeRights.slotToForwardTo(view, NODE, third, OptionalLong.of(7), now));
+        NodeRights.slotToForwardTo(
+            view, NODE, third, new RequestSummary(OptionalLong.of(7), false), now));
     assertEquals(
         OptionalInt.empty(),
         NodeRights.slotToForwardTo(view, NODE, ViewFixture.id(99), current, now));
@@ -219,10 +220,29 @@ class RightsTest {
   @Test
   void otherNodesMayReadTheRecordsOfNodesButNotWriteThem() {
     RecordVersion version = new RecordVersion(1);
+    Operation.Del delete = new Operation.Del(Namespace.OF_NODES, KEY, version);
+    long now = NOW * 1_000_000_000;
 
-    assertTrue(NodeRights.mayAsk(new Operation.Get(Namespace.OF_NODES, KEY)));
-    assertFalse(NodeRights.mayAsk(new Operation.Del(Namespace.OF_NODES, KEY, version)));
-    assertTrue(NodeRights.mayAsk(new Operation.Del(Namespace.SHARED, KEY, version)));
+    for (Operation allowed :
+        List.of(
+            new Operation.Get(Namespace.OF_NODES, KEY),
+            new Operation.Del(Namespace.SHARED, KEY, version))) {
+      assertEquals(Optional.empty(), NodeRights.check(view, NODE, summaryOf(allowed), now));
+    }
+    for (Operation forbidden :
+        List.of(delete, new Operation.Conditional(delete, Condition.ABSENT, 1))) {
+      RequestSummary request = summaryOf(forbidden);
+      assertEquals(Optional.of(Refusal.unauthorized()), NodeRights.check(view, NODE, request, now));
+      assertEquals(
+          OptionalInt.empty(),
+          NodeRights.slotToForwardTo(view, NODE, ViewFixture.id(3), request, now));
+    }
+  }
+
+  private RequestSummary summaryOf(Operation operation) {
+    return RequestSummary.of(
+        new StorageRequest(
+            operation, OptionalLong.of(view.contract().keyspaceVersion()), Optional.empty()));
   }
 
   private static Optional<Refusal> refusalOfCopy(

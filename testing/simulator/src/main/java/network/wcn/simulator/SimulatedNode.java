@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import network.wcn.domain.auth.NodeRights;
+import network.wcn.domain.auth.RequestSummary;
 import network.wcn.domain.direct.DirectRefusal;
 import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.direct.DirectRights;
@@ -28,8 +29,6 @@ import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
-import network.wcn.domain.replication.quorum.Quorum;
-import network.wcn.domain.routing.ReadPlanner;
 import network.wcn.domain.transfer.ViewEvidence;
 
 /**
@@ -310,7 +309,7 @@ final class SimulatedNode {
       return;
     }
     Optional<Refusal> refusal =
-        NodeRights.refusalOfOperation(view, caller, request.keyspaceVersion(), clock.unixNanos());
+        NodeRights.check(view, caller, RequestSummary.of(request), clock.unixNanos());
     if (refusal.isPresent()) {
       answer.accept(StorageResponse.of(refusal.get()));
       return;
@@ -323,7 +322,7 @@ final class SimulatedNode {
       PeerId caller, OperatorId replica, StorageRequest request, Consumer<StorageResponse> answer) {
     if (up) {
       NodeRights.slotToForwardTo(
-              view, caller, replica, request.keyspaceVersion(), clock.unixNanos())
+              view, caller, replica, RequestSummary.of(request), clock.unixNanos())
           .ifPresentOrElse(
               to -> passOn(to, request, answer),
               () -> answer.accept(StorageResponse.of(Refusal.noRoute())));
@@ -449,14 +448,8 @@ final class SimulatedNode {
   }
 
   private CoordinationContext context(Operation operation) {
-    long now = clock.unixNanos();
-    Quorum quorum = Quorum.of(view, operation, now);
-    return new CoordinationContext(
-        view.schedule().effectiveVersion(now),
-        clock.unixSeconds(),
-        quorum,
-        ReadPlanner.plan(operation, quorum.primary().replicas(), routes, () -> ++reads),
-        repairs);
+    return CoordinationContext.of(
+        view, operation, clock.unixNanos(), routes, () -> ++reads, repairs);
   }
 
   /** Fails if repairs go on although nobody has read anything for a while. */

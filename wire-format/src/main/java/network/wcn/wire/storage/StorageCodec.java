@@ -2,11 +2,11 @@ package network.wcn.wire.storage;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.auth.RequestSummary;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapEntry;
@@ -110,20 +110,17 @@ public final class StorageCodec {
     return new StorageRequest(whole.orElse(first), request.keyspaceVersion(), request.trailer());
   }
 
-  /** Returns the keyspace version of a request, without making copies of what it holds. */
-  public static OptionalLong keyspaceVersion(RpcMethod method, Bytes payload) {
+  /**
+   * Returns the summary of a request without copying its key or value. Only a request in {@link
+   * Namespace#OF_NODES} is decoded fully, because its trailer can turn a read into a write.
+   */
+  public static RequestSummary summarize(RpcMethod method, Bytes payload) {
+    if (payload.startsWith(OF_NODES)) {
+      return RequestSummary.of(decodeRequest(method, payload));
+    }
     PostcardReader in = new PostcardReader(payload).withoutContent();
     Operation _ = RequestCodec.read(method, in);
-    return in.optionalU64();
-  }
-
-  /**
-   * Returns the operation of a request if it is in {@link Namespace#OF_NODES}; decodes no other.
-   */
-  public static Optional<Operation> operationOfNodes(RpcMethod method, Bytes payload) {
-    return payload.startsWith(OF_NODES)
-        ? Optional.of(decodeRequest(method, payload).operation())
-        : Optional.empty();
+    return new RequestSummary(in.optionalU64(), /* changesNodeRecords= */ false);
   }
 
   public static Bytes encodeResponse(StorageResponse response) {

@@ -1,5 +1,8 @@
 package network.wcn.domain.replication.coordination;
 
+import java.util.function.IntSupplier;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaReply;
@@ -7,6 +10,8 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.quorum.JointQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
+import network.wcn.domain.routing.ReadPlanner;
+import network.wcn.domain.routing.Routes;
 
 /**
  * What a coordinator needs to know for one operation: quorum, keyspace version and time.
@@ -26,6 +31,8 @@ public record CoordinationContext(
     ReadPlan plan,
     RepairBudget budget,
     boolean isOverloaded) {
+  private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
   public CoordinationContext {
     plan = quorum instanceof JointQuorum joint ? joint.adapt(plan) : plan;
   }
@@ -38,6 +45,28 @@ public record CoordinationContext(
       ReadPlan plan,
       RepairBudget budget) {
     this(keyspaceVersion, nowUnixSeconds, quorum, plan, budget, false);
+  }
+
+  /**
+   * Returns the context in which {@code operation} runs at {@code nowUnixNanos}.
+   *
+   * @param routes to the replicas, which decide whom a read asks first
+   * @param nextTurn counts the caller's reads, as for {@link ReadPlanner#plan}
+   */
+  public static CoordinationContext of(
+      ClusterView view,
+      Operation operation,
+      long nowUnixNanos,
+      Routes<?> routes,
+      IntSupplier nextTurn,
+      RepairBudget budget) {
+    Quorum quorum = Quorum.of(view, operation, nowUnixNanos);
+    return new CoordinationContext(
+        view.schedule().effectiveVersion(nowUnixNanos),
+        nowUnixNanos / NANOS_PER_SECOND,
+        quorum,
+        ReadPlanner.plan(operation, quorum.primary().replicas(), routes, nextTurn),
+        budget);
   }
 
   public CoordinationContext withOverload(boolean hasWaited) {

@@ -29,8 +29,6 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
-import network.wcn.domain.replication.quorum.Quorum;
-import network.wcn.domain.routing.ReadPlanner;
 import network.wcn.domain.usage.OperationMeter;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
@@ -168,12 +166,7 @@ public final class CoordinatorService implements RpcService {
 
   private CoordinationContext context(ClusterView view, Operation operation, long nowMicros) {
     long nowNanos = KeyspaceSchedule.unixNanos(nowMicros);
-    Quorum quorum = Quorum.of(view, operation, nowNanos);
-    return new CoordinationContext(
-        view.schedule().effectiveVersion(nowNanos),
-        nowMicros / 1_000_000,
-        quorum,
-        ReadPlanner.plan(operation, quorum.primary().replicas(), replicas, reads::incrementAndGet),
-        repairs);
+    return CoordinationContext.of(
+        view, operation, nowNanos, replicas, reads::incrementAndGet, repairs);
   }
 }

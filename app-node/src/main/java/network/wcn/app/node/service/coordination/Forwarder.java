@@ -45,9 +45,9 @@ public final class Forwarder {
             views.view(),
             call.peer(),
             forward.replica(),
-            StorageCodec.keyspaceVersion(forward.method(), forward.request()),
+            StorageCodec.summarize(forward.method(), forward.request()),
             KeyspaceSchedule.unixNanos(clock.unixMicros()));
-    if (slot.isEmpty() || !ReplicaService.mayAsk(forward.method(), forward.request())) {
+    if (slot.isEmpty()) {
       call.answer(NO_ROUTE);
       return;
     }

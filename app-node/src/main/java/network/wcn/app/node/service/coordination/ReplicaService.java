@@ -12,6 +12,7 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.auth.NodeRights;
+import network.wcn.domain.auth.RequestSummary;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.KeyspaceSchedule;
@@ -92,15 +93,12 @@ public final class ReplicaService implements RpcService {
       repairs.serve(call);
       return;
     }
-    OptionalLong version = StorageCodec.keyspaceVersion(call.method(), call.request());
+    RequestSummary request = StorageCodec.summarize(call.method(), call.request());
     if (call.deadline().hasPassed(ticker)) {
       call.fail();
       return;
     }
-    Optional<Refusal> refusal =
-        mayAsk(call.method(), call.request())
-            ? refusal(call.peer(), version)
-            : Optional.of(Refusal.unauthorized());
+    Optional<Refusal> refusal = refusal(call.peer(), request);
     if (refusal.isPresent()) {
       refuse(call, refusal.get());
       return;
@@ -108,19 +106,14 @@ public final class ReplicaService implements RpcService {
     database.call(call.method(), call.request(), call.deadline(), relayingTo(call));
   }
 
-  /** Applies {@link NodeRights#mayAsk} to a request that is passed on undecoded. */
-  static boolean mayAsk(RpcMethod method, Bytes request) {
-    return StorageCodec.operationOfNodes(method, request).map(NodeRights::mayAsk).orElse(true);
-  }
-
-  private Optional<Refusal> refusal(PeerId peer, OptionalLong version) {
+  private Optional<Refusal> refusal(PeerId peer, RequestSummary request) {
     ClusterView view = views.view();
+    OptionalLong version = request.keyspaceVersion();
     if (version.isPresent() && version.getAsLong() > view.contract().keyspaceVersion()) {
       views.refresh();
     }
     // It was a node when it connected, but may be none any more.
-    return NodeRights.refusalOfOperation(
-        view, peer, version, KeyspaceSchedule.unixNanos(clock.unixMicros()));
+    return NodeRights.check(view, peer, request, KeyspaceSchedule.unixNanos(clock.unixMicros()));
   }
 
   private static OperatorLink.Listener relayingTo(InboundCall call) {
