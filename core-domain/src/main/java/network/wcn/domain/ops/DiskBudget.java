@@ -1,11 +1,6 @@
 package network.wcn.domain.ops;
 
-import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.record.PayloadKind;
-import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.RecordReader;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.verified.SignedRecord;
+import java.util.Optional;
 
 /**
  * Divides the free space of a database's disk, so that a full disk can always be emptied.
@@ -19,14 +14,22 @@ import network.wcn.domain.verified.SignedRecord;
  * @see "docs/operate/disk.md"
  */
 public record DiskBudget(long roomBytes, long compactionBytes, long reserveBytes) {
-  /** Which writes a database accepts. */
+  /** Which writes a database accepts, from most to fewest. {@code DiskAdmission} has the rule. */
   public enum Level {
     ALL_WRITES,
-    /** Those that {@link DiskBudget#mayUseReserve}. */
     DELETES_AND_TTLS,
-    /** Those of which one {@link DiskBudget#freesSpace}. */
     DELETES_OF_STORED_VALUES,
-    NO_WRITES
+    NO_WRITES;
+
+    /** Returns the next stricter level, if there is one. */
+    public Optional<Level> stricter() {
+      return switch (this) {
+        case ALL_WRITES -> Optional.of(DELETES_AND_TTLS);
+        case DELETES_AND_TTLS -> Optional.of(DELETES_OF_STORED_VALUES);
+        case DELETES_OF_STORED_VALUES -> Optional.of(NO_WRITES);
+        case NO_WRITES -> Optional.empty();
+      };
+    }
   }
 
   /** Returns the free space below which values are refused. Half the reserve is for deletes. */
@@ -63,30 +66,5 @@ public record DiskBudget(long roomBytes, long compactionBytes, long reserveBytes
     return roomBytes >= reserveBytes / 8 && uncompactedDeleteBytes < reserveBytes / 8
         ? Level.DELETES_OF_STORED_VALUES
         : Level.NO_WRITES;
-  }
-
-  /**
-   * Returns whether a write may use the reserve. That holds for deletes and TTL changes, for empty
-   * values, which carry the TTL of a Redis hash, and for the progress of a migration, which may
-   * move data away. A compare-and-set is refused at its first step, so that its outcome is known.
-   */
-  public static boolean mayUseReserve(RecordKey key, StoredRecord incoming) {
-    return !key.namespace().equals(Namespace.OF_BALLOTS)
-        && (incoming.payload().isEmpty()
-            || isDelete(key, incoming)
-            || key.namespace().equals(Namespace.OF_NODES));
-  }
-
-  /** Returns whether a write deletes its record. In a verified namespace that is a signed value. */
-  public static boolean isDelete(RecordKey key, StoredRecord incoming) {
-    return incoming.header().kind() == PayloadKind.TOMBSTONE
-        || (key.namespace().isVerified() && SignedRecord.isDeletion(incoming.payload()));
-  }
-
-  /** Returns whether a write deletes a stored value, or notes the progress of a migration. */
-  public static boolean freesSpace(RecordKey key, StoredRecord incoming, RecordReader stored) {
-    return key.namespace().equals(Namespace.OF_NODES)
-        || (isDelete(key, incoming)
-            && stored.readHeader(key).filter(old -> old.kind() == PayloadKind.VALUE).isPresent());
   }
 }

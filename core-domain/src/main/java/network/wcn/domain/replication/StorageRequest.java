@@ -3,8 +3,6 @@ package network.wcn.domain.replication;
 import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.PayloadKind;
-import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredRecord;
 
 /**
@@ -24,36 +22,21 @@ public record StorageRequest(
   }
 
   /**
-   * Returns the record that replicas merge into what they hold: with both registers of a {@link
-   * RequestTrailer.Repair} where there is one, otherwise as the operation alone tells. A repair
-   * that contradicts its operation does not count, since other replicas only see the operation.
+   * Returns the record that replicas merge into what they hold. A repair has separate versions for
+   * the value and the expiration.
    *
    * @return nothing for a read, and for a write of version 0, which never takes effect
    */
   public Optional<StoredRecord> incoming() {
-    return operation instanceof Operation.Write write
-        ? write.incoming().map(this::withRepair)
-        : Optional.empty();
+    return switch (ReplicaMessages.fromWire(this).orElse(null)) {
+      case ReplicaRequest.Write write -> write.operation().incoming();
+      case ReplicaRequest.Repair repair -> Optional.of(repair.record());
+      case null, default -> Optional.empty();
+    };
   }
 
   /** Returns whether this is an {@link Operation.Extension}, or a step of one. */
   public boolean isExtension() {
-    return operation instanceof Operation.Extension
-        || trailer.orElse(null) instanceof RequestTrailer.Ballot;
-  }
-
-  private StoredRecord withRepair(StoredRecord told) {
-    return trailer.orElse(null) instanceof RequestTrailer.Repair(RecordHeader header)
-            && agree(told.header(), header)
-        // On the wire, only the operation has the detail.
-        ? new StoredRecord(header.withDetail(told.header().expiration().detail()), told.payload())
-        : told;
-  }
-
-  /** Returns whether {@code repair} adds to {@code told} only what an operation cannot say. */
-  private static boolean agree(RecordHeader told, RecordHeader repair) {
-    return told.kind() == repair.kind()
-        && told.expirationVersion().equals(repair.expirationVersion())
-        && (told.kind() == PayloadKind.TOMBSTONE || told.expiration().equals(repair.expiration()));
+    return operation instanceof Operation.Extension || ReplicaMessages.isPaxos(this);
   }
 }

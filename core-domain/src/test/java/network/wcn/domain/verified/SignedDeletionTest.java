@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.handler.DiskAdmission;
 import org.junit.jupiter.api.Test;
 
 class SignedDeletionTest {
   private static final Bytes PUBLIC_KEY = Bytes.of(new byte[32]);
   private static final RecordVersion VERSION = new RecordVersion(1);
 
-  private static boolean mayUseReserve(Optional<Bytes> value) {
+  private static boolean isDelete(Optional<Bytes> value) {
     RecordKey key = new RecordKey.Single(Namespace.verifiedOfKey(PUBLIC_KEY), Bytes.utf8("k"));
     var draft =
         new SignedRecord.Draft(
@@ -28,12 +28,12 @@ class SignedDeletionTest {
             .getFirst()
             .toWrite()
             .value();
-    return DiskBudget.mayUseReserve(key, StoredRecord.value(envelope, Expiration.NEVER, VERSION));
+    return DiskAdmission.isDelete(key, StoredRecord.value(envelope, Expiration.NEVER, VERSION));
   }
 
   @Test
-  void aFullDiskTakesASignedDeletionButNoSignedValue() {
-    assertTrue(mayUseReserve(Optional.empty()));
-    assertFalse(mayUseReserve(Optional.of(Bytes.utf8("v"))));
+  void aSignedDeletionCountsAsADeleteOnAFullDisk() {
+    assertTrue(isDelete(Optional.empty()));
+    assertFalse(isDelete(Optional.of(Bytes.utf8("v"))));
   }
 }

@@ -122,7 +122,7 @@ public final class AbsenceSimulation {
         StoredRecord.value(
             Bytes.empty(), Expiration.NEVER, new RecordVersion(world.clocks.unixNanos() / 1_000));
     database(slot)
-        .load(
+        .loadIgnoringSpace(
             IntStream.range(0, fields)
                 .mapToObj(field ->
                     new SimulatedDatabase.Copied(LARGE_MAP.field(Bytes.utf8("f" + field)), value))

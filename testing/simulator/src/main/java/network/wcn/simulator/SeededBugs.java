@@ -125,16 +125,16 @@ public final class SeededBugs {
           bug(
                   "aDeleteLeavesNoTombstone",
                   0,
-                  "SimulatedDatabase",
-                  "stored.map(s -> s.merge(incoming)).orElse(incoming))",
-                  "stored.map(s -> s.merge(incoming)).orElse(incoming)).filter(r -> r.header().kind().code() != 2)")
+                  "SimulatedStore",
+                  "merge.apply(stored, incoming)).orElse(incoming))",
+                  "merge.apply(stored, incoming)).orElse(incoming)).filter(r -> r.header().kind().code() != 2)")
               .in(FEW_RECORDS),
           bug(
                   "aDatabaseAnswersBeforeItSyncs",
                   3,
                   "SimulatedDatabase",
-                  "waitingForSync.add(() -> answer.accept(responseTo(request)));",
-                  "answer.accept(responseTo(request));")
+                  "afterSync(() -> answer.accept(responseTo(request, DONE)));",
+                  "afterSync(() -> {}); answer.accept(responseTo(request, DONE));")
               .in(FEW_RECORDS),
           bug(
                   "tombstonesAreForgottenAfterAnHour",
@@ -196,9 +196,9 @@ public final class SeededBugs {
           bug(
                   "repairsRaiseThePayloadVersion",
                   2,
-                  "StorageRequest",
-                  "write.incoming().map(this::withRepair)",
-                  "write.incoming()")
+                  "ReplicaMessages",
+                  "withHeader(plain, header)",
+                  "plain")
               .in(FEW_RECORDS),
           bug(
                   "aLostWriteCountsAsWritten",
@@ -217,7 +217,7 @@ public final class SeededBugs {
           bug(
                   "deletesAreNotRepaired",
                   0,
-                  "PendingCalls",
+                  "ReplicaRequest",
                   "case TOMBSTONE -> new Operation.Del(key, header.version());",
                   "case TOMBSTONE -> new Operation.SetExp(key, header.expiration(), header.version());")
               .in(FEW_RECORDS),

@@ -15,11 +15,10 @@ import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.OldValues;
-import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
@@ -29,40 +28,38 @@ import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.GuardedWrite;
-import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
-import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.comparison.ShardPage;
-import network.wcn.domain.replication.conditional.Acceptor;
-import network.wcn.domain.replication.conditional.LocalDecision;
+import network.wcn.domain.replication.handler.DiskAdmission;
+import network.wcn.domain.replication.handler.ReplicaHandler;
+import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.verified.SignatureCheck;
-import network.wcn.domain.verified.SignedWrite;
 
 /**
- * Simulates one operator's database: merges records, answers writes once they are synced, and
- * forgets expired records.
- *
- * <p>It can also behave like a database of the reference. Then it keeps one version for the value
- * and the expiration together, and forgets records as soon as they are deleted or expired.
+ * Simulates one operator's database: executes the steps of the {@link ReplicaHandler}, answers
+ * writes once they are synced, and forgets expired records. It can also behave like a {@link
+ * ReferenceDatabase}.
  */
 final class SimulatedDatabase {
   private static final PageLimits SMALL_PAGES = new PageLimits(4, 1 << 16);
 
-  private static final Refusal FULL = Refusal.internal("the database's disk is full");
+  private static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
 
   private final World world;
   final boolean isOfReference;
   final Clocks.Clock clock;
   final SimulatedStore store;
+  final SimulatedDisk disk;
   final SimulatedGc gc;
-  private final StorageReads reads;
+  private final ReplicaHandler handler;
   private final List<Runnable> waitingForSync = new ArrayList<>();
   private Optional<TransferRecord> transferRecord = Optional.empty();
   private Replica replica = Replica.lacking(MissingShards.NONE);
@@ -73,17 +70,16 @@ final class SimulatedDatabase {
   private long copiedAtNanos = Long.MIN_VALUE;
   private long latestWriteSeconds;
   private boolean slow;
-  private boolean isFull;
   private int incarnation;
 
   SimulatedDatabase(World world, boolean isOfReference) {
     this.world = world;
     this.isOfReference = isOfReference;
     this.clock = world.clocks.ofProcess();
-    this.store =
-        new SimulatedStore(isOfReference ? SimulatedDatabase::newer : SimulatedDatabase::merged);
+    this.store = new SimulatedStore(isOfReference ? ReferenceDatabase::merge : StoredRecord::merge);
+    this.disk = new SimulatedDisk(store::sizeBytes);
     this.gc = new SimulatedGc(world, this);
-    this.reads =
+    StorageReads reads =
         new StorageReads(
             store,
             SMALL_PAGES,
@@ -91,12 +87,13 @@ final class SimulatedDatabase {
             () -> false,
             _ -> true,
             () -> gc.status().forgottenBySeconds());
+    this.handler = new ReplicaHandler(reads, () -> replica.missing());
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
-    this.instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
+    this.instance = new DatabaseInstance(world.nextRun(), identity, new IdentityFile());
     noteStanding();
   }
 
-  private final class Disk implements DatabaseInstance.Disk {
+  private final class IdentityFile implements DatabaseInstance.Disk {
     @Override
     public void markIncomplete() {
       lose(false);
@@ -104,8 +101,9 @@ final class SimulatedDatabase {
 
     @Override
     public boolean save(DirectoryIdentity next) {
-      identity = isFull ? identity : next;
-      return !isFull;
+      boolean hasRoom = disk.level() != DiskBudget.Level.NO_WRITES;
+      identity = hasRoom ? next : identity;
+      return hasRoom;
     }
   }
 
@@ -162,7 +160,7 @@ final class SimulatedDatabase {
 
   private void replaceBy(SimulatedDirectory directory) {
     store.forget(_ -> true);
-    load(directory.records());
+    loadIgnoringSpace(directory.records());
     replica = directory.replica();
     transferRecord = directory.transferRecord();
     identity = directory.identity();
@@ -191,7 +189,7 @@ final class SimulatedDatabase {
 
       gc.restart();
       world.wakeRepairs();
-      instance = new DatabaseInstance(world.nextRun(), identity, new Disk());
+      instance = new DatabaseInstance(world.nextRun(), identity, new IdentityFile());
       noteStanding();
     }
     up = true;
@@ -207,7 +205,9 @@ final class SimulatedDatabase {
     if (lacks(ShardSet.ALL)) {
       return DatabaseGc.Health.INCOMPLETE;
     }
-    return isFull ? DatabaseGc.Health.DISK_FULL : DatabaseGc.Health.OK;
+    return disk.level() == DiskBudget.Level.ALL_WRITES
+        ? DatabaseGc.Health.OK
+        : DatabaseGc.Health.DISK_FULL;
   }
 
   boolean hasCopiedSince(long nanos) {
@@ -219,89 +219,79 @@ final class SimulatedDatabase {
     slow = slowly;
   }
 
-  /** Refuses every write from now on, as on a full disk, or no longer. */
+  /** Lets other files fill the disk completely, or removes them. */
   void fill(boolean full) {
-    isFull = full;
+    if (full) {
+      disk.fillCompletely();
+    } else {
+      disk.removeOtherFiles();
+    }
   }
 
   void serve(StorageRequest request, Consumer<StorageResponse> answer) {
-    if (request.isExtension() && isOfReference) {
-      answer.accept(StorageResponse.of(new Answer.Expires(Optional.empty())));
-      return;
-    }
-    switch (request.operation()) {
-      case Operation.RecordRead read
-          when request.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot -> {
-        Acceptor acceptor =
-            new Acceptor(read.recordKey(), ballot, reads, clock.unixMicros() / 1_000);
-        (isFull ? Optional.of(FULL) : acceptor.refusal(clock.unixSeconds()))
-            .map(StorageResponse::of)
-            .ifPresentOrElse(answer, () -> serve(acceptor, answer));
-      }
-      case Operation.CompareAndSet _ when isFull ->
-          answer.accept(StorageResponse.of(LocalDecision.DECLINED));
-      case Operation.CompareAndSet write
-          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
-          serve(
-              new LocalDecision(write, reads, asked.nowUnixSeconds(), clock.unixMicros() / 1_000),
-              answer);
-      case Operation.ListKeys list
-          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
-          answer.accept(
-              KeyScan.answer(
-                  list,
-                  KeyScan.Records.of(store.content()),
-                  () -> replica.missing(),
-                  asked.nowUnixSeconds()));
-      case Operation.Extension other ->
-          throw new IllegalStateException(other + " is for a coordinator");
-      case Operation.Read read -> {
-        Optional<RequestTrailer.Read> asked =
-            isOfReference
-                ? Optional.empty()
-                : request.trailer().map(RequestTrailer.Read.class::cast);
-        StorageResponse response =
-            isOfReference
-                ? reads.answer(read, asked, clock.unixSeconds())
-                : reads.answerAt(read, asked, clock.unixMicros() / 1_000);
-        answer.accept(response);
-      }
-      case Operation.Write _ when isFull -> answer.accept(StorageResponse.of(FULL));
-      case Operation.Write write -> {
-        Optional<Refusal> refusal = RequestLimits.checkAtDatabase(request, clock.unixSeconds());
-        if (refusal.isPresent() && !isOfReference) {
-          answer.accept(StorageResponse.of(refusal.get()));
-          return;
+    execute(
+        isOfReference
+            ? ReferenceDatabase.handle(request, handler.reads(), clock.unixSeconds())
+            : handler.handle(request, unixMillis()),
+        answer);
+  }
+
+  private long unixMillis() {
+    return clock.unixMicros() / 1_000;
+  }
+
+  private void execute(ReplicaStep step, Consumer<StorageResponse> answer) {
+    switch (step) {
+      case ReplicaStep.Reject(var refusal) -> answer.accept(StorageResponse.of(refusal));
+      case ReplicaStep.CheckSignature check ->
+          execute(check.next(SIGNATURES.mayStore(check.key(), check.record())), answer);
+      case ReplicaStep.Respond(var response) -> answer.accept(response);
+      case ReplicaStep.ReadStore read ->
+          answer.accept(read.answer(store, () -> false, unixMillis()));
+      case ReplicaStep.ScanKeys scan ->
+          answer.accept(scan.answer(KeyScan.Records.of(store.content())));
+      case ReplicaStep.Commit(var request, var key, var record) -> {
+        if (write(key, record)) {
+          afterSync(() -> answer.accept(responseTo(request, DONE)));
+        } else {
+          answer.accept(StorageResponse.of(Refusal.diskFull()));
         }
-        Optional<StoredRecord> incoming = isOfReference ? write.incoming() : request.incoming();
-        if (incoming
-            .filter(record -> !SIGNATURES.mayStore(write.recordKey(), record))
-            .isPresent()) {
-          answer.accept(StorageResponse.of(SignatureCheck.NOT_SIGNED));
-          return;
-        }
-        if (write.namespace().isVerified() && incoming.isPresent()) {
-          serve(new SignedWrite(write.recordKey(), incoming.get()), answer);
-          return;
-        }
-        incoming.ifPresent(record -> store.write(write.recordKey(), record));
-        waitingForSync.add(() -> answer.accept(responseTo(request)));
-        scheduleSync();
       }
+      case ReplicaStep.CommitGuarded(var request, var write) ->
+          afterSync(() -> answer.accept(responseTo(request, decide(write))));
     }
   }
 
-  private StorageResponse responseTo(StorageRequest request) {
+  /** Queues a merge for the next sync if it is needed, and returns false if there is no room. */
+  private boolean write(RecordKey key, StoredRecord record) {
+    DiskAdmission.Verdict verdict =
+        isOfReference
+            ? ReferenceDatabase.verdictAt(disk.level())
+            : admission().verdictOn(key, record);
+    if (verdict == DiskAdmission.Verdict.STORE) {
+      store.write(key, record);
+    }
+    return verdict != DiskAdmission.Verdict.REFUSE;
+  }
+
+  private StorageResponse decide(GuardedWrite write) {
+    GuardedWrite.Result result = admission().admit(write.decide(store::read));
+    result.incoming().forEach(store::writeAndSync);
+    return result.response();
+  }
+
+  private DiskAdmission admission() {
+    return new DiskAdmission(disk.level(), store::read);
+  }
+
+  private StorageResponse responseTo(ReplicaRequest request, StorageResponse response) {
     long now = clock.unixSeconds();
     latestWriteSeconds = Math.max(latestWriteSeconds, now);
-    return !isOfReference && FutureVersions.blocks(request, store, now, latestWriteSeconds)
+    return !isOfReference
+            && response instanceof StorageResponse.Succeeded
+            && FutureVersions.blocks(request, store, now, latestWriteSeconds)
         ? StorageResponse.of(FutureVersions.REFUSAL)
-        : StorageResponse.of(Answer.Done.INSTANCE);
-  }
-
-  private void serve(GuardedWrite write, Consumer<StorageResponse> answer) {
-    waitingForSync.add(() -> answer.accept(store.apply(write)));
-    scheduleSync();
+        : response;
   }
 
   /** Tells what this database holds of a part of a shard. */
@@ -316,7 +306,8 @@ final class SimulatedDatabase {
     return page.build();
   }
 
-  private void scheduleSync() {
+  private void afterSync(Runnable then) {
+    waitingForSync.add(then);
     int now = incarnation;
     world.after(
         slow ? world.micros(100_000, 4_000_000) : world.micros(200, 3_000),
@@ -334,8 +325,26 @@ final class SimulatedDatabase {
     synced.forEach(Runnable::run);
   }
 
-  /** Merges what was copied from other replicas, and answers once it is on disk. */
-  void load(List<Copied> records) {
+  /**
+   * Merges the copied records that the disk admits, and leaves out forged ones. Each record is
+   * synced by itself, as if it were a batch of a long transfer.
+   *
+   * @return false if a record was refused for lack of space
+   */
+  boolean load(List<Copied> records) {
+    boolean hasStoredAll = true;
+    for (Copied copied : records) {
+      if (SIGNATURES.mayStore(copied.key(), copied.record())) {
+        hasStoredAll &= write(copied.key(), copied.record());
+        store.sync();
+      }
+    }
+    sync();
+    return hasStoredAll;
+  }
+
+  /** Merges records however full the disk is, as a restore or the setup of a test does. */
+  void loadIgnoringSpace(List<Copied> records) {
     records.stream()
         .filter(copied -> SIGNATURES.mayStore(copied.key(), copied.record()))
         .forEach(copied -> store.write(copied.key(), copied.record()));
@@ -409,7 +418,8 @@ final class SimulatedDatabase {
   void compact() {
     GcCutoff cutoff = gc.tick();
     long now = clock.unixSeconds();
-    store.compact((_, record) -> isOfReference ? shown(record, now) : left(record, cutoff));
+    store.compact((_, record) ->
+        isOfReference ? ReferenceDatabase.compacted(record, now) : left(record, cutoff));
   }
 
   private Optional<StoredRecord> left(StoredRecord record, GcCutoff cutoff) {
@@ -421,35 +431,5 @@ final class SimulatedDatabase {
         yield Optional.of(new StoredRecord(header, Bytes.empty()));
       }
     };
-  }
-
-  private static Optional<StoredRecord> shown(StoredRecord record, long now) {
-    return Optional.of(record).filter(r -> r.isLive(now));
-  }
-
-  private static Optional<StoredRecord> merged(
-      Optional<StoredRecord> stored, StoredRecord incoming) {
-    return Optional.of(stored.map(s -> s.merge(incoming)).orElse(incoming));
-  }
-
-  /**
-   * Merges as the reference does: the greater version wins, a change of the expiration raises it.
-   */
-  private static Optional<StoredRecord> newer(
-      Optional<StoredRecord> stored, StoredRecord incoming) {
-    if (stored.isEmpty()) {
-      return Optional.of(incoming);
-    }
-    RecordHeader now = incoming.header();
-    if (!now.version().isAfter(stored.get().header().version())) {
-      return stored;
-    }
-    if (now.kind() != PayloadKind.NONE || stored.get().header().kind() == PayloadKind.NONE) {
-      return Optional.of(incoming);
-    }
-    RecordHeader raised =
-        new RecordHeader(
-            stored.get().header().kind(), now.version(), now.expiration(), now.version());
-    return Optional.of(new StoredRecord(raised, stored.get().payload()));
   }
 }

@@ -304,7 +304,7 @@ final class SimulatedMigrations {
         if (!records.isEmpty()) {
           node.database().noteCopy();
         }
-        node.database().load(records);
+        node.database().loadIgnoringSpace(records);
         next();
       } else {
         driver.copyPostponed(effect);

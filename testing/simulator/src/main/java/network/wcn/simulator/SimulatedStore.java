@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldOrder;
@@ -17,33 +18,44 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.GuardedWrite;
-import network.wcn.domain.replication.StorageResponse;
 
-/** The disk of a simulated database: only synced records survive a crash. */
+/** The records of a simulated database: only synced ones survive a crash. */
 final class SimulatedStore implements RecordReader {
+  /** About the size of a stored header. */
+  private static final int HEADER_BYTES = 32;
+
   private final NavigableMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
   private final List<Runnable> unsynced = new ArrayList<>();
-  private final BiFunction<Optional<StoredRecord>, StoredRecord, Optional<StoredRecord>> merge;
+  private final BinaryOperator<StoredRecord> merge;
+  private long sizeBytes;
 
-  SimulatedStore(BiFunction<Optional<StoredRecord>, StoredRecord, Optional<StoredRecord>> merge) {
+  /** {@code merge} is given the stored record first. */
+  SimulatedStore(BinaryOperator<StoredRecord> merge) {
     this.merge = merge;
   }
 
   /** Queues a merge for the next sync. */
   void write(RecordKey key, StoredRecord incoming) {
-    unsynced.add(() -> put(key, merge.apply(Optional.ofNullable(synced.get(key)), incoming)));
+    unsynced.add(() -> writeAndSync(key, incoming));
   }
 
-  /** Decides a write and syncs its result, in one step. */
-  StorageResponse apply(GuardedWrite write) {
-    GuardedWrite.Result result = write.decide(this::read);
-    result.incoming().forEach((key, incoming) -> put(key, merge.apply(read(key), incoming)));
-    return result.response();
+  /** Merges a record at once, ahead of those that wait for the next sync. */
+  void writeAndSync(RecordKey key, StoredRecord incoming) {
+    put(key, Optional.of(read(key).map(stored -> merge.apply(stored, incoming)).orElse(incoming)));
   }
 
   private void put(RecordKey key, Optional<StoredRecord> record) {
+    sizeBytes += sizeOf(key, record) - sizeOf(key, read(key));
     record.ifPresentOrElse(kept -> synced.put(key, kept), () -> synced.remove(key));
+  }
+
+  private static long sizeOf(RecordKey key, Optional<StoredRecord> record) {
+    return record.map(own -> HEADER_BYTES + key.sizeBytes() + own.payload().size()).orElse(0);
+  }
+
+  /** Returns the space that the synced records take, tombstones included. */
+  long sizeBytes() {
+    return sizeBytes;
   }
 
   void sync() {

@@ -146,7 +146,9 @@ final class VerifiedEndings {
             .sign(new Operation.Set(key, value, expiration, client.nextVersion(key)))
             .toWrite();
     var records = List.of(new SimulatedDatabase.Copied(key, write.incoming().orElseThrow()));
-    replicas.subList(0, holderCount).forEach(slot -> world.operator(slot).database.load(records));
+    replicas
+        .subList(0, holderCount)
+        .forEach(slot -> world.operator(slot).database.loadIgnoringSpace(records));
     return key;
   }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.domain.ops.DiskBudget;
-import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.replication.handler.DiskAdmission;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses the writes for which the {@link DiskBudget} has no room. Thread-safe.
+ * Keeps the {@link DiskBudget} of a database up to date. Thread-safe.
  *
  * <p>Besides the measurement every second, it measures whenever the writes since the last one may
  * have reached the reserve. So even fast writers overshoot by one batch at most.
@@ -67,46 +67,28 @@ final class Reserve {
     }
   }
 
-  /** Counts a batch as written, or throws {@link #refusal}. */
-  void admit(List<Merge> merges, CheckedStore store, RecordReader stored) {
+  /** Returns which writes are accepted now. */
+  DiskBudget.Level level(CheckedStore store) {
     long unmeasured = unmeasuredBytes.get();
     DiskBudget now =
         unmeasured > 0 && COPIES * unmeasured > budget.writableBytes()
             ? measure(store).budget()
             : budget;
-    boolean isAdmitted =
-        switch (now.level(deleteBytes.get())) {
-          case ALL_WRITES -> true;
-          case DELETES_AND_TTLS -> mayUseReserve(merges);
-          case DELETES_OF_STORED_VALUES ->
-              mayUseReserve(merges)
-                  && merges.stream()
-                      .anyMatch(
-                          merge -> DiskBudget.freesSpace(merge.key(), merge.incoming(), stored));
-          case NO_WRITES -> false;
-        };
-    if (!isAdmitted) {
-      throw refusal();
-    }
-    count(merges, now.writableBytes() < 0);
+    return now.level(deleteBytes.get());
   }
 
-  private static boolean mayUseReserve(List<Merge> merges) {
-    return merges.stream()
-        .allMatch(merge -> DiskBudget.mayUseReserve(merge.key(), merge.incoming()));
-  }
-
-  private void count(List<Merge> merges, boolean isFull) {
+  /** Counts a batch as written. */
+  void count(List<Merge> merges) {
     long bytes = 0;
     boolean deletes = false;
     for (Merge merge : merges) {
       bytes += ROW_OVERHEAD_BYTES + merge.key().sizeBytes() + merge.incoming().payload().size();
-      deletes |= DiskBudget.isDelete(merge.key(), merge.incoming());
+      deletes |= DiskAdmission.isDelete(merge.key(), merge.incoming());
     }
     unmeasuredBytes.addAndGet(bytes);
     if (deletes) {
       hasNewDeletes.set(true);
-      deleteBytes.addAndGet(isFull ? bytes : 0);
+      deleteBytes.addAndGet(budget.writableBytes() < 0 ? bytes : 0);
     }
   }
 
@@ -125,7 +107,7 @@ final class Reserve {
     }
   }
 
-  StoreException refusal() {
+  StoreException diskFull() {
     long keptFreeBytes = budget.keptFreeBytes();
     return new StoreException(
         StoreException.Kind.DISK_FULL,

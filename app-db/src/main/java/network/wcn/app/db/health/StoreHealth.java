@@ -16,7 +16,6 @@ import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.ops.DiskBudget;
-import network.wcn.domain.record.RecordReader;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
@@ -26,13 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches a database's disk, and refuses writes while it is full or failing. Meanwhile the server
- * is not ready and says why, but still answers reads if it can.
+ * Watches a database's disk, and notices when it is full or failing. Meanwhile the server is not
+ * ready and says why, but still answers reads if it can.
  *
- * <p>The {@link Reserve} refuses values before the disk is full, so that deletes and compactions
- * still have room. A thread checks the free space once a second. While the disk is full or nearly
- * so, the {@link Reclaimer} frees what was deleted or has expired. While there is a problem, it
- * tests every five seconds whether it is gone: it writes a file, then a {@linkplain
+ * <p>With a {@link Reserve}, values are refused before the disk is full, so that deletes and
+ * compactions still have room. A thread checks the free space once a second. While the disk is full
+ * or nearly so, the {@link Reclaimer} frees what was deleted or has expired. While there is a
+ * problem, it tests every five seconds whether it is gone: it writes a file, then a {@linkplain
  * CheckedStore#probe probe} through the engine. If only the engine fails, it is opened again. The
  * thread also asks the engine for errors of its background work, so that damage is reported before
  * a client reads it. Damage lasts until the store is replaced, because no test can show that it is
@@ -128,7 +127,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     DiskBudget budget = now.budget();
     long usable = now.usableBytes();
     if (budget.writableBytes() < 0) {
-      troubles.met(Unready.DISK_FULL, reserve.refusal());
+      troubles.met(Unready.DISK_FULL, reserve.diskFull());
     }
     boolean isFull = budget.writableBytes() < 0 || budget.roomBytes() < MIN_FREE_BYTES_TO_RESUME;
     if (isFull && troubles.stands(Unready.DISK_FULL) && usable > now.use().unflushedBytes()) {
@@ -204,13 +203,23 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     return reserveBytes;
   }
 
-  @Override
-  public void writing(List<Merge> merges, RestorableStore store) {
-    admit(merges, CheckedStore.of(store), store);
+  /** Returns a source of the current level of the disk of {@code store}, for its writer. */
+  public Supplier<DiskBudget.Level> diskLevelOf(RestorableStore store) {
+    CheckedStore watched = CheckedStore.of(store);
+    return () -> diskLevel(watched);
   }
 
-  void admit(List<Merge> merges, CheckedStore store, RecordReader stored) {
-    reserve.admit(merges, store, stored);
+  DiskBudget.Level diskLevel(CheckedStore store) {
+    DiskBudget.Level level = reserve.level(store);
+    if (level != DiskBudget.Level.ALL_WRITES) {
+      troubles.met(Unready.DISK_FULL, reserve.diskFull());
+    }
+    return level;
+  }
+
+  @Override
+  public void writing(List<Merge> merges) {
+    reserve.count(merges);
   }
 
   @Override

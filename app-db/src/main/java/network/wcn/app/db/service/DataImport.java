@@ -21,6 +21,9 @@ import network.wcn.wire.storage.DataTransferCodec;
  * has lost only the rest. A record that the engine cannot hold is left out, since any sender would
  * send it again. So is a forged one: else a liar could stop every copy.
  *
+ * <p>A full disk does not end the transfer, because later records may delete values. The database
+ * stores what it can, and reports the lack of space at the end.
+ *
  * @see "docs/internals/protocol.md#bulk-transfer"
  */
 final class DataImport {
@@ -55,6 +58,7 @@ final class DataImport {
     private final List<Merge> batch = new ArrayList<>();
     private int batchBytes;
     private long frameCount;
+    private boolean lacksSpace;
     private final Queue<CompletableFuture<Optional<Refusal>>> inFlight = new ArrayDeque<>();
 
     Optional<Refusal> receive(FrameStream frames) {
@@ -94,6 +98,9 @@ final class DataImport {
                     .formatted(Long.toUnsignedString(done.frameCount()), frameCount)));
       }
       Optional<Refusal> refusal = flush().or(() -> awaitAllBut(0));
+      if (refusal.isEmpty() && lacksSpace) {
+        return Optional.of(Refusal.diskFull());
+      }
       if (refusal.isEmpty() && !DataTransferCodec.isReportedEnd(payload)) {
         listener.referenceTransferEnded();
       }
@@ -124,7 +131,11 @@ final class DataImport {
       Optional<Refusal> refusal = Optional.empty();
       while (inFlight.size() > some) {
         Optional<Refusal> next = inFlight.remove().join().filter(why -> !why.isInvalid());
-        refusal = refusal.or(() -> next);
+        if (next.filter(Refusal.diskFull()::equals).isPresent()) {
+          lacksSpace = true;
+        } else {
+          refusal = refusal.or(() -> next);
+        }
       }
       return refusal;
     }

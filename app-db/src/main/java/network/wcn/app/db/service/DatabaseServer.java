@@ -39,6 +39,7 @@ import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.RemoteDatabase;
 import network.wcn.app.db.switching.SwitchService;
+import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.backup.StoreEngine;
@@ -140,13 +141,20 @@ public final class DatabaseServer {
     ReaderThreads readers =
         new ReaderThreads(settings.readers(), MAX_QUEUED_READS, ticker, metrics);
     lifecycle.onClose("readers", readers);
-    KeyLister lister = new KeyLister(store, store.missing()::forRead, ticker, metrics);
+    KeyLister lister = new KeyLister(store, ticker, metrics);
     lifecycle.onClose("lister", lister);
     StorageAccounting accounting =
         new StorageAccounting(store, store.missing()::forRead, clock, ticker);
     lifecycle.closing("usage scan", accounting).start();
     GroupCommitter committer =
-        new GroupCommitter(store, accounting::apply, bounds(), retention, ticker, metrics);
+        new GroupCommitter(
+            store,
+            accounting::apply,
+            watch.diskLevelOf(store),
+            bounds(),
+            retention,
+            ticker,
+            metrics);
     lifecycle.onClose("committer", committer);
     areResponsive.set(
         () -> disk.isLive() && !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
@@ -166,13 +174,15 @@ public final class DatabaseServer {
         new DatabaseService(
             allowed,
             store,
-            new StorageReads(
-                store,
-                PageLimits.DEFAULT,
-                () -> store.missing().replica().unreadable(),
-                () -> false,
-                live::knowsDeletions,
-                () -> gc.state().forgottenBySeconds()),
+            new ReplicaHandler(
+                new StorageReads(
+                    store,
+                    PageLimits.DEFAULT,
+                    () -> store.missing().replica().unreadable(),
+                    () -> false,
+                    live::knowsDeletions,
+                    () -> gc.state().forgottenBySeconds()),
+                store.missing()::forRead),
             readers,
             lister,
             committer,

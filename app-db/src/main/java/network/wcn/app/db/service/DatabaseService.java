@@ -14,17 +14,10 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
 import network.wcn.domain.record.RecordReader;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.RequestLimits;
-import network.wcn.domain.replication.conditional.Acceptor;
-import network.wcn.domain.replication.conditional.LocalDecision;
-import network.wcn.domain.replication.reads.ExactExpiry;
-import network.wcn.domain.replication.reads.StorageReads;
-import network.wcn.domain.verified.SignatureCheck;
-import network.wcn.domain.verified.SignedWrite;
+import network.wcn.domain.replication.handler.ReplicaHandler;
+import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
@@ -42,10 +35,8 @@ import network.wcn.port.time.WallClock;
 import network.wcn.wire.storage.StorageCodec;
 
 /**
- * Executes reads and writes of the records that this database stores.
- *
- * <p>Keyspace versions are ignored: the node has checked them. An operation whose caller has given
- * up is dropped.
+ * Executes the steps of the {@link ReplicaHandler} on the threads of this database. An operation
+ * whose caller has given up is dropped.
  *
  * @see "docs/internals/protocol.md#storage-api"
  */
@@ -53,9 +44,11 @@ final class DatabaseService implements RpcService {
 
   static final Duration TIME_LIMIT = Duration.ofMillis(1500);
 
+  private static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
+
   private final AllowedPeers allowed;
   private final RecordStore store;
-  private final StorageReads reads;
+  private final ReplicaHandler handler;
   private final ReaderThreads readers;
   private final KeyLister lister;
   private final GroupCommitter committer;
@@ -71,7 +64,7 @@ final class DatabaseService implements RpcService {
   DatabaseService(
       AllowedPeers allowed,
       RecordStore store,
-      StorageReads reads,
+      ReplicaHandler handler,
       ReaderThreads readers,
       KeyLister lister,
       GroupCommitter committer,
@@ -85,7 +78,7 @@ final class DatabaseService implements RpcService {
       List<CallMetrics> metrics) {
     this.allowed = allowed;
     this.store = store;
-    this.reads = reads;
+    this.handler = handler;
     this.readers = readers;
     this.lister = lister;
     this.committer = committer;
@@ -132,39 +125,40 @@ final class DatabaseService implements RpcService {
   public void serve(InboundCall call) {
     StorageRequest request = StorageCodec.decodeRequest(call.method(), call.request());
     StorageCall tracked = new StorageCall(call, metricsOf(call.method(), request), ticker);
-    if (request.operation() instanceof Operation.Write write) {
-      Optional<Refusal> refusal = RequestLimits.checkAtDatabase(request, clock.unixSeconds());
-      if (refusal.isPresent()) {
-        tracked.refuse(refusal.get());
-        return;
-      }
-      if (write.namespace().isVerified()) {
-        serveVerified(write, request, tracked);
-        return;
+    execute(handler.handle(request, unixMillis()), request, tracked);
+  }
+
+  private void execute(ReplicaStep step, StorageRequest request, StorageCall call) {
+    switch (step) {
+      case ReplicaStep.Reject(var refusal) -> call.refuse(refusal);
+      case ReplicaStep.CheckSignature check -> checkSignature(check, request, call);
+      case ReplicaStep.Serve valid -> {
+        if (!router.serve(request, call)) {
+          listener.requested(request.keyspaceVersion());
+          serveFromStore(valid, call);
+        }
       }
     }
-    if (router.serve(request, tracked)) {
-      return;
-    }
-    listener.requested(request.keyspaceVersion());
-    switch (request.operation()) {
-      case Operation.RecordRead read
-          when request.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot ->
-          vote(new Acceptor(read.recordKey(), ballot, reads, unixMillis()), tracked);
-      case Operation.CompareAndSet write
-          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
+  }
+
+  private void serveFromStore(ReplicaStep.Serve step, StorageCall call) {
+    switch (step) {
+      case ReplicaStep.Respond(var response) -> call.answer(response);
+      case ReplicaStep.ReadStore read -> serveRead(read, call);
+      case ReplicaStep.ScanKeys scan -> lister.serve(scan, call);
+      case ReplicaStep.Commit(var request, var key, var record) ->
           committer.submit(
-              new LocalDecision(write, reads, asked.nowUnixSeconds(), unixMillis()),
+              new Merge(key, record),
               call.deadline(),
-              tracked::answer,
-              // Any other refusal leaves the outcome unknown.
-              why -> tracked.refuse(why.equals(Refusal.diskFull()) ? LocalDecision.DECLINED : why));
-      case Operation.ListKeys list
-          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
-          lister.serve(list, new ExactExpiry(store, asked.nowUnixSeconds(), unixMillis()), tracked);
-      case Operation.Extension _ -> tracked.refuse(LocalDecision.DECLINED);
-      case Operation.Read read -> serveRead(read, request, tracked);
-      case Operation.Write write -> serveWrite(write, request, tracked);
+              failure ->
+                  failure.ifPresentOrElse(
+                      call::refuse, () -> call.answer(futureVersions.responseTo(request, DONE))));
+      case ReplicaStep.CommitGuarded(var request, var write) ->
+          committer.submit(
+              write,
+              call.deadline(),
+              response -> call.answer(futureVersions.responseTo(request, response)),
+              call::refuse);
     }
   }
 
@@ -185,51 +179,36 @@ final class DatabaseService implements RpcService {
         : metrics.get(Api.DATABASE.methods().size());
   }
 
-  private void vote(Acceptor acceptor, StorageCall call) {
-    acceptor
-        .refusal(clock.unixSeconds())
-        .ifPresentOrElse(
-            call::refuse,
-            () -> committer.submit(acceptor, call.deadline(), call::answer, call::refuse));
-  }
-
-  private void serveRead(Operation.Read read, StorageRequest request, StorageCall call) {
-    Optional<RequestTrailer.Read> asked =
-        request
-            .trailer()
-            .filter(RequestTrailer.Read.class::isInstance)
-            .map(RequestTrailer.Read.class::cast);
-    if (!answerFromMemory(read, asked, call)
-        && !readers.submit(() -> read(read, asked, call), OperationCost.of(read))) {
+  private void serveRead(ReplicaStep.ReadStore read, StorageCall call) {
+    if (!answerFromMemory(read, call)
+        && !readers.submit(() -> read(read, call), OperationCost.of(read.request().operation()))) {
       call.refuse(Refusal.network("too many reads are queued"));
     }
   }
 
   /** Answers without a thread of its own, if that needs no disk: to wake one takes longer. */
-  private boolean answerFromMemory(
-      Operation.Read read, Optional<RequestTrailer.Read> asked, StorageCall call) {
+  private boolean answerFromMemory(ReplicaStep.ReadStore read, StorageCall call) {
     Optional<RecordReader> cached = store.cached();
-    if (cached.isEmpty() || read instanceof Operation.MapRead || call.isOverdue()) {
+    if (cached.isEmpty()
+        || read.request().operation() instanceof Operation.MapRead
+        || call.isOverdue()) {
       return false;
     }
     try {
-      call.answer(reads.from(cached.get(), () -> false).answerAt(read, asked, unixMillis()));
+      call.answer(read.answer(cached.get(), () -> false, unixMillis()));
       return true;
     } catch (NotCachedException | StoreException _) {
       return false; // A reader thread reads it, or reports the fault.
     }
   }
 
-  private Runnable read(
-      Operation.Read read, Optional<RequestTrailer.Read> asked, StorageCall call) {
+  private Runnable read(ReplicaStep.ReadStore read, StorageCall call) {
     if (call.isOverdue()) {
       return call::drop;
     }
     StorageResponse response;
     try {
-      response =
-          store.reading(
-              records -> reads.from(records, call::isOverdue).answerAt(read, asked, unixMillis()));
+      response = store.reading(records -> read.answer(records, call::isOverdue, unixMillis()));
     } catch (RuntimeException failure) {
       response = StorageResponse.of(StoreRefusals.log("A read", failure));
     }
@@ -237,50 +216,19 @@ final class DatabaseService implements RpcService {
     return call.isOverdue() ? call::drop : () -> call.answer(answer);
   }
 
-  private void serveWrite(Operation.Write write, StorageRequest request, StorageCall call) {
-    Optional<StoredRecord> incoming = request.incoming();
-    if (incoming.isEmpty()) {
-      // A write of version 0 never takes effect and is answered all the same.
-      call.answer(StorageResponse.of(Answer.Done.INSTANCE));
-      return;
-    }
-    committer.submit(
-        new Merge(write.recordKey(), incoming.get()),
-        call.deadline(),
-        failure ->
-            failure.ifPresentOrElse(
-                call::refuse,
-                () ->
-                    call.answer(
-                        futureVersions.responseTo(
-                            request, StorageResponse.of(Answer.Done.INSTANCE)))));
-  }
-
   /** Checks the signature on a reader's thread, behind the reads of single records. */
-  private void serveVerified(Operation.Write write, StorageRequest request, StorageCall call) {
-    Optional<Merge> merge = request.incoming().map(record -> new Merge(write.recordKey(), record));
+  private void checkSignature(
+      ReplicaStep.CheckSignature step, StorageRequest request, StorageCall call) {
     ReaderThreads.Read check =
         () -> {
           if (call.isOverdue()) {
             return call::drop;
           }
-          return merge.filter(signatures::mayStore).isPresent()
-              ? () -> storeVerified(merge.orElseThrow(), request, call)
-              : () -> call.refuse(SignatureCheck.NOT_SIGNED);
+          ReplicaStep next = step.next(signatures.mayStore(new Merge(step.key(), step.record())));
+          return () -> execute(next, request, call);
         };
     if (!readers.submit(check, OperationCost.COSTLY)) {
       call.refuse(Refusal.network("too many signature checks are queued"));
-    }
-  }
-
-  private void storeVerified(Merge merge, StorageRequest request, StorageCall call) {
-    if (!router.serve(request, call)) {
-      listener.requested(request.keyspaceVersion());
-      committer.submit(
-          new SignedWrite(merge.key(), merge.incoming()),
-          call.deadline(),
-          response -> call.answer(futureVersions.responseTo(request, response)),
-          call::refuse);
     }
   }
 

@@ -5,7 +5,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import network.wcn.domain.record.RecordReader;
-import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.port.metrics.Metrics;
@@ -38,16 +38,17 @@ final class FutureVersionCheck {
     this.latestUnixSeconds = load(file);
   }
 
-  /** Returns {@code success}, unless the committed write has lost to a future version. */
-  StorageResponse responseTo(StorageRequest request, StorageResponse success) {
+  /** Returns {@code response}, unless the committed write has lost to a future version. */
+  StorageResponse responseTo(ReplicaRequest request, StorageResponse response) {
     long now = clock.unixSeconds();
     if (now > latestUnixSeconds) {
       latestUnixSeconds = now;
       save();
     }
     try {
-      if (!FutureVersions.blocks(request, records, now, latestUnixSeconds)) {
-        return success;
+      if (response instanceof StorageResponse.Refused
+          || !FutureVersions.blocks(request, records, now, latestUnixSeconds)) {
+        return response;
       }
     } catch (RuntimeException failure) {
       return StorageResponse.of(StoreRefusals.log("A read", failure));

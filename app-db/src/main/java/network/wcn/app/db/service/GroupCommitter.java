@@ -13,12 +13,14 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.handler.DiskAdmission;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
@@ -37,6 +39,8 @@ import org.slf4j.LoggerFactory;
  * their callers. So batches grow with the load, and a single write does not wait. If too much is
  * waiting, a write is refused at once, while a bulk transfer waits. Bulk transfers use at most half
  * of the queue, and no more than one batch, so that writes do not time out behind them.
+ *
+ * <p>On a full disk, {@link DiskAdmission} decides which records of a batch are written.
  */
 final class GroupCommitter implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GroupCommitter.class);
@@ -46,6 +50,7 @@ final class GroupCommitter implements AutoCloseable {
 
   private final RecordStore store;
   private final Function<List<Merge>, List<MergeResult>> writer;
+  private final Supplier<DiskBudget.Level> diskLevel;
   private final Bounds bounds;
   private final ConfirmedClock retention;
   private final Ticker ticker;
@@ -73,6 +78,7 @@ final class GroupCommitter implements AutoCloseable {
    * Waiting merges; {@code outcome} is called once, with the reason if one of them failed.
    *
    * @param guarded has yet to be decided, and then gives the merges
+   * @param origin what was submitted, if these merges are the result of deciding or admitting it
    */
   private record Pending(
       List<Merge> merges,
@@ -80,13 +86,15 @@ final class GroupCommitter implements AutoCloseable {
       long bytes,
       boolean isBulk,
       Deadline deadline,
-      Consumer<Optional<Refusal>> outcome) {
+      Consumer<Optional<Refusal>> outcome,
+      @Nullable Pending origin) {
 
-    /** A guarded write without merges may depend on one that is refused, so it does not count. */
-    boolean mayUseReserve() {
-      return !merges.isEmpty()
-          && merges.stream()
-              .allMatch(merge -> DiskBudget.mayUseReserve(merge.key(), merge.incoming()));
+    Pending resolvedTo(List<Merge> resolved, Consumer<Optional<Refusal>> then) {
+      return new Pending(resolved, null, bytes, isBulk, deadline, then, this);
+    }
+
+    Pending submitted() {
+      return Objects.requireNonNullElse(origin, this);
     }
 
     void refuse(Refusal why) {
@@ -106,19 +114,22 @@ final class GroupCommitter implements AutoCloseable {
   /** Starts the committer of {@code store}; no other code may apply merges to it. */
   GroupCommitter(
       RecordStore store, Bounds bounds, ConfirmedClock retention, Ticker ticker, Metrics metrics) {
-    this(store, store::apply, bounds, retention, ticker, metrics);
+    this(
+        store, store::apply, () -> DiskBudget.Level.ALL_WRITES, bounds, retention, ticker, metrics);
   }
 
   /** Starts a committer that applies its batches to {@code store} through {@code writer}. */
   GroupCommitter(
       RecordStore store,
       Function<List<Merge>, List<MergeResult>> writer,
+      Supplier<DiskBudget.Level> diskLevel,
       Bounds bounds,
       ConfirmedClock retention,
       Ticker ticker,
       Metrics metrics) {
     this.store = store;
     this.writer = writer;
+    this.diskLevel = diskLevel;
     this.bounds = bounds;
     this.retention = retention;
     this.ticker = ticker;
@@ -142,7 +153,8 @@ final class GroupCommitter implements AutoCloseable {
    * once: with nothing if the merge is on stable storage, else with the reason.
    */
   void submit(Merge merge, Deadline deadline, Consumer<Optional<Refusal>> outcome) {
-    Pending pending = new Pending(List.of(merge), null, sizeOf(merge), false, deadline, outcome);
+    Pending pending =
+        new Pending(List.of(merge), null, sizeOf(merge), false, deadline, outcome, null);
     offer(pending).ifPresent(pending::refuse);
   }
 
@@ -159,7 +171,8 @@ final class GroupCommitter implements AutoCloseable {
             write.sizeBytes(),
             false,
             deadline,
-            failure -> failure.ifPresent(refuse));
+            failure -> failure.ifPresent(refuse),
+            null);
     offer(pending).ifPresent(pending::refuse);
   }
 
@@ -189,7 +202,8 @@ final class GroupCommitter implements AutoCloseable {
 
   /**
    * Hands over merges of a bulk transfer; blocks while such transfers have all the room that they
-   * may have. Completed with nothing once all are stored, or with why one of them is not.
+   * may have. Completed with nothing once all are stored, or with why one of them is not. If only
+   * space is lacking, all that the disk admits are stored.
    */
   CompletableFuture<Optional<Refusal>> submitAll(List<Merge> merges) {
     CompletableFuture<Optional<Refusal>> done = new CompletableFuture<>();
@@ -199,7 +213,8 @@ final class GroupCommitter implements AutoCloseable {
     }
     long bytes = merges.stream().mapToLong(GroupCommitter::sizeOf).sum();
     Deadline never = Deadline.after(ticker, Duration.ofDays(365));
-    Pending pending = new Pending(List.copyOf(merges), null, bytes, true, never, done::complete);
+    Pending pending =
+        new Pending(List.copyOf(merges), null, bytes, true, never, done::complete, null);
     if (!addWhenThereIsRoom(pending)) {
       pending.refuse(CLOSING);
     }
@@ -234,7 +249,7 @@ final class GroupCommitter implements AutoCloseable {
   private void commitUntilClosed() {
     try {
       for (List<Pending> batch = take(); !batch.isEmpty(); batch = take()) {
-        commit(batch);
+        commit(batch, diskLevel.get());
       }
     } finally {
       takeRest().forEach(pending -> pending.refuse(CLOSING));
@@ -278,17 +293,22 @@ final class GroupCommitter implements AutoCloseable {
     return rest;
   }
 
-  private void commit(List<Pending> batch) {
+  private void commit(List<Pending> batch, DiskBudget.Level level) {
     List<Pending> inTime = new ArrayList<>(batch.size());
     List<Merge> merges = new ArrayList<>(batch.size());
     Map<RecordKey, Optional<StoredRecord>> decided = new HashMap<>();
     for (Pending pending : batch) {
       if (pending.deadline.hasPassed(ticker)) {
         pending.refuse(Refusal.network("the deadline passed before the write began"));
-      } else if (pending.guarded == null) {
-        inTime.add(pending);
       } else {
-        decide(pending, pending.guarded, decided).ifPresent(inTime::add);
+        try {
+          inTime.add(
+              pending.guarded == null
+                  ? admit(pending, level)
+                  : decide(pending, pending.guarded, level, decided));
+        } catch (RuntimeException failure) {
+          pending.refuse(StoreRefusals.log("A read", failure));
+        }
       }
     }
     inTime.forEach(pending -> merges.addAll(pending.merges));
@@ -296,58 +316,86 @@ final class GroupCommitter implements AutoCloseable {
       inTime.forEach(pending -> pending.answer(Optional.empty()));
     } else {
       batchSizes.observe(merges.size());
-      apply(merges, inTime);
+      apply(merges, inTime, level);
     }
   }
 
   /**
-   * Returns a guarded write as plain merges, or refuses it.
+   * Returns {@code pending} with the merges that have to be written and for which there is room.
+   */
+  private Pending admit(Pending pending, DiskBudget.Level level) {
+    for (Merge merge : pending.merges) {
+      confirmClock(merge.incoming());
+    }
+    if (level == DiskBudget.Level.ALL_WRITES) {
+      return pending;
+    }
+    DiskAdmission disk = new DiskAdmission(level, store::read);
+    List<Merge> admitted = new ArrayList<>();
+    Consumer<Optional<Refusal>> outcome = pending.outcome;
+    for (Merge merge : pending.merges) {
+      switch (disk.verdictOn(merge.key(), merge.incoming())) {
+        case STORE -> admitted.add(merge);
+        case SKIP -> {}
+        // Transfers ignore invalid records, so such a refusal must not hide this one.
+        case REFUSE ->
+            outcome =
+                failure ->
+                    pending.refuse(
+                        failure.filter(why -> !why.isInvalid()).orElseGet(Refusal::diskFull));
+      }
+    }
+    return pending.resolvedTo(admitted, outcome);
+  }
+
+  /**
+   * Returns a guarded write as plain merges.
    *
    * @param decided the records as the guarded writes of this batch have left them so far
    */
-  private Optional<Pending> decide(
-      Pending pending, Guarded guarded, Map<RecordKey, Optional<StoredRecord>> decided) {
-    GuardedWrite.Result result;
-    try {
-      // Only what it changes stays in memory until the end of the batch.
-      Map<RecordKey, Optional<StoredRecord>> read = new HashMap<>();
-      Function<RecordKey, Optional<StoredRecord>> stored =
-          key ->
-              Objects.requireNonNullElseGet(
-                  decided.get(key), () -> read.computeIfAbsent(key, store::read));
-      result = guarded.write.decide(stored);
-      result
-          .incoming()
-          .forEach((key, incoming) ->
-              decided.put(
-                  key, Optional.of(stored.apply(key).map(incoming::merge).orElse(incoming))));
-    } catch (RuntimeException failure) {
-      pending.refuse(StoreRefusals.log("A read", failure));
-      return Optional.empty();
-    }
+  private Pending decide(
+      Pending pending,
+      Guarded guarded,
+      DiskBudget.Level level,
+      Map<RecordKey, Optional<StoredRecord>> decided) {
+    // Only what it changes stays in memory until the end of the batch.
+    Map<RecordKey, Optional<StoredRecord>> read = new HashMap<>();
+    Function<RecordKey, Optional<StoredRecord>> stored =
+        key ->
+            Objects.requireNonNullElseGet(
+                decided.get(key), () -> read.computeIfAbsent(key, store::read));
+    GuardedWrite.Result wanted = guarded.write.decide(stored);
+    wanted.incoming().values().forEach(this::confirmClock);
+    GuardedWrite.Result result =
+        level == DiskBudget.Level.ALL_WRITES
+            ? wanted
+            : new DiskAdmission(level, stored).admit(wanted);
+    result
+        .incoming()
+        .forEach((key, incoming) ->
+            decided.put(key, Optional.of(stored.apply(key).map(incoming::merge).orElse(incoming))));
     List<Merge> merges =
         result.incoming().entrySet().stream()
             .map(each -> new Merge(each.getKey(), each.getValue()))
             .toList();
-    return Optional.of(
-        new Pending(
-            merges,
-            null,
-            pending.bytes,
-            false,
-            pending.deadline,
-            failure ->
-                failure.ifPresentOrElse(
-                    pending::refuse, () -> guarded.answer.accept(result.response()))));
+    return pending.resolvedTo(
+        merges,
+        failure ->
+            failure.ifPresentOrElse(
+                pending::refuse, () -> guarded.answer.accept(result.response())));
   }
 
-  private void apply(List<Merge> merges, List<Pending> callers) {
+  /** Refused writes count too, so that expired values are freed on a full disk. */
+  private void confirmClock(StoredRecord incoming) {
+    retention.confirm(incoming.header().version());
+  }
+
+  private void apply(List<Merge> merges, List<Pending> callers, DiskBudget.Level level) {
     List<MergeResult> results;
-    merges.forEach(merge -> retention.confirm(merge.incoming().header().version()));
     try {
       results = writer.apply(merges);
     } catch (RuntimeException failure) {
-      retryOrRefuse(callers, failure);
+      retryOrRefuse(callers, level, failure);
       return;
     }
     int first = 0;
@@ -358,30 +406,19 @@ final class GroupCommitter implements AutoCloseable {
     }
   }
 
-  private void retryOrRefuse(List<Pending> callers, RuntimeException failure) {
-    if (callers.size() > 1
-        && failure instanceof StoreException fault
-        && fault.kind() == StoreException.Kind.CORRUPT) {
-      // Only who writes to the damaged record is refused.
-      callers.forEach(caller -> apply(caller.merges, List.of(caller)));
-      return;
-    }
-    Refusal why = StoreRefusals.log("A batch", failure);
-    // A value that does not fit must not make the deletes in its batch fail.
-    boolean retriesDeletes =
-        failure instanceof StoreException fault
-            && fault.kind() == StoreException.Kind.DISK_FULL
-            && !callers.stream().allMatch(Pending::mayUseReserve);
-    List<Pending> retried = new ArrayList<>();
-    for (Pending caller : callers) {
-      if (retriesDeletes && caller.mayUseReserve()) {
-        retried.add(caller);
-      } else {
-        caller.refuse(why);
-      }
-    }
-    if (!retried.isEmpty()) {
-      apply(retried.stream().flatMap(caller -> caller.merges.stream()).toList(), retried);
+  private void retryOrRefuse(
+      List<Pending> callers, DiskBudget.Level level, RuntimeException failure) {
+    StoreException.Kind kind = failure instanceof StoreException fault ? fault.kind() : null;
+    Optional<DiskBudget.Level> stricter = level.stricter();
+    if (kind == StoreException.Kind.CORRUPT && callers.size() > 1) {
+      // Retry each write alone, so that only writes to the corrupt record fail.
+      callers.forEach(caller -> apply(caller.merges, List.of(caller), level));
+    } else if (kind == StoreException.Kind.DISK_FULL && stricter.isPresent()) {
+      // The disk is fuller than measured, but may still take the deletes of this batch.
+      commit(callers.stream().map(Pending::submitted).toList(), stricter.get());
+    } else {
+      Refusal why = StoreRefusals.log("A batch", failure);
+      callers.forEach(caller -> caller.refuse(why));
     }
   }
 

@@ -1,6 +1,5 @@
 package network.wcn.app.db.service;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -9,19 +8,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
-import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.listing.KeyScan;
-import network.wcn.domain.replication.reads.ExactExpiry;
+import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.PositionRange;
@@ -38,7 +29,6 @@ final class KeyLister implements AutoCloseable {
   private static final int MAX_WAITING = 32;
 
   private final RecordStore store;
-  private final Supplier<MissingShards> missing;
   private final Ticker ticker;
   private final Metrics.Counter passed;
   private final ExecutorService thread =
@@ -50,36 +40,29 @@ final class KeyLister implements AutoCloseable {
           new ArrayBlockingQueue<>(MAX_WAITING),
           Thread.ofPlatform().name("lister").daemon().factory());
 
-  KeyLister(RecordStore store, Supplier<MissingShards> missing, Ticker ticker, Metrics metrics) {
+  KeyLister(RecordStore store, Ticker ticker, Metrics metrics) {
     this.store = store;
-    this.missing = missing;
     this.ticker = ticker;
     this.passed = metrics.counter("wcn_db_listing_passed_records");
   }
 
   /** Never blocks. */
-  void serve(Operation.ListKeys list, ExactExpiry now, StorageCall call) {
-    if (list.namespace().equals(Namespace.OF_NODES)) {
-      // Nodes ask so whether this database knows listings.
-      call.answer(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
-      return;
-    }
+  void serve(ReplicaStep.ScanKeys scan, StorageCall call) {
     try {
-      thread.execute(FatalErrors.reporting(() -> list(list, now, call)));
+      thread.execute(FatalErrors.reporting(() -> list(scan, call)));
     } catch (RejectedExecutionException _) {
       call.refuse(Refusal.network("too many key listings are queued"));
     }
   }
 
-  private void list(Operation.ListKeys list, ExactExpiry now, StorageCall call) {
+  private void list(ReplicaStep.ScanKeys scan, StorageCall call) {
     if (call.isOverdue()) {
       call.drop();
       return;
     }
     long begunNanos = ticker.nanos();
     try {
-      KeyScan.Records records = this::walk;
-      call.answer(KeyScan.answer(list, records.shownBy(now), missing, now.nowUnixSeconds()));
+      call.answer(scan.answer(this::walk));
     } catch (RuntimeException failure) {
       call.refuse(StoreRefusals.log("A listing", failure));
     }

@@ -15,7 +15,6 @@ import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
@@ -152,7 +151,10 @@ final class RepairRequests implements RpcService, AutoCloseable {
     }
   }
 
-  /** As in {@link DataImport}, records that are forged or invalid are left out. */
+  /**
+   * As in {@link DataImport}, records that are forged or invalid are left out. A full disk stores
+   * what it admits, such as deletes, and then reports the failure.
+   */
   private RepairReply store(List<RepairReply.Row> rows) {
     List<Merge> merges =
         rows.stream()
@@ -161,16 +163,6 @@ final class RepairRequests implements RpcService, AutoCloseable {
             .toList();
     boolean isRefused =
         committer.submitAll(merges).join().filter(why -> !why.isInvalid()).isPresent();
-    if (isRefused && gc.health() == DatabaseGc.Health.DISK_FULL) {
-      // Without the deletes that it has missed, this replica would stay full.
-      var _ =
-          committer
-              .submitAll(
-                  merges.stream()
-                      .filter(merge -> DiskBudget.isDelete(merge.key(), merge.incoming()))
-                      .toList())
-              .join();
-    }
     return isRefused ? new RepairReply.Failed("the database refuses writes") : gc.status();
   }
 

@@ -14,6 +14,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.switching.SwitchState;
@@ -64,7 +65,7 @@ final class SwitchRouter {
     SwitchState state = route.get().state();
     if (request.isExtension() && state.writers().contains(Side.REFERENCE)) {
       // The operator may still go back to the reference, so this is answered as it would.
-      call.answer(StorageResponse.of(new Answer.Expires(Optional.empty())));
+      call.answer(ReplicaMessages.NOT_UNDERSTOOD);
       return true;
     }
     List<Side> sides =

@@ -275,7 +275,7 @@ public final class RestorableStore implements CopyableStore {
     return timed(
         "a write",
         () -> {
-          listener.writing(merges, this);
+          listener.writing(merges);
           List<MergeResult> results = current.apply(merges);
           commits.note(current.commitPosition());
           return results;

@@ -6,10 +6,7 @@ import network.wcn.app.base.disk.DiskCalls;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
 
-/**
- * Lets {@code StoreHealth} refuse writes to a full disk, time calls, and learn of failures and
- * restores.
- */
+/** Lets {@code StoreHealth} count writes, time calls, and learn of failures and restores. */
 public interface StoreListener extends DiskCalls {
   StoreListener NONE = new StoreListener() {};
 
@@ -22,8 +19,8 @@ public interface StoreListener extends DiskCalls {
     return 0;
   }
 
-  /** A batch is about to be written to {@code store}; a {@link StoreException} refuses it. */
-  default void writing(List<Merge> merges, RestorableStore store) {}
+  /** A batch is about to be written. */
+  default void writing(List<Merge> merges) {}
 
   @Override
   default <T> T timed(String what, Supplier<T> call) {

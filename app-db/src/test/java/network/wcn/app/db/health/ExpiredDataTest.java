@@ -4,7 +4,7 @@ import static network.wcn.app.db.backup.TestDatabase.NOON;
 import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -22,6 +22,7 @@ import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -30,7 +31,6 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.PositionRange;
-import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.Test;
@@ -140,7 +140,7 @@ class ExpiredDataTest {
   void deletesEmptyAFullDiskAndTheirTombstonesStay(String engine) {
     try (RestorableStore store = open(engine, false)) {
       fill(store);
-      assertThrows(StoreException.class, () -> store.apply(List.of(large(100))));
+      assertNotEquals(DiskBudget.Level.ALL_WRITES, watch.diskLevelOf(store).get());
       StoredRecord tombstone = StoredRecord.tombstone(new RecordVersion(clock.unixMicros()));
 
       for (int number = 0; number < DISK_BYTES >> 20; number++) {
@@ -148,6 +148,7 @@ class ExpiredDataTest {
       }
 
       assertFalse(staysFull(store));
+      assertEquals(DiskBudget.Level.ALL_WRITES, watch.diskLevelOf(store).get());
       store.apply(List.of(large(100)));
       assertEquals(Optional.of(tombstone), store.read(TestDatabase.key(0)));
     }

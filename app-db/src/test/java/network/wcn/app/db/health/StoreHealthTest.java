@@ -2,7 +2,6 @@ package network.wcn.app.db.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -15,12 +14,12 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.SpaceUse;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
-import network.wcn.tck.storage.FakeRecordStore;
 import org.junit.jupiter.api.Test;
 
 class StoreHealthTest {
@@ -30,9 +29,6 @@ class StoreHealthTest {
   private static final Merge DELETE =
       new Merge(VALUE.key(), StoredRecord.tombstone(VALUE.incoming().header().version()));
 
-  private final FakeRecordStore records =
-      new FakeRecordStore(
-          new network.wcn.tck.storage.FakeDisk(), () -> TestDatabase.NOON * 1_000_000);
   private final AtomicLong nanos = new AtomicLong();
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final Readiness readiness = new Readiness();
@@ -109,8 +105,8 @@ class StoreHealthTest {
     return fault;
   }
 
-  private void admit(Merge merge) {
-    watch.admit(List.of(merge), store.watched(), records);
+  private DiskBudget.Level level() {
+    return watch.diskLevel(store.watched());
   }
 
   private void secondsPass(int seconds) {
@@ -195,16 +191,12 @@ class StoreHealthTest {
     disk.usable = RESERVE - 1;
     watch.look(store.watched());
 
-    StoreException refused = assertThrows(StoreException.class, () -> admit(VALUE));
-    assertEquals(StoreException.Kind.DISK_FULL, refused.kind());
-    assertEquals(
-        "free disk space is below the reserve of 64 MiB (STORAGE_FREE_RESERVE_BYTES)",
-        refused.getMessage());
+    assertEquals(DiskBudget.Level.DELETES_AND_TTLS, level());
     assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
 
     disk.usable = RESERVE;
     secondsPass(1);
-    admit(VALUE);
+    assertEquals(DiskBudget.Level.ALL_WRITES, level());
     assertEquals(List.of(), readiness.reasons());
   }
 
@@ -330,21 +322,18 @@ class StoreHealthTest {
   void fastWritersDoNotOvershootBetweenTwoChecks() {
     disk.usable = RESERVE + 100;
     secondsPass(1);
-    admit(VALUE);
+    watch.writing(List.of(VALUE));
     disk.usable = RESERVE - 1;
 
-    assertThrows(StoreException.class, () -> admit(VALUE));
+    assertEquals(DiskBudget.Level.DELETES_AND_TTLS, level());
+    assertEquals(List.of(Unready.DISK_FULL), readiness.reasons());
   }
 
   @Test
   void theSecondHalfOfTheReserveIsForDeletesThatFreeSomething() {
     disk.usable = RESERVE / 4;
     secondsPass(1);
-    assertThrows(StoreException.class, () -> admit(DELETE));
-
-    records.apply(List.of(VALUE));
-
-    admit(DELETE);
+    assertEquals(DiskBudget.Level.DELETES_OF_STORED_VALUES, level());
   }
 
   @Test
@@ -352,7 +341,7 @@ class StoreHealthTest {
     disk.usable = RESERVE - 1;
     secondsPass(1);
 
-    admit(DELETE);
+    watch.writing(List.of(DELETE));
     secondsPass(30);
 
     assertTrue(metrics.text().contains("wcn_db_store_reclaims 2\n"));
@@ -360,7 +349,7 @@ class StoreHealthTest {
 
   @Test
   void deletesAreReclaimedBeforeTheDiskIsFull() {
-    admit(DELETE);
+    watch.writing(List.of(DELETE));
     secondsPass(1);
 
     assertEquals(List.of(), readiness.reasons());

@@ -28,6 +28,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
@@ -36,10 +37,12 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
+import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.metrics.Metrics;
@@ -70,9 +73,12 @@ class DatabaseServiceTest {
   private final FakeRecordStore store = new FakeRecordStore(new FakeDisk(), Samples.CLOCK);
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final ReaderThreads readers = new ReaderThreads(2, 16, Ticker.system(), metrics);
+  private volatile DiskBudget.Level level = DiskBudget.Level.ALL_WRITES;
   private final GroupCommitter committer =
       new GroupCommitter(
           store,
+          store::apply,
+          () -> level,
           new GroupCommitter.Bounds(16, 1 << 24),
           new ConfirmedClock(Samples.CLOCK),
           Ticker.system(),
@@ -83,9 +89,11 @@ class DatabaseServiceTest {
     return new DatabaseService(
         allowed,
         store,
-        new StorageReads(store, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false),
+        new ReplicaHandler(
+            new StorageReads(store, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false),
+            () -> MissingShards.NONE),
         readers,
-        new KeyLister(store, () -> MissingShards.NONE, ticker, metrics),
+        new KeyLister(store, ticker, metrics),
         committer,
         new FutureVersionCheck(store, directory, Samples.CLOCK, metrics),
         new SignatureGuard(metrics),
@@ -366,7 +374,7 @@ class DatabaseServiceTest {
     LongFunction<StorageResponse> startAndWriteAt =
         micros ->
             new FutureVersionCheck(store, own, () -> micros, Metrics.none())
-                .responseTo(StorageRequest.ofClient(SET), done);
+                .responseTo(new ReplicaRequest.Write(SET, false), done);
 
     assertEquals(done, startAndWriteAt.apply(NOW_SECONDS * 1_000_000));
     assertEquals(done, startAndWriteAt.apply(ahead));

@@ -8,8 +8,7 @@ import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.ReplicaRequest;
 
 /**
  * Recognizes records that were written while the clocks were ahead. Under last-write-wins, such a
@@ -50,10 +49,8 @@ public final class FutureVersions {
    * @param latestUnixSeconds the latest time that the database's clock has shown at any write
    */
   public static boolean blocks(
-      StorageRequest request, RecordReader records, long nowUnixSeconds, long latestUnixSeconds) {
-    if (!(request.operation() instanceof Operation.Write write)
-        || write.version().isNone()
-        || request.trailer().orElse(null) instanceof RequestTrailer.Repair) {
+      ReplicaRequest request, RecordReader records, long nowUnixSeconds, long latestUnixSeconds) {
+    if (!(request instanceof ReplicaRequest.Write(var write, _)) || write.version().isNone()) {
       return false;
     }
     RecordVersion stored =

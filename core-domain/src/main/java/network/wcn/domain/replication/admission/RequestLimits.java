@@ -10,7 +10,6 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.StorageRequest;
 
 /**
  * Refuses requests that break a limit: too large, too far in the future, too old, or living too
@@ -69,6 +68,10 @@ public record RequestLimits(
           Long.MAX_VALUE,
           Retention.LEEWAY_SECONDS);
 
+  /** The same for a write whose lifetime a node has checked against the network's settings. */
+  public static final RequestLimits OF_LONG_LIFETIMES =
+      OF_DATABASE.withMaxTtl(TimeToLive.UNLIMITED);
+
   /**
    * What a database accepts in repairs and ballots. Their versions follow what another replica has
    * stored, which is in the future after a clock correction. The limit of 100 years moves with the
@@ -88,19 +91,6 @@ public record RequestLimits(
         maxVersionAheadSeconds,
         maxVersionBehindSeconds,
         ttlLeewaySeconds);
-  }
-
-  /**
-   * Returns why a database refuses a node's request, if it does. A lifetime beyond 30 days needs a
-   * trailer, since only our nodes check it against the network's setting.
-   */
-  public static Optional<Refusal> checkAtDatabase(StorageRequest request, long nowUnixSeconds) {
-    if (request.trailer().orElse(null) instanceof RequestTrailer.Repair) {
-      return OF_REPLICATION.check(request.operation(), nowUnixSeconds);
-    }
-    RequestLimits limits =
-        request.trailer().isPresent() ? OF_DATABASE.withMaxTtl(TimeToLive.UNLIMITED) : OF_DATABASE;
-    return limits.check(request.operation(), nowUnixSeconds);
   }
 
   /**

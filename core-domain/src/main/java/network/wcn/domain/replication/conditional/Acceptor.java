@@ -7,9 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Operation;
-import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
@@ -17,10 +14,10 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
-import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.StorageReads;
 
@@ -31,17 +28,11 @@ import network.wcn.domain.replication.reads.StorageReads;
  * rebuilds and GC handle it like any other. The payload holds the accepted {@link DecisionLog},
  * with its ballot as the version. The version of the expiration is the promised ballot.
  *
- * @param record the key of the record that the compare-and-set targets
  * @param clockUnixMillis the database's time
  * @see "docs/use/compare-and-set.md"
  */
-public record Acceptor(
-    RecordKey record, RequestTrailer.Ballot ballot, StorageReads database, long clockUnixMillis)
+public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long clockUnixMillis)
     implements GuardedWrite {
-  private static final Answer NO_ANSWER = new Answer.Expires(Optional.empty());
-
-  /** The plain answer that goes with a promise if the replica has no map with the record's key. */
-  public static final Answer NO_MAP = new Answer.Expires(Optional.of(new Expiration(0)));
 
   /** With more dead fields, the replica does not find out whether there is a map. */
   private static final int MAX_FIELDS_PASSED = 64;
@@ -56,43 +47,58 @@ public record Acceptor(
         Namespace.OF_BALLOTS, record.key(), record.namespace().toBytes().concat(rest));
   }
 
-  @Override
-  public long sizeBytes() {
-    return (long) record.sizeBytes() + ballot.log().map(Bytes::size).orElse(0);
+  /** Returns the record whose acceptor has its state at {@code key}, if that is such a key. */
+  public static Optional<RecordKey> recordOf(RecordKey key) {
+    if (!(key instanceof RecordKey.Field state)
+        || !state.namespace().equals(Namespace.OF_BALLOTS)
+        || state.field().size() <= Namespace.SIZE_BYTES) {
+      return Optional.empty();
+    }
+    Bytes name = state.field();
+    Namespace namespace = Namespace.fromBytes(name.slice(0, Namespace.SIZE_BYTES));
+    return Optional.of(
+        name.at(Namespace.SIZE_BYTES) == 0
+            ? new RecordKey.Single(namespace, key.key())
+            : new RecordKey.Field(
+                namespace, key.key(), name.slice(Namespace.SIZE_BYTES + 1, name.size())));
   }
 
-  /** Returns a refusal if the ballot is out of range. */
-  public Optional<Refusal> refusal(long nowUnixSeconds) {
-    return RequestLimits.OF_REPLICATION.check(
-        new Operation.Del(record, ballot.number()), nowUnixSeconds);
+  @Override
+  public long sizeBytes() {
+    long logBytes = request instanceof ReplicaRequest.Accept accept ? accept.log().size() : 0;
+    return request.key().sizeBytes() + logBytes;
   }
 
   @Override
   public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
+    RecordKey record = request.key();
     boolean votes = database.isComplete(record);
     Optional<StoredRecord> state = stored.apply(stateKey(record));
     RecordVersion promised = state.map(own -> own.header().version()).orElse(RecordVersion.NONE);
-    RecordVersion number = ballot.number();
+    RecordVersion number = request.ballot();
     boolean isOutbid =
-        ballot.log().isPresent() ? promised.isAfter(number) : !number.isAfter(promised);
+        request instanceof ReplicaRequest.Accept
+            ? promised.isAfter(number)
+            : !number.isAfter(promised);
     if (isOutbid) {
-      return result(
-          Map.of(), NO_ANSWER, new Vote(promised, votes, Optional.empty(), Optional.empty()));
+      return new Result(Map.of(), plainVote(promised, votes));
     }
-    if (ballot.log().isPresent()) {
-      return result(
-          Map.of(
-              stateKey(record),
-              StoredRecord.value(ballot.log().get(), expirationOf(number), number)),
-          NO_ANSWER,
-          new Vote(RecordVersion.NONE, votes, Optional.empty(), Optional.empty()));
+    if (request instanceof ReplicaRequest.Accept accept) {
+      return new Result(
+          Map.of(stateKey(record), StoredRecord.value(accept.log(), expirationOf(number), number)),
+          plainVote(RecordVersion.NONE, votes));
     }
     ExactExpiry now = new ExactExpiry(database.records(), clockUnixMillis / 1_000, clockUnixMillis);
     Observed own = observe(record, stored.apply(record), now);
-    return result(
+    return new Result(
         Map.of(stateKey(record), StoredRecord.bareExpiration(expirationOf(number), number)),
-        own.lacksMap() ? NO_MAP : NO_ANSWER,
-        new Vote(RecordVersion.NONE, votes, state, own.digest()));
+        ReplicaMessages.vote(
+            new Vote(RecordVersion.NONE, votes, state, own.digest()), own.lacksMap()));
+  }
+
+  private static StorageResponse plainVote(RecordVersion outbidBy, boolean isComplete) {
+    return ReplicaMessages.vote(
+        new Vote(outbidBy, isComplete, Optional.empty(), Optional.empty()), /* lacksMap= */ false);
   }
 
   static Expiration expirationOf(RecordVersion ballot) {
@@ -125,9 +131,5 @@ public record Acceptor(
           return areDead.getLast();
         });
     return !areDead.contains(false);
-  }
-
-  private static Result result(Map<RecordKey, StoredRecord> incoming, Answer answer, Vote vote) {
-    return new Result(incoming, new StorageResponse.Succeeded(answer, Optional.of(vote)));
   }
 }

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.Quorum;
 
@@ -96,11 +96,10 @@ final class BallotRound {
   }
 
   Result onReply(int replica, ReplicaReply reply) {
-    if (!(reply
-        instanceof ReplicaReply.Answered(StorageResponse.Succeeded(var answer, var metadata)))) {
+    if (!(reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded response))) {
       return failed(replica, reply);
     }
-    if (!(metadata.orElse(null) instanceof Vote vote)) {
+    if (!(response.metadata().orElse(null) instanceof Vote vote)) {
       capable.remove(replica);
       return failed(replica, reply);
     }
@@ -113,7 +112,7 @@ final class BallotRound {
       return failed(replica, new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
     }
     granted.put(replica, vote);
-    lacksMap &= answer.equals(Acceptor.NO_MAP);
+    lacksMap &= ReplicaMessages.lacksMap(response);
     return quorum.isReachedBy(granted.keySet()) ? new Result.Granted() : new Result.Open();
   }
 

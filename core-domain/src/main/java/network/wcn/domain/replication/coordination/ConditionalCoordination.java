@@ -15,8 +15,10 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.conditional.DecisionLog;
@@ -62,6 +64,9 @@ final class ConditionalCoordination extends Coordination {
   private static final int CHECKS_PER_TURN = 5;
 
   private static final int WAKE_RETRY = -1;
+
+  private static final ReplicaReply DISK_FULL =
+      new ReplicaReply.Answered(StorageResponse.of(Refusal.diskFull()));
 
   private sealed interface State {}
 
@@ -149,6 +154,11 @@ final class ConditionalCoordination extends Coordination {
     if (reply
         instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Decided decided, _))) {
       calls.answer(StorageResponse.of(decided));
+      return;
+    }
+    if (reply.equals(DISK_FULL)) {
+      hasProposed = false;
+      refuse(Refusal.diskFull());
       return;
     }
     hasProposed =
@@ -338,9 +348,8 @@ final class ConditionalCoordination extends Coordination {
         context.quorum().replicas(),
         Purpose.QUERY,
         round,
-        calls.request(
-            PendingCalls.writeOf(write.recordKey(), record),
-            Optional.of(new RequestTrailer.Repair(record.header()))));
+        ReplicaMessages.toWire(
+            new ReplicaRequest.Repair(write.recordKey(), record), context.keyspaceVersion()));
   }
 
   private void onCommitted(Committing committing, int replica, ReplicaReply reply) {

@@ -10,9 +10,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
@@ -94,16 +95,7 @@ final class PendingCalls {
         replica,
         Purpose.REPAIR,
         round,
-        request(writeOf(key, record), Optional.of(new RequestTrailer.Repair(record.header()))));
-  }
-
-  static Operation.Write writeOf(RecordKey key, StoredRecord record) {
-    RecordHeader header = record.header();
-    return switch (header.kind()) {
-      case VALUE -> new Operation.Set(key, record.payload(), header.expiration(), header.version());
-      case TOMBSTONE -> new Operation.Del(key, header.version());
-      case NONE -> new Operation.SetExp(key, header.expiration(), header.version());
-    };
+        ReplicaMessages.toWire(new ReplicaRequest.Repair(key, record), context.keyspaceVersion()));
   }
 
   /** Returns the call that a reply belongs to and takes it off the list. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,9 @@ import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
@@ -32,13 +33,15 @@ import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RepairBudget;
-import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.conditional.LocalDecision;
+import network.wcn.domain.replication.handler.DiskAdmission;
+import network.wcn.domain.replication.handler.ReplicaHandler;
+import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
@@ -61,6 +64,7 @@ final class VotingReplicas implements RepairBudget {
   final Set<Integer> incomplete = new HashSet<>();
   final Set<Integer> ofEarlierRelease = new HashSet<>();
   final Set<Integer> silent = new HashSet<>();
+  final Map<Integer, DiskBudget.Level> diskLevels = new HashMap<>();
   final List<Duration> pauses = new ArrayList<>();
   ClusterView view = ViewFixture.view(ViewFixture.sixOperators());
   Predicate<CoordinatorEffect.Ask> isLost = _ -> false;
@@ -131,42 +135,22 @@ final class VotingReplicas implements RepairBudget {
     NavigableMap<RecordKey, StoredRecord> store = stores.get(replica);
     boolean isEarlier = ofEarlierRelease.contains(replica);
     if (isEarlier && request.isExtension()) {
-      return StorageResponse.of(new Answer.Expires(Optional.empty()));
+      return ReplicaMessages.NOT_UNDERSTOOD;
     }
-    return switch (request.operation()) {
-      case Operation.GetExp(RecordKey key) ->
-          apply(
-              replica,
-              new Acceptor(
-                  key,
-                  (RequestTrailer.Ballot) request.trailer().orElseThrow(),
-                  readsOf(replica),
-                  NOW * 1_000));
-      case Operation.CompareAndSet write ->
-          declines
-              ? StorageResponse.of(LocalDecision.DECLINED)
-              : apply(replica, new LocalDecision(write, readsOf(replica), NOW, NOW * 1_000));
-      case Operation.Get(RecordKey key) -> {
-        Optional<StoredRecord> held = Optional.ofNullable(store.get(key));
-        yield new StorageResponse.Succeeded(
-            new Answer.Found(held.flatMap(record -> LiveRecord.of(record, NOW))),
-            isEarlier
-                ? Optional.empty()
-                : Optional.of(
-                    new ReplicaMetadata.OfRecord(
-                        held.map(StoredRecord::header), Optional.empty())));
-      }
-      case Operation.Write write -> {
-        store(write.recordKey(), request.incoming().orElseThrow(), replica);
-        yield WriteCoordination.DONE;
-      }
-      case Operation.ListKeys list ->
-          KeyScan.answer(
-              list,
-              KeyScan.Records.of(store),
-              () -> incomplete.contains(replica) ? MissingShards.all(1) : MissingShards.NONE,
-              NOW);
-      default -> throw new AssertionError(request);
+    ReplicaHandler handler = new ReplicaHandler(readsOf(replica), readsOf(replica).missing());
+    return switch (handler.handle(request, NOW * 1_000)) {
+      case ReplicaStep.CommitGuarded(ReplicaRequest.Decide _, _) when declines ->
+          StorageResponse.of(LocalDecision.DECLINED);
+      case ReplicaStep.CommitGuarded(_, var write) ->
+          commit(replica, write.decide(handler.reads().records()::read));
+      case ReplicaStep.Commit(_, var key, var record) ->
+          commit(replica, new GuardedWrite.Result(Map.of(key, record), WriteCoordination.DONE));
+      case ReplicaStep.ReadStore(var read, var reads) ->
+          reads.answer(read.operation(), read.metadata().filter(_ -> !isEarlier), NOW);
+      case ReplicaStep.ScanKeys scan -> scan.answer(KeyScan.Records.of(store));
+      case ReplicaStep.Respond(var response) -> response;
+      case ReplicaStep.Reject(var refusal) -> StorageResponse.of(refusal);
+      case ReplicaStep.CheckSignature _ -> throw new AssertionError(request);
     };
   }
 
@@ -178,8 +162,10 @@ final class VotingReplicas implements RepairBudget {
   @Override
   public void end() {}
 
-  private StorageResponse apply(int replica, GuardedWrite write) {
-    GuardedWrite.Result result = write.decide(readsOf(replica).records()::read);
+  private StorageResponse commit(int replica, GuardedWrite.Result wanted) {
+    DiskBudget.Level level = diskLevels.getOrDefault(replica, DiskBudget.Level.ALL_WRITES);
+    GuardedWrite.Result result =
+        new DiskAdmission(level, readsOf(replica).records()::read).admit(wanted);
     result.incoming().forEach((key, record) -> store(key, record, replica));
     return result.response();
   }

@@ -1,0 +1,142 @@
+package network.wcn.domain.replication;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between the replica protocol and the messages that carry it.
+ *
+ * <p>Every message must be harmless to the reference implementation, which knows only plain
+ * operations and ignores trailers. So a Paxos request travels as a read of the record's expiration,
+ * and a repair as a plain write. Only this class and the codecs know that.
+ *
+ * @see "docs/internals/protocol.md#our-extensions"
+ */
+public final class ReplicaMessages {
+  private static final Answer NO_EXPIRATION = new Answer.Expires(Optional.empty());
+
+  /** A promise says that no map has the record's key with an expiration at time 0. */
+  private static final Answer NO_MAP = new Answer.Expires(Optional.of(new Expiration(0)));
+
+  /** How the reference implementation responds to a Paxos request or another extension. */
+  public static final StorageResponse NOT_UNDERSTOOD = StorageResponse.of(NO_EXPIRATION);
+
+  private ReplicaMessages() {}
+
+  /** Returns the message that carries {@code request}. */
+  public static StorageRequest toWire(ReplicaRequest request, long keyspaceVersion) {
+    return switch (request) {
+      case ReplicaRequest.Read(var read, var metadata) ->
+          message(read, keyspaceVersion, metadata.orElse(null));
+      case ReplicaRequest.Write(var write, boolean allowsLongLifetime) ->
+          message(
+              write,
+              keyspaceVersion,
+              allowsLongLifetime ? new RequestTrailer.LongLifetime() : null);
+      case ReplicaRequest.Repair repair ->
+          message(
+              repair.asWrite(),
+              keyspaceVersion,
+              new RequestTrailer.Repair(repair.record().header()));
+      case ReplicaRequest.Prepare(var key, var ballot) ->
+          message(
+              new Operation.GetExp(key),
+              keyspaceVersion,
+              new RequestTrailer.Ballot(ballot, Optional.empty()));
+      case ReplicaRequest.Accept(var key, var ballot, var log) ->
+          message(
+              new Operation.GetExp(key),
+              keyspaceVersion,
+              new RequestTrailer.Ballot(ballot, Optional.of(log)));
+      case ReplicaRequest.Decide(var write, long now) ->
+          message(write, keyspaceVersion, new RequestTrailer.Read(Detail.FULL, now));
+      case ReplicaRequest.ListKeys(var list, long now) ->
+          message(list, keyspaceVersion, new RequestTrailer.Read(Detail.HEADERS, now));
+    };
+  }
+
+  private static StorageRequest message(
+      Operation operation, long keyspaceVersion, @Nullable RequestTrailer trailer) {
+    return new StorageRequest(
+        operation, OptionalLong.of(keyspaceVersion), Optional.ofNullable(trailer));
+  }
+
+  /**
+   * Returns what {@code message} asks of a replica, or empty if only a coordinator can serve it.
+   */
+  public static Optional<ReplicaRequest> fromWire(StorageRequest message) {
+    RequestTrailer trailer = message.trailer().orElse(null);
+    return switch (message.operation()) {
+      case Operation.RecordRead read
+          when trailer instanceof RequestTrailer.Ballot(var ballot, var log) ->
+          Optional.of(
+              log.isPresent()
+                  ? new ReplicaRequest.Accept(read.recordKey(), ballot, log.get())
+                  : new ReplicaRequest.Prepare(read.recordKey(), ballot));
+      case Operation.Read read when trailer instanceof RequestTrailer.Read metadata ->
+          Optional.of(new ReplicaRequest.Read(read, Optional.of(metadata)));
+      case Operation.Read read -> Optional.of(new ReplicaRequest.Read(read, Optional.empty()));
+      case Operation.Write write
+          when trailer instanceof RequestTrailer.Repair(var header) && !write.version().isNone() ->
+          write
+              .incoming()
+              .map(
+                  plain -> new ReplicaRequest.Repair(write.recordKey(), withHeader(plain, header)));
+      case Operation.Write write -> Optional.of(new ReplicaRequest.Write(write, trailer != null));
+      case Operation.CompareAndSet write when trailer instanceof RequestTrailer.Read read ->
+          Optional.of(new ReplicaRequest.Decide(write, read.nowUnixSeconds()));
+      case Operation.ListKeys list when trailer instanceof RequestTrailer.Read read ->
+          Optional.of(new ReplicaRequest.ListKeys(list, read.nowUnixSeconds()));
+      case Operation.Extension _ -> Optional.empty();
+    };
+  }
+
+  /**
+   * Returns the record of a repair. A header that contradicts the plain write is ignored, because
+   * replicas of the reference see only that write.
+   */
+  private static StoredRecord withHeader(StoredRecord plain, RecordHeader header) {
+    RecordHeader own = plain.header();
+    boolean agrees =
+        own.kind() == header.kind()
+            && own.expirationVersion().equals(header.expirationVersion())
+            && (own.kind() == PayloadKind.TOMBSTONE
+                || own.expiration().equals(header.expiration()));
+    // On the wire, only the operation has the expiration's detail.
+    return agrees
+        ? new StoredRecord(header.withDetail(own.expiration().detail()), plain.payload())
+        : plain;
+  }
+
+  /** Returns whether {@code message} carries a {@link ReplicaRequest.Repair}. */
+  public static boolean isRepair(StorageRequest message) {
+    return message.trailer().orElse(null) instanceof RequestTrailer.Repair;
+  }
+
+  /** Returns whether {@code message} carries a {@link ReplicaRequest.Paxos} request. */
+  static boolean isPaxos(StorageRequest message) {
+    return message.trailer().orElse(null) instanceof RequestTrailer.Ballot;
+  }
+
+  /**
+   * Returns the response to a Paxos request.
+   *
+   * @param lacksMap whether the replica promises, and knows that no map has the record's key
+   */
+  public static StorageResponse vote(ReplicaMetadata.Vote vote, boolean lacksMap) {
+    return new StorageResponse.Succeeded(lacksMap ? NO_MAP : NO_EXPIRATION, Optional.of(vote));
+  }
+
+  /** Returns whether a {@link #vote} says that no map has the record's key. */
+  public static boolean lacksMap(StorageResponse.Succeeded vote) {
+    return vote.answer().equals(NO_MAP);
+  }
+}

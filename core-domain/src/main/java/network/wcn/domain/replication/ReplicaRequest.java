@@ -1,0 +1,74 @@
+package network.wcn.domain.replication;
+
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * What a coordinator asks of a replica. {@link ReplicaMessages} converts it to and from the {@link
+ * StorageRequest} that is sent.
+ */
+public sealed interface ReplicaRequest {
+
+  /**
+   * Reads a record or a map.
+   *
+   * @param metadata what is wanted besides the plain answer. The reference implementation neither
+   *     asks for metadata nor sends it
+   */
+  record Read(Operation.Read operation, Optional<RequestTrailer.Read> metadata)
+      implements ReplicaRequest {}
+
+  /**
+   * Stores a client's write.
+   *
+   * @param allowsLongLifetime whether a node has checked a lifetime of more than 30 days against
+   *     the network's settings
+   */
+  record Write(Operation.Write operation, boolean allowsLongLifetime) implements ReplicaRequest {}
+
+  /** Merges a record that another replica holds, or that a compare-and-set has chosen. */
+  record Repair(RecordKey key, StoredRecord record) implements ReplicaRequest {
+    /** Returns the plain write that comes closest to this repair. It has only one version. */
+    public Operation.Write asWrite() {
+      RecordHeader header = record.header();
+      return switch (header.kind()) {
+        case VALUE ->
+            new Operation.Set(key, record.payload(), header.expiration(), header.version());
+        case TOMBSTONE -> new Operation.Del(key, header.version());
+        case NONE -> new Operation.SetExp(key, header.expiration(), header.version());
+      };
+    }
+  }
+
+  /** A Paxos request about one record, which the replica answers with a vote. */
+  sealed interface Paxos extends ReplicaRequest {
+    RecordKey key();
+
+    RecordVersion ballot();
+  }
+
+  /** Asks for the promise to reject lower ballots. */
+  record Prepare(RecordKey key, RecordVersion ballot) implements Paxos {}
+
+  /** Proposes a decision log, in its stored form. */
+  record Accept(RecordKey key, RecordVersion ballot, Bytes log) implements Paxos {}
+
+  /**
+   * Asks a record's only replica to run a whole compare-and-set.
+   *
+   * @param nowUnixSeconds the coordinator's time
+   */
+  record Decide(Operation.CompareAndSet operation, long nowUnixSeconds) implements ReplicaRequest {}
+
+  /**
+   * Lists a page of keys.
+   *
+   * @param nowUnixSeconds the coordinator's time
+   */
+  record ListKeys(Operation.ListKeys operation, long nowUnixSeconds) implements ReplicaRequest {}
+}

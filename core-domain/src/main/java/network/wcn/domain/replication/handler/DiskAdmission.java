@@ -1,0 +1,131 @@
+package network.wcn.domain.replication.handler;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget.Level;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.DecisionLogFormat;
+import network.wcn.domain.verified.SignedRecord;
+
+/**
+ * Decides whether a database has room for a write. Only the effect on the stored record counts, so
+ * the rule is the same for a client's write, a compare-and-set, a repair and a bulk copy.
+ *
+ * <pre>
+ *  effect of the merge                                   accepted down to the level
+ *  adds a value                                          ALL_WRITES
+ *  adds a tombstone, a TTL, or a promise or decision     DELETES_AND_TTLS
+ *  deletes a stored value, or is a Paxos step that may   DELETES_OF_STORED_VALUES
+ *  none                                                  NO_WRITES; nothing is written
+ * </pre>
+ *
+ * @param stored returns the database's records, dead or alive; not called while the disk has room
+ * @see "docs/operate/disk.md"
+ */
+public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredRecord>> stored) {
+
+  /** What to do with a record. */
+  public enum Verdict {
+    STORE,
+    /** Acknowledge it without writing, because the database has it or something newer. */
+    SKIP,
+    /** Respond with {@link Refusal#diskFull}. */
+    REFUSE
+  }
+
+  /** Returns whether to merge {@code incoming} into the record at {@code key}. */
+  public Verdict verdictOn(RecordKey key, StoredRecord incoming) {
+    if (level == Level.ALL_WRITES) {
+      return Verdict.STORE;
+    }
+    Optional<StoredRecord> before = stored.apply(key);
+    StoredRecord after = before.map(incoming::merge).orElse(incoming);
+    if (before.filter(after::equals).isPresent()) {
+      return Verdict.SKIP;
+    }
+    return level.compareTo(lastLevelFor(key, before, after)) <= 0 ? Verdict.STORE : Verdict.REFUSE;
+  }
+
+  /**
+   * Returns the part of {@code result} that has to be written. If one of its records is refused,
+   * none is written, and the response is {@link Refusal#diskFull}.
+   */
+  public GuardedWrite.Result admit(GuardedWrite.Result result) {
+    Map<RecordKey, StoredRecord> admitted = new LinkedHashMap<>();
+    for (Map.Entry<RecordKey, StoredRecord> each : result.incoming().entrySet()) {
+      switch (verdictOn(each.getKey(), each.getValue())) {
+        case STORE -> admitted.put(each.getKey(), each.getValue());
+        case SKIP -> {}
+        case REFUSE -> {
+          return new GuardedWrite.Result(Map.of(), StorageResponse.of(Refusal.diskFull()));
+        }
+      }
+    }
+    return new GuardedWrite.Result(admitted, result.response());
+  }
+
+  /** Returns the strictest level that accepts a change from {@code before} to {@code after}. */
+  private Level lastLevelFor(RecordKey key, Optional<StoredRecord> before, StoredRecord after) {
+    // Nodes store the progress of a migration, which may move data away.
+    if (key.namespace().equals(Namespace.OF_NODES)) {
+      return Level.DELETES_OF_STORED_VALUES;
+    }
+    Optional<RecordKey> target = Acceptor.recordOf(key);
+    if (target.isPresent()) {
+      return lastLevelForPaxos(target.get(), valueInLog(before), valueInLog(Optional.of(after)));
+    }
+    if (isDelete(key, after)) {
+      return holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS;
+    }
+    // Empty values carry the TTL of a Redis hash.
+    return after.payload().isEmpty() || hasPayload(before, after.payload())
+        ? Level.DELETES_AND_TTLS
+        : Level.ALL_WRITES;
+  }
+
+  /** A decision log contains the value of its latest write, which may be new to this database. */
+  private Level lastLevelForPaxos(RecordKey target, Bytes loggedBefore, Bytes loggedAfter) {
+    Optional<StoredRecord> record = stored.apply(target);
+    if (loggedAfter.isEmpty() || loggedAfter.equals(loggedBefore)) {
+      return holdsValue(target, record) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS;
+    }
+    return hasPayload(record, loggedAfter) ? Level.DELETES_AND_TTLS : Level.ALL_WRITES;
+  }
+
+  /** Returns the value in an acceptor's state, or empty bytes. An unreadable log counts as one. */
+  private static Bytes valueInLog(Optional<StoredRecord> state) {
+    if (state.isEmpty()) {
+      return Bytes.empty();
+    }
+    Bytes encoded = state.get().payload();
+    return DecisionLogFormat.decode(encoded, state.get().header().payloadVersion())
+        .map(log -> log.write().map(StoredRecord::payload).orElse(Bytes.empty()))
+        .orElse(encoded);
+  }
+
+  private static boolean hasPayload(Optional<StoredRecord> record, Bytes payload) {
+    return record.filter(own -> own.payload().equals(payload)).isPresent();
+  }
+
+  private static boolean holdsValue(RecordKey key, Optional<StoredRecord> record) {
+    return record
+        .filter(own -> own.header().kind() == PayloadKind.VALUE && !isDelete(key, own))
+        .isPresent();
+  }
+
+  /** Returns whether {@code record} is a delete. In a verified namespace that is a signed value. */
+  public static boolean isDelete(RecordKey key, StoredRecord record) {
+    return record.header().kind() == PayloadKind.TOMBSTONE
+        || (key.namespace().isVerified() && SignedRecord.isDeletion(record.payload()));
+  }
+}

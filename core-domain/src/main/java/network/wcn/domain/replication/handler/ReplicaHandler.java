@@ -1,0 +1,101 @@
+package network.wcn.domain.replication.handler;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.LocalDecision;
+import network.wcn.domain.replication.reads.ExactExpiry;
+import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.verified.SignatureCheck;
+
+/**
+ * Validates the requests that a database gets, and decides how it serves them.
+ *
+ * <p>Keyspace versions are ignored, because the node has checked them. Free space is checked by
+ * {@link DiskAdmission} when a write is committed, because its effect is known only then.
+ *
+ * @param reads the database's records, and the shards of which it refuses reads
+ * @param missing the shards that await a rebuild; while there are any, keys are not listed
+ * @see "docs/internals/read-write-path.md"
+ */
+public record ReplicaHandler(StorageReads reads, Supplier<MissingShards> missing) {
+
+  /** Returns what to do for a message from a node. Does not read the store. */
+  public ReplicaStep handle(StorageRequest message, long clockUnixMillis) {
+    Optional<ReplicaRequest> request = ReplicaMessages.fromWire(message);
+    return request.isPresent()
+        ? handle(request.get(), clockUnixMillis)
+        : new ReplicaStep.Respond(StorageResponse.of(LocalDecision.DECLINED));
+  }
+
+  private ReplicaStep handle(ReplicaRequest request, long clockUnixMillis) {
+    Optional<Refusal> refusal = checkLimits(request, clockUnixMillis / 1_000);
+    if (refusal.isPresent()) {
+      return new ReplicaStep.Reject(refusal.get());
+    }
+    return switch (request) {
+      case ReplicaRequest.Read read -> new ReplicaStep.ReadStore(read, reads);
+      case ReplicaRequest.Write write -> write(write);
+      case ReplicaRequest.Repair(var key, var record) -> merge(request, key, record);
+      case ReplicaRequest.Paxos paxos ->
+          new ReplicaStep.CommitGuarded(request, new Acceptor(paxos, reads, clockUnixMillis));
+      case ReplicaRequest.Decide(var operation, long now) ->
+          new ReplicaStep.CommitGuarded(
+              request, new LocalDecision(operation, reads, now, clockUnixMillis));
+      // Nodes list their own namespace to find out whether a database supports listings.
+      case ReplicaRequest.ListKeys(var list, _) when list.namespace().equals(Namespace.OF_NODES) ->
+          new ReplicaStep.Respond(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
+      case ReplicaRequest.ListKeys(var list, long now) ->
+          new ReplicaStep.ScanKeys(
+              list, new ExactExpiry(reads.records(), now, clockUnixMillis), missing);
+    };
+  }
+
+  private static Optional<Refusal> checkLimits(ReplicaRequest request, long nowUnixSeconds) {
+    return switch (request) {
+      case ReplicaRequest.Write(var write, boolean allowsLongLifetime) ->
+          (allowsLongLifetime ? RequestLimits.OF_LONG_LIFETIMES : RequestLimits.OF_DATABASE)
+              .check(write, nowUnixSeconds);
+      case ReplicaRequest.Repair repair ->
+          RequestLimits.OF_REPLICATION.check(repair.asWrite(), nowUnixSeconds);
+      // A ballot is stored as a version, so it has the limits of one.
+      case ReplicaRequest.Paxos paxos ->
+          RequestLimits.OF_REPLICATION.check(
+              new Operation.Del(paxos.key(), paxos.ballot()), nowUnixSeconds);
+      case ReplicaRequest.Read _, ReplicaRequest.Decide _, ReplicaRequest.ListKeys _ ->
+          Optional.empty();
+    };
+  }
+
+  private static ReplicaStep write(ReplicaRequest.Write request) {
+    Operation.Write write = request.operation();
+    Optional<StoredRecord> record = write.incoming();
+    if (record.isPresent()) {
+      return merge(request, write.recordKey(), record.get());
+    }
+    // A write of version 0 never takes effect. The reference acknowledges it all the same.
+    return write.namespace().isVerified()
+        ? new ReplicaStep.Reject(SignatureCheck.NOT_SIGNED)
+        : new ReplicaStep.Respond(StorageResponse.of(Answer.Done.INSTANCE));
+  }
+
+  private static ReplicaStep merge(ReplicaRequest request, RecordKey key, StoredRecord record) {
+    return key.namespace().isVerified()
+        ? new ReplicaStep.CheckSignature(request, key, record)
+        : new ReplicaStep.Commit(request, key, record);
+  }
+}

@@ -1,0 +1,80 @@
+package network.wcn.domain.replication.handler;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FutureVersions;
+import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.domain.replication.reads.ExactExpiry;
+import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.verified.SignatureCheck;
+import network.wcn.domain.verified.SignedWrite;
+
+/** What a database has to do for a request, as decided by the {@link ReplicaHandler}. */
+public sealed interface ReplicaStep {
+
+  /** Refuse a request that is invalid, whatever the database holds. */
+  record Reject(Refusal refusal) implements ReplicaStep {}
+
+  /**
+   * Check the owner's signature of a record, which is too slow for a thread that serves others. Go
+   * on with {@link #next}.
+   */
+  record CheckSignature(ReplicaRequest request, RecordKey key, StoredRecord record)
+      implements ReplicaStep {
+    /** Returns the step that follows, given the result of {@link SignatureCheck#mayStore}. */
+    public ReplicaStep next(boolean isSigned) {
+      return isSigned
+          ? new CommitGuarded(request, new SignedWrite(key, record))
+          : new Reject(SignatureCheck.NOT_SIGNED);
+    }
+  }
+
+  /** A step for a request that has passed all checks. */
+  sealed interface Serve extends ReplicaStep {}
+
+  /** Respond without using the store. */
+  record Respond(StorageResponse response) implements Serve {}
+
+  /** Respond with {@link #answer}, on a thread that may read the store. */
+  record ReadStore(ReplicaRequest.Read request, StorageReads reads) implements Serve {
+    /**
+     * Returns the response.
+     *
+     * @param records any reader of the database, such as its cache
+     * @param isOverdue whether the caller has given up
+     */
+    public StorageResponse answer(
+        RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
+      return reads
+          .from(records, isOverdue)
+          .answerAt(request.operation(), request.metadata(), clockUnixMillis);
+    }
+  }
+
+  /** Respond with {@link #answer}, on a thread that may scan the store for a long time. */
+  record ScanKeys(Operation.ListKeys list, ExactExpiry now, Supplier<MissingShards> missing)
+      implements Serve {
+    /** Returns the response. */
+    public StorageResponse answer(KeyScan.Records records) {
+      return KeyScan.answer(list, records.shownBy(now), missing, now.nowUnixSeconds());
+    }
+  }
+
+  /**
+   * Merge a record if the {@link DiskAdmission} allows it. Once it is on stable storage,
+   * acknowledge the request, unless {@link FutureVersions#blocks} it.
+   */
+  record Commit(ReplicaRequest request, RecordKey key, StoredRecord record) implements Serve {}
+
+  /** Decide a write that depends on what is stored, and commit its result as for {@link Commit}. */
+  record CommitGuarded(ReplicaRequest request, GuardedWrite write) implements Serve {}
+}

@@ -1,0 +1,8 @@
+/**
+ * How a database serves a coordinator's request. The server and the simulator both execute these
+ * rules. Start with {@code ReplicaHandler}; {@code DiskAdmission} decides what a full disk stores.
+ */
+@NullMarked
+package network.wcn.domain.replication.handler;
+
+import org.jspecify.annotations.NullMarked;
