@@ -9,7 +9,9 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -106,7 +108,7 @@ public final class DirectRights {
       StorageRequest request,
       Duration maxTtl,
       long nowUnixSeconds) {
-    boolean isRepair = request.trailer().orElse(null) instanceof RequestTrailer.Repair;
+    boolean isRepair = ReplicaMessages.isRepair(request);
     if (write instanceof Operation.SetExp) {
       return new Verdict.Refuse(isRepair ? DirectRefusal.REPAIR : DirectRefusal.SET_EXP);
     }
@@ -122,8 +124,9 @@ public final class DirectRights {
     }
     return new Verdict.Serve(
         slot,
-        new StorageRequest(
-            write, request.keyspaceVersion(), RequestLimits.trailerFor(write, nowUnixSeconds)));
+        ReplicaMessages.toWire(
+            RequestLimits.replicaRequestFor(write, nowUnixSeconds),
+            request.keyspaceVersion().orElseThrow()));
   }
 
   private static Verdict checkRead(
@@ -131,10 +134,13 @@ public final class DirectRights {
     if (RequestLimits.checkSize(read).isPresent()) {
       return new Verdict.Refuse(DirectRefusal.LIMITS);
     }
-    if (!(request.trailer().orElse(null) instanceof RequestTrailer.Read asked)
-        || !(read.namespace().isVerified() || isPresentTime(asked, nowUnixSeconds))) {
+    Optional<RequestTrailer.Read> metadata =
+        metadataWantedBy(request)
+            .filter(asked -> read.namespace().isVerified() || isPresentTime(asked, nowUnixSeconds));
+    if (metadata.isEmpty()) {
       return new Verdict.Refuse(DirectRefusal.READ_TIME);
     }
+    RequestTrailer.Read asked = metadata.get();
     boolean isScopeAllowed =
         switch (read) {
           case Operation.RecordRead _ -> asked.scope() != RequestTrailer.Scope.RETAINED;
@@ -144,6 +150,12 @@ public final class DirectRights {
     return isScopeAllowed
         ? new Verdict.Serve(slot, request)
         : new Verdict.Refuse(DirectRefusal.SCOPE);
+  }
+
+  private static Optional<RequestTrailer.Read> metadataWantedBy(StorageRequest request) {
+    return ReplicaMessages.fromWire(request).orElse(null) instanceof ReplicaRequest.Read read
+        ? read.metadata()
+        : Optional.empty();
   }
 
   private static boolean isPresentTime(RequestTrailer.Read asked, long nowUnixSeconds) {
@@ -156,9 +168,11 @@ public final class DirectRights {
    */
   public static boolean mayRevealExpiredValue(StorageRequest request) {
     return request.operation() instanceof Operation.Get
-        && request.trailer().orElse(null) instanceof RequestTrailer.Read asked
-        && asked.detail() == RequestTrailer.Detail.FULL
-        && asked.scope() == RequestTrailer.Scope.ALL;
+        && metadataWantedBy(request)
+            .filter(asked ->
+                asked.detail() == RequestTrailer.Detail.FULL
+                    && asked.scope() == RequestTrailer.Scope.ALL)
+            .isPresent();
   }
 
   /**

@@ -35,7 +35,7 @@ import network.wcn.domain.replica.ReplicaEvent.ReferenceDelivered;
 import network.wcn.domain.replica.ReplicaEvent.Released;
 import network.wcn.domain.replica.ReplicaEvent.Reported;
 import network.wcn.domain.replica.ReplicaEvent.Requested;
-import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.StorageRequest;
 
 /**
@@ -243,8 +243,7 @@ public final class Replica {
 
   /** Returns false for reads, and for repairs, which show that another replica holds a record. */
   public static boolean isClientWrite(StorageRequest request) {
-    return request.operation() instanceof Operation.Write
-        && !(request.trailer().orElse(null) instanceof RequestTrailer.Repair);
+    return request.operation() instanceof Operation.Write && !ReplicaMessages.isRepair(request);
   }
 
   /**

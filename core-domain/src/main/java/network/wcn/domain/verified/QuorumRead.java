@@ -16,6 +16,7 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 
@@ -38,7 +39,7 @@ final class QuorumRead {
   private final NamespaceOwner owner;
   private final ReplicaTally replicas;
   private final QuorumWrites writes;
-  private final Optional<RequestTrailer> trailer;
+  private final Optional<RequestTrailer.Read> metadata;
 
   private final NavigableMap<MapPosition, HeldRecord> newest = new TreeMap<>();
   private final Map<Integer, MapPosition> listedUntil = new HashMap<>();
@@ -62,7 +63,7 @@ final class QuorumRead {
     this.owner = owner;
     this.replicas = replicas;
     this.writes = writes;
-    this.trailer =
+    this.metadata =
         Optional.of(
             new RequestTrailer.Read(
                 RequestTrailer.Detail.FULL, nowUnixSeconds, RequestTrailer.Scope.LIVE));
@@ -85,7 +86,10 @@ final class QuorumRead {
             : read;
     for (int replica : replicas.usable()) {
       if (!listedUntil.getOrDefault(replica, from).isAfter(from) && awaited.add(replica)) {
-        replicas.ask(replica, next, trailer, reply -> onReply(replica, from, count, reply));
+        replicas.ask(
+            replica,
+            new ReplicaRequest.Read(next, metadata),
+            reply -> onReply(replica, from, count, reply));
         // If one page is not enough, many fields are dead.
         pageEntries = Math.min(2 * count, MAX_PAGE_ENTRIES);
       }

@@ -11,6 +11,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 
 /** Brings signed records to a quorum: a program's write, and what a read has to write back. */
 final class QuorumWrites {
@@ -61,7 +62,10 @@ final class QuorumWrites {
     Operation.Set write = held.record().toWrite();
     for (int replica : replicas.usable()) {
       if (!held.holders().contains(replica)) {
-        replicas.ask(replica, write, Optional.empty(), reply -> onReply(held, replica, reply));
+        replicas.ask(
+            replica,
+            new ReplicaRequest.Write(write, /* allowsLongLifetime= */ false),
+            reply -> onReply(held, replica, reply));
       }
     }
   }

@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -18,8 +16,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
@@ -81,15 +78,9 @@ final class ReplicaTally {
         && reply.equals(new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
   }
 
-  void ask(
-      int replica,
-      Operation operation,
-      Optional<RequestTrailer> trailer,
-      Consumer<ReplicaReply> onReply) {
-    StorageRequest request =
-        new StorageRequest(operation, OptionalLong.of(keyspaceVersion), trailer);
+  void ask(int replica, ReplicaRequest request, Consumer<ReplicaReply> onReply) {
     pending.put(calls, onReply);
-    emit(new CoordinatorEffect.Ask(calls++, replica, request));
+    emit(new CoordinatorEffect.Ask(calls++, replica, request, keyspaceVersion));
   }
 
   void deliver(int call, ReplicaReply reply) {

@@ -36,7 +36,6 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
@@ -135,13 +134,14 @@ class VerifiedCoordinationTest {
         case CoordinatorEffect.Answer(StorageResponse response) -> {
           return response;
         }
-        case CoordinatorEffect.Ask(int call, int replica, StorageRequest request) -> {
-          sent.add(request.operation());
+        case CoordinatorEffect.Ask ask -> {
+          Operation asked = ask.message().operation();
+          sent.add(asked);
           ReplicaReply reply =
               faulty
-                  .getOrDefault(replica, operation -> serve(replica, operation))
-                  .apply(request.operation());
-          effects.addAll(machine.onReply(call, reply));
+                  .getOrDefault(ask.replica(), operation -> serve(ask.replica(), operation))
+                  .apply(asked);
+          effects.addAll(machine.onReply(ask.call(), reply));
         }
         case CoordinatorEffect.WakeAfter _ -> {}
       }
@@ -474,9 +474,9 @@ class VerifiedCoordinationTest {
       int silent, VerifiedCoordination machine, List<CoordinatorEffect> asks) {
     List<CoordinatorEffect> effects = new ArrayList<>();
     for (CoordinatorEffect effect : asks) {
-      if (effect instanceof CoordinatorEffect.Ask(int call, int replica, StorageRequest request)
-          && replica != silent) {
-        effects.addAll(machine.onReply(call, serve(replica, request.operation())));
+      if (effect instanceof CoordinatorEffect.Ask ask && ask.replica() != silent) {
+        effects.addAll(
+            machine.onReply(ask.call(), serve(ask.replica(), ask.message().operation())));
       }
     }
     return effects;

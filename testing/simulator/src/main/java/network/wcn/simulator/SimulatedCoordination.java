@@ -82,12 +82,14 @@ final class SimulatedCoordination {
       }
       case CoordinatorEffect.WakeAfter(int wake, var delay) ->
           world.after(delay.toNanos(), () -> feed(() -> coordination.onWake(wake)));
-      case CoordinatorEffect.Ask(int call, int slot, StorageRequest request) -> {
+      case CoordinatorEffect.Ask ask -> {
+        int call = ask.call();
         if (call > MAX_CALLS) {
           throw new SimulationException(
-              Promise.WORK_IS_BOUNDED, request.operation() + " is call " + call);
+              Promise.WORK_IS_BOUNDED, ask.request() + " is call " + call);
         }
-        caller.call(slot, request, reply -> feed(() -> coordination.onReply(call, reply)));
+        caller.call(
+            ask.replica(), ask.message(), reply -> feed(() -> coordination.onReply(call, reply)));
       }
     }
   }

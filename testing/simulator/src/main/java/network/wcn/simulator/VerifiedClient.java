@@ -160,8 +160,7 @@ final class VerifiedClient {
     private void carryOut(List<CoordinatorEffect> effects) {
       for (CoordinatorEffect effect : effects) {
         switch (effect) {
-          case CoordinatorEffect.Ask(int call, int slot, StorageRequest request) ->
-              ask(call, slot, request);
+          case CoordinatorEffect.Ask ask -> ask(ask.call(), ask.replica(), ask.message());
           case CoordinatorEffect.WakeAfter(_, Duration delay) ->
               world.after(delay.toNanos(), () -> carryOut(machine.onWake()));
           case CoordinatorEffect.Answer(StorageResponse response) -> ended(response);

@@ -19,7 +19,6 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
@@ -180,14 +179,14 @@ public final class DirectCalls implements AutoCloseable {
 
     private void carryOut(CoordinatorEffect effect) {
       switch (effect) {
-        case CoordinatorEffect.Ask(int call, int slot, StorageRequest request) ->
+        case CoordinatorEffect.Ask ask ->
             calls.call(
                 replicas,
-                slot,
-                request,
+                ask.replica(),
+                ask.message(),
                 deadline,
                 listener,
-                reply -> feed(() -> machine.onReply(call, reply)));
+                reply -> feed(() -> machine.onReply(ask.call(), reply)));
         case CoordinatorEffect.WakeAfter(int wake, Duration delay) -> {
           Runnable wakeUp = () -> feed(() -> machine.onWake(wake));
           var _ = timer.schedule(wakeUp, delay.toNanos(), TimeUnit.NANOSECONDS);

@@ -26,7 +26,6 @@ import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.domain.verified.NamespaceOwner;
@@ -246,14 +245,14 @@ final class VerifiedCalls implements AutoCloseable {
 
       private void carryOut(CoordinatorEffect effect) {
         switch (effect) {
-          case CoordinatorEffect.Ask(int call, int slot, StorageRequest request) ->
+          case CoordinatorEffect.Ask ask ->
               calls.call(
                   replicas,
-                  slot,
-                  request,
+                  ask.replica(),
+                  ask.message(),
                   deadline,
                   dispatcher.listeners()::attempted,
-                  reply -> feedFromCallback(running -> running.onReply(call, reply)));
+                  reply -> feedFromCallback(running -> running.onReply(ask.call(), reply)));
           case CoordinatorEffect.WakeAfter(_, Duration delay) ->
               network.after(delay, () -> feedFromCallback(VerifiedCoordination::onWake));
           case CoordinatorEffect.Answer(StorageResponse response) -> ended(number, response);

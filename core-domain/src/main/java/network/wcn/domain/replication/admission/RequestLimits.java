@@ -9,7 +9,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.TimeToLive;
-import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.ReplicaRequest;
 
 /**
  * Refuses requests that break a limit: too large, too far in the future, too old, or living too
@@ -93,17 +93,15 @@ public record RequestLimits(
         ttlLeewaySeconds);
   }
 
-  /**
-   * Returns the trailer without which databases would refuse the lifetime of {@code write}, if so.
-   */
-  public static Optional<RequestTrailer> trailerFor(Operation.Write write, long nowUnixSeconds) {
+  /** Returns what to ask of the replicas for a write that a node has checked against its limits. */
+  public static ReplicaRequest.Write replicaRequestFor(Operation.Write write, long nowUnixSeconds) {
     boolean isLong =
         switch (write) {
           case Operation.Set set -> DEFAULT.isTooLate(set.expiration(), nowUnixSeconds);
           case Operation.SetExp change -> DEFAULT.isTooLate(change.expiration(), nowUnixSeconds);
           case Operation.Del _ -> false;
         };
-    return isLong ? Optional.of(new RequestTrailer.LongLifetime()) : Optional.empty();
+    return new ReplicaRequest.Write(write, isLong);
   }
 
   /** Returns why {@code operation} is refused at {@code nowUnixSeconds}, if it is. */

@@ -10,7 +10,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.Quorum;
@@ -30,7 +30,7 @@ final class BallotRound {
 
   private final PendingCalls calls;
   private final Quorum quorum;
-  private final StorageRequest request;
+  private final ReplicaRequest request;
   private final int round;
   private final Failures failures;
   private final Set<Integer> asked = new HashSet<>();
@@ -40,7 +40,7 @@ final class BallotRound {
   private int voteCount;
   private boolean lacksMap = true;
 
-  BallotRound(PendingCalls calls, StorageRequest request) {
+  BallotRound(PendingCalls calls, ReplicaRequest request) {
     this.calls = calls;
     this.quorum = calls.context().quorum();
     this.request = request;

@@ -8,18 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.conditional.DecisionLog;
 import network.wcn.domain.replication.conditional.DecisionLogFormat;
@@ -141,13 +138,11 @@ final class ConditionalCoordination extends Coordination {
     }
     state = new Delegating();
     hasProposed = true;
-    RequestTrailer now =
-        new RequestTrailer.Read(RequestTrailer.Detail.FULL, context.nowUnixSeconds());
     calls.askAll(
         context.quorum().replicas(),
         Purpose.QUERY,
         calls.newRound(),
-        calls.request(request.get(), Optional.of(now)));
+        new ReplicaRequest.Decide(request.get(), context.nowUnixSeconds()));
   }
 
   private void onDelegated(ReplicaReply reply) {
@@ -178,16 +173,15 @@ final class ConditionalCoordination extends Coordination {
       return;
     }
     ReadPlan plan = context.plan();
-    state = new Preparing(askForVotes(Optional.empty(), plan.order().subList(0, plan.first())));
+    state =
+        new Preparing(
+            askForVotes(
+                new ReplicaRequest.Prepare(write.recordKey(), ballot),
+                plan.order().subList(0, plan.first())));
   }
 
-  private BallotRound askForVotes(Optional<Bytes> log, Collection<Integer> first) {
-    BallotRound votes =
-        new BallotRound(
-            calls,
-            calls.request(
-                new Operation.GetExp(write.recordKey()),
-                Optional.of(new RequestTrailer.Ballot(ballot, log))));
+  private BallotRound askForVotes(ReplicaRequest.Paxos step, Collection<Integer> first) {
+    BallotRound votes = new BallotRound(calls, step);
     votes.begin(first);
     return votes;
   }
@@ -327,7 +321,8 @@ final class ConditionalCoordination extends Coordination {
     state =
         new Accepting(
             askForVotes(
-                Optional.of(DecisionLogFormat.encode(proposal.log(), ballot)),
+                new ReplicaRequest.Accept(
+                    write.recordKey(), ballot, DecisionLogFormat.encode(proposal.log(), ballot)),
                 promises.granted().keySet()),
             proposal.answer(),
             digests.stream()
@@ -348,8 +343,7 @@ final class ConditionalCoordination extends Coordination {
         context.quorum().replicas(),
         Purpose.QUERY,
         round,
-        ReplicaMessages.toWire(
-            new ReplicaRequest.Repair(write.recordKey(), record), context.keyspaceVersion()));
+        new ReplicaRequest.Repair(write.recordKey(), record));
   }
 
   private void onCommitted(Committing committing, int replica, ReplicaReply reply) {

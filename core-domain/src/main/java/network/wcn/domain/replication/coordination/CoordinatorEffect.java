@@ -1,6 +1,8 @@
 package network.wcn.domain.replication.coordination;
 
 import java.time.Duration;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 
@@ -14,8 +16,15 @@ public sealed interface CoordinatorEffect {
    *
    * @param call number of this ask, for the report
    * @param replica slot of the operator to ask, any of its nodes
+   * @param keyspaceVersion by which the replica was chosen, unsigned 64 bits
    */
-  record Ask(int call, int replica, StorageRequest request) implements CoordinatorEffect {}
+  record Ask(int call, int replica, ReplicaRequest request, long keyspaceVersion)
+      implements CoordinatorEffect {
+    /** Returns the request in the form in which it is sent. */
+    public StorageRequest message() {
+      return ReplicaMessages.toWire(request, keyspaceVersion);
+    }
+  }
 
   /** Answer the client; comes exactly once. */
   record Answer(StorageResponse response) implements CoordinatorEffect {}

@@ -19,8 +19,8 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
@@ -214,7 +214,7 @@ final class DigestComparison {
    * unless a run of dead fields is being passed, whose headers nobody needs.
    */
   private void askUpTo(int count) {
-    StorageRequest forDigest = calls.request(operation, Detail.DIGEST, segment.scope());
+    ReplicaRequest forDigest = calls.request(operation, Detail.DIGEST, segment.scope());
     for (; asked < count; asked++) {
       int replica = plan.order().get(asked);
       if (wantsPage && asked == 0 && segment.index() == 0) {

@@ -18,7 +18,7 @@ import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.listing.KeyPages;
@@ -70,10 +70,9 @@ final class ListCoordination extends Coordination {
         members,
         Purpose.QUERY,
         0,
-        calls.request(
+        new ReplicaRequest.ListKeys(
             new Operation.ListKeys(list.namespace(), list.prefix(), list.from(), share),
-            Optional.of(
-                new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, context.nowUnixSeconds()))));
+            context.nowUnixSeconds()));
   }
 
   @Override

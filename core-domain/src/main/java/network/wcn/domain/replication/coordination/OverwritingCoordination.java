@@ -78,7 +78,7 @@ final class OverwritingCoordination extends Coordination {
   private void passOn(Purpose step, List<CoordinatorEffect> effects) {
     for (CoordinatorEffect effect : effects) {
       switch (effect) {
-        case CoordinatorEffect.Ask(int call, int replica, var request) ->
+        case CoordinatorEffect.Ask(int call, int replica, var request, _) ->
             calls.ask(replica, step, call, request);
         case CoordinatorEffect.WakeAfter(int wake, var delay) -> {
           calls.wakeAfter(timers.size(), delay);

@@ -21,9 +21,9 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 
@@ -133,7 +133,7 @@ final class PageReconciliation {
   }
 
   void begin() {
-    StorageRequest request = calls.request(round.scan, Detail.FULL, round.scope);
+    ReplicaRequest request = calls.request(round.scan, Detail.FULL, round.scope);
     calls.askAll(participants, Purpose.QUERY, round.number, request);
   }
 

@@ -6,20 +6,16 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers what each call to a replica was for, so that a reply can be understood. */
@@ -56,46 +52,30 @@ final class PendingCalls {
     return context;
   }
 
-  void askAll(Collection<Integer> replicas, Purpose purpose, int round, StorageRequest request) {
+  void askAll(Collection<Integer> replicas, Purpose purpose, int round, ReplicaRequest request) {
     replicas.forEach(replica -> ask(replica, purpose, round, request));
   }
 
-  void ask(int replica, Purpose purpose, int round, StorageRequest request) {
+  void ask(int replica, Purpose purpose, int round, ReplicaRequest request) {
     int call = calls.size();
     calls.add(new Pending(replica, purpose, round));
-    effect(new CoordinatorEffect.Ask(call, replica, request));
+    effect(new CoordinatorEffect.Ask(call, replica, request, context.keyspaceVersion()));
   }
 
   /** Returns a request that every replica understands, also those of the reference. */
-  StorageRequest plainRequest(Operation operation) {
-    return request(operation, Optional.empty());
+  ReplicaRequest plainRequest(Operation.Read read) {
+    return new ReplicaRequest.Read(read, Optional.empty());
   }
 
   /** Returns a request that also asks for metadata. */
-  StorageRequest request(Operation.Read read, Detail detail, Scope scope) {
-    return request(
+  ReplicaRequest request(Operation.Read read, Detail detail, Scope scope) {
+    return new ReplicaRequest.Read(
         read, Optional.of(new RequestTrailer.Read(detail, context.nowUnixSeconds(), scope)));
   }
 
-  StorageRequest request(Operation operation, Optional<RequestTrailer> trailer) {
-    return new StorageRequest(operation, OptionalLong.of(context.keyspaceVersion()), trailer);
-  }
-
-  /** Returns the request for a write that is no repair. */
-  StorageRequest request(Operation.Write write) {
-    return request(write, RequestLimits.trailerFor(write, context.nowUnixSeconds()));
-  }
-
-  /**
-   * Brings a replica up to date. The write has the reference's format; what this has no field for
-   * follows in a trailer.
-   */
+  /** Brings a replica up to date. */
   void repair(int replica, int round, RecordKey key, StoredRecord record) {
-    ask(
-        replica,
-        Purpose.REPAIR,
-        round,
-        ReplicaMessages.toWire(new ReplicaRequest.Repair(key, record), context.keyspaceVersion()));
+    ask(replica, Purpose.REPAIR, round, new ReplicaRequest.Repair(key, record));
   }
 
   /** Returns the call that a reply belongs to and takes it off the list. */

@@ -11,9 +11,9 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
@@ -70,7 +70,7 @@ final class RecordReadCoordination extends Coordination {
    * missing.
    */
   private void ask(int count) {
-    StorageRequest forHeader = calls.request(read, Detail.HEADERS, Scope.LIVE);
+    ReplicaRequest forHeader = calls.request(read, Detail.HEADERS, Scope.LIVE);
     boolean needsValue = wantsValue() && value().isEmpty();
     while (asked < count) {
       int replica = replicas.get(asked);

@@ -6,6 +6,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
@@ -57,7 +58,11 @@ final class WriteCoordination extends Coordination {
 
   @Override
   void askFirst() {
-    calls.askAll(context.quorum().replicas(), Purpose.QUERY, 0, calls.request(write));
+    calls.askAll(
+        context.quorum().replicas(),
+        Purpose.QUERY,
+        0,
+        RequestLimits.replicaRequestFor(write, context.nowUnixSeconds()));
   }
 
   @Override

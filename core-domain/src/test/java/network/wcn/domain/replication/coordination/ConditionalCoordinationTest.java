@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -21,8 +20,8 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,8 +52,7 @@ class ConditionalCoordinationTest {
   }
 
   private static boolean isAccept(CoordinatorEffect.Ask ask) {
-    return ask.request().trailer().orElse(null) instanceof RequestTrailer.Ballot ballot
-        && ballot.log().isPresent();
+    return ask.request() instanceof ReplicaRequest.Accept;
   }
 
   @Test
@@ -95,8 +93,7 @@ class ConditionalCoordinationTest {
 
   @Test
   void aWriteThatIsChosenAndNotCommittedIsUnknown() {
-    replicas.isLost =
-        ask -> ask.request().operation() instanceof Operation.Write && ask.replica() > 1;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Repair && ask.replica() > 1;
     assertTrue(replicas.refusalOf(take(1)).hasUnknownOutcome());
   }
 
@@ -157,15 +154,9 @@ class ConditionalCoordinationTest {
   void aCoordinatorThatIsAlwaysOutbidPausesLongerAndGivesUp() {
     replicas.isLost =
         ask -> {
-          var ballot = (RequestTrailer.Ballot) ask.request().trailer().orElseThrow();
-          if (isAccept(ask)) {
-            var rival =
-                new RequestTrailer.Ballot(
-                    new RecordVersion(ballot.number().micros() + 1), Optional.empty());
-            replicas.serve(
-                ask.replica(),
-                new StorageRequest(
-                    ask.request().operation(), OptionalLong.empty(), Optional.of(rival)));
+          if (ask.request() instanceof ReplicaRequest.Accept(var key, var ballot, _)) {
+            var rival = new ReplicaRequest.Prepare(key, new RecordVersion(ballot.micros() + 1));
+            replicas.serve(ask.replica(), ReplicaMessages.toWire(rival, ask.keyspaceVersion()));
           }
           return false;
         };
@@ -275,7 +266,7 @@ class ConditionalCoordinationTest {
 
   @Test
   void settlingCommitsAWriteThatReadsCouldNotSee() {
-    replicas.isLost = ask -> ask.request().operation() instanceof Operation.Write;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Repair;
     assertTrue(replicas.refusalOf(take(1)).hasUnknownOutcome());
     replicas.stop();
     assertEquals(Outcome.CONFLICT, outcomeIf(2, Condition.NEVER, 0));

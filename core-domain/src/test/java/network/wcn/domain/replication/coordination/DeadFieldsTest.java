@@ -106,7 +106,7 @@ class DeadFieldsTest {
   private long asksFor(Detail detail) {
     return group.sent().stream()
         .filter(ask ->
-            ask.request().trailer().orElseThrow() instanceof RequestTrailer.Read read
+            ask.message().trailer().orElseThrow() instanceof RequestTrailer.Read read
                 && read.detail() == detail)
         .count();
   }
@@ -232,7 +232,7 @@ class DeadFieldsTest {
       storeRun("z" + replica, 1, value("v", 1), replica);
     }
     group.begin(new Operation.HCard(MAP));
-    while (group.waiting().getFirst().request().operation() instanceof Operation.HCard) {
+    while (group.waiting().getFirst().message().operation() instanceof Operation.HCard) {
       group.deliver(group.waiting().getFirst().replica());
     }
 

@@ -76,7 +76,7 @@ class FieldVoteTest {
 
   private long listings() {
     return group.sent().stream()
-        .filter(ask -> ask.request().operation() instanceof Operation.HScan)
+        .filter(ask -> ask.message().operation() instanceof Operation.HScan)
         .count();
   }
 

@@ -64,7 +64,7 @@ class MapReadCoordinationTest {
     long full =
         group.sent().stream()
             .filter(ask ->
-                ask.request().trailer().orElseThrow()
+                ask.message().trailer().orElseThrow()
                         instanceof RequestTrailer.Read(Detail detail, _, _)
                     && detail == Detail.FULL)
             .count();

@@ -42,7 +42,7 @@ class RecordReadCoordinationTest {
   private List<Integer> askedForValue() {
     return group.sent().stream()
         .filter(ask ->
-            ask.request().trailer().orElseThrow() instanceof RequestTrailer.Read read
+            ask.message().trailer().orElseThrow() instanceof RequestTrailer.Read read
                 && read.detail() == Detail.FULL)
         .map(CoordinatorEffect.Ask::replica)
         .toList();

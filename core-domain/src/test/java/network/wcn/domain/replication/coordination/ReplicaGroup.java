@@ -264,7 +264,7 @@ public final class ReplicaGroup {
     }
     Replica replica = replicas.get(ask.replica());
     StorageResponse response =
-        switch (ask.request().operation()) {
+        switch (ask.message().operation()) {
           case Operation.Read read ->
               new StorageReads(
                       replica,
@@ -278,7 +278,7 @@ public final class ReplicaGroup {
               StorageResponse.of(Refusal.internal("the database's disk is full"));
           case Operation.Write write -> {
             Optional<StoredRecord> incoming =
-                plain.contains(ask.replica()) ? write.incoming() : ask.request().incoming();
+                plain.contains(ask.replica()) ? write.incoming() : ask.message().incoming();
             incoming.ifPresent(record -> replica.write(write.recordKey(), record));
             yield StorageResponse.of(Answer.Done.INSTANCE);
           }
@@ -292,7 +292,7 @@ public final class ReplicaGroup {
 
   /** Returns as much of a read's trailer as its replica understands. */
   private Optional<RequestTrailer.Read> trailerOf(CoordinatorEffect.Ask ask) {
-    return ask.request()
+    return ask.message()
         .trailer()
         .filter(_ -> !plain.contains(ask.replica()))
         .map(RequestTrailer.Read.class::cast)

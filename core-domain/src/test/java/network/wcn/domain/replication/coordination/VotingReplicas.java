@@ -117,7 +117,7 @@ final class VotingReplicas implements RepairBudget {
                     ask.call(),
                     isLost.test(ask)
                         ? new ReplicaReply.Failed(ReplicaReply.Reason.UNREACHABLE)
-                        : new ReplicaReply.Answered(serve(ask.replica(), ask.request()))));
+                        : new ReplicaReply.Answered(serve(ask.replica(), ask.message()))));
       }
     }
   }

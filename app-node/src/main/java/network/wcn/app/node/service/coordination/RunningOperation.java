@@ -15,12 +15,11 @@ import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.Coordination;
@@ -57,10 +56,10 @@ final class RunningOperation {
 
   private final List<Alarm> alarms = new ArrayList<>(2);
 
-  /** The latest request and its payload, which usually goes to several replicas. */
-  private @Nullable StorageRequest lastRequest;
+  /** The latest request, which usually goes to several replicas. */
+  private @Nullable Encoded last;
 
-  private Bytes lastPayload = Bytes.empty();
+  private record Encoded(ReplicaRequest request, Operation operation, Bytes payload) {}
 
   /** What all operations of a node count. */
   record Counters(
@@ -152,12 +151,7 @@ final class RunningOperation {
 
   private void carryOut(CoordinatorEffect effect) {
     switch (effect) {
-      case CoordinatorEffect.Ask(int call, int replica, StorageRequest request) -> {
-        RpcMethod method = StorageCodec.method(request.operation());
-        OperatorLink operator = replicas.operator(replica);
-        replicas.call(
-            replica, method, payloadOf(request), deadline, new Call(call, request, operator));
-      }
+      case CoordinatorEffect.Ask ask -> send(ask);
       case CoordinatorEffect.Answer(StorageResponse response) -> {
         counters.count(response);
         alarms.forEach(Alarm::cancel);
@@ -171,12 +165,13 @@ final class RunningOperation {
   }
 
   @SuppressWarnings("ReferenceEquality") // fast: the same object goes to all replicas
-  private Bytes payloadOf(StorageRequest request) {
-    if (request != lastRequest) {
-      lastRequest = request;
-      lastPayload = StorageCodec.encodeRequest(request);
+  private void send(CoordinatorEffect.Ask ask) {
+    if (last == null || ask.request() != last.request) {
+      StorageRequest message = ask.message();
+      last = new Encoded(ask.request(), message.operation(), StorageCodec.encodeRequest(message));
     }
-    return lastPayload;
+    Call call = new Call(ask, last.operation, replicas.operator(ask.replica()));
+    replicas.call(ask.replica(), StorageCodec.method(last.operation), last.payload, deadline, call);
   }
 
   /**
@@ -212,10 +207,10 @@ final class RunningOperation {
     private final OperatorLink operator;
     private final long begunNanos = ticker.nanos();
 
-    Call(int number, StorageRequest request, OperatorLink operator) {
-      this.number = number;
-      this.operation = request.operation();
-      this.isRepair = request.trailer().orElse(null) instanceof RequestTrailer.Repair;
+    Call(CoordinatorEffect.Ask ask, Operation operation, OperatorLink operator) {
+      this.number = ask.call();
+      this.operation = operation;
+      this.isRepair = ask.request() instanceof ReplicaRequest.Repair;
       this.operator = operator;
     }
 
