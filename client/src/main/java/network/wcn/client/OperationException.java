@@ -1,6 +1,8 @@
 package network.wcn.client;
 
 import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.operation.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,17 +66,32 @@ public abstract sealed class OperationException extends RuntimeException permits
   /** Null after deserialization. */
   private final transient @Nullable List<NodeFailure> nodeFailures;
 
-  OperationException(Kind kind, String message, int attempts, List<NodeFailure> nodeFailures) {
+  /** Null if no node has refused, and after deserialization. */
+  private final transient @Nullable Refusal refusal;
+
+  OperationException(
+      Kind kind,
+      String message,
+      int attempts,
+      List<NodeFailure> nodeFailures,
+      @Nullable Refusal refusal) {
     super(message);
     this.kind = kind;
     this.attempts = attempts;
     this.nodeFailures = List.copyOf(nodeFailures);
+    this.refusal = refusal;
   }
 
   /** Creates an exception, for example to test how an application handles it. */
   public static OperationException of(
       Kind kind, String message, int attempts, List<NodeFailure> nodeFailures) {
-    return new OperationFailed(kind, message, attempts, nodeFailures);
+    return new OperationFailed(kind, message, attempts, nodeFailures, null);
+  }
+
+  /** Creates an exception for an operation whose last attempt was refused. */
+  public static OperationException refused(
+      Kind kind, String message, int attempts, Refusal refusal) {
+    return new OperationFailed(kind, message, attempts, List.of(), refusal);
   }
 
   /** Returns why the last attempt failed. */
@@ -88,6 +105,11 @@ public abstract sealed class OperationException extends RuntimeException permits
    */
   public int attempts() {
     return attempts;
+  }
+
+  /** Returns the refusal of the last attempt, if it was refused. Its kind can show a full disk. */
+  public Optional<Refusal> refusal() {
+    return Optional.ofNullable(refusal);
   }
 
   /** Returns why each node is not connected, for {@link Kind#NO_NODE}; otherwise an empty list. */

@@ -1,6 +1,8 @@
 package network.wcn.client;
 
 import java.util.List;
+import network.wcn.domain.operation.Refusal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The former name of {@link OperationException}. Every one that the client throws is of this class,
@@ -12,8 +14,13 @@ import java.util.List;
 public final class OperationFailed extends OperationException {
   private static final long serialVersionUID = 1L;
 
-  OperationFailed(Kind kind, String message, int attempts, List<NodeFailure> nodeFailures) {
-    super(kind, message, attempts, nodeFailures);
+  OperationFailed(
+      Kind kind,
+      String message,
+      int attempts,
+      List<NodeFailure> nodeFailures,
+      @Nullable Refusal refusal) {
+    super(kind, message, attempts, nodeFailures, refusal);
   }
 
   /** Lets stack traces show the name to catch. */

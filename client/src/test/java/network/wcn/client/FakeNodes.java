@@ -17,6 +17,7 @@ import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.StorageResponse;
@@ -47,6 +48,9 @@ public final class FakeNodes implements RpcTransport {
   final Set<InetSocketAddress> dead = ConcurrentHashMap.newKeySet();
   final Set<InetSocketAddress> mute = ConcurrentHashMap.newKeySet();
   final Map<InetSocketAddress, Refusal> refusing = new ConcurrentHashMap<>();
+
+  /** How all nodes refuse a compare-and-set, if they do. */
+  volatile @Nullable Refusal ofCompareAndSet;
 
   /** The latest request to each node. */
   final Map<InetSocketAddress, Bytes> asked = new ConcurrentHashMap<>();
@@ -107,11 +111,12 @@ public final class FakeNodes implements RpcTransport {
 
   private Bytes answer(Api api, RpcMethod method, Bytes request) {
     if (api != Api.CLUSTER) {
+      Operation operation = StorageCodec.decodeRequest(method, request).operation();
+      Refusal refusal = ofCompareAndSet;
       return StorageCodec.encodeResponse(
-          store.apply(
-              StorageCodec.decodeRequest(method, request).operation(),
-              TimeToLive.MAX,
-              clock.unixMicros() / 1_000));
+          refusal != null && operation instanceof Operation.CompareAndSet
+              ? StorageResponse.of(refusal)
+              : store.apply(operation, TimeToLive.MAX, clock.unixMicros() / 1_000));
     }
     ContractView current = view;
     if (current == null) {

@@ -125,6 +125,22 @@ class WcnClientTest {
   }
 
   @Test
+  void aWriteThatFullDisksCannotSettleDoesNotBlockReads() {
+    Records records = connect(WcnClient.builder().bootstrap(node(1)).maxRetries(0));
+    network.ofCompareAndSet = Refusal.diskFull().withUnknownOutcome();
+    OperationException failed =
+        assertThrows(OperationException.class, () -> records.at(KEY).setIfAbsent(VALUE, HOUR));
+    assertEquals(Kind.UNKNOWN_OUTCOME, failed.kind());
+    assertEquals(Optional.of(Refusal.Kind.DISK_FULL), failed.refusal().map(Refusal::kind));
+
+    assertEquals(Optional.empty(), records.get(KEY));
+    network.ofCompareAndSet = Refusal.diskFull();
+    assertEquals(Optional.empty(), records.get(KEY));
+    network.ofCompareAndSet = Refusal.internal();
+    assertThrows(OperationException.class, () -> records.get(KEY));
+  }
+
+  @Test
   void connectingSaysWhomNobodyReached() {
     network.dead.add(node(1).address());
     WcnClientBuilder builder =

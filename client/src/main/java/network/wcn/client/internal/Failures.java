@@ -11,6 +11,8 @@ import network.wcn.port.rpc.LinkException;
 
 /** Creates the exceptions that operations fail with. */
 public final class Failures {
+  private static final String UNKNOWN_OUTCOME = "it is unknown whether the write was applied: ";
+
   private Failures() {}
 
   /** Returns the failure of an operation that the client itself refused or ended. */
@@ -20,15 +22,23 @@ public final class Failures {
 
   public static OperationException of(AttemptFailure last, int attempts) {
     String message = last + (attempts > 1 ? ", after " + attempts + " attempts" : "");
-    return OperationException.of(kindOf(last), message, attempts, List.of());
+    return of(kindOf(last), message, attempts, last);
+  }
+
+  private static OperationException of(
+      Kind kind, String message, int attempts, AttemptFailure last) {
+    return last instanceof AttemptFailure.Refused(Refusal refusal)
+        ? OperationException.refused(kind, message, attempts, refusal)
+        : OperationException.of(kind, message, attempts, List.of());
+  }
+
+  public static OperationException unknownOutcome(AttemptFailure last, int attempts) {
+    return of(Kind.UNKNOWN_OUTCOME, UNKNOWN_OUTCOME + last, attempts, last);
   }
 
   public static OperationException unknownOutcome(String cause, int attempts) {
     return OperationException.of(
-        Kind.UNKNOWN_OUTCOME,
-        "it is unknown whether the write was applied: " + cause,
-        attempts,
-        List.of());
+        Kind.UNKNOWN_OUTCOME, UNKNOWN_OUTCOME + cause, attempts, List.of());
   }
 
   public static OperationException noNode(

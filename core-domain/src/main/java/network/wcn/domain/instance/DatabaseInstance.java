@@ -40,7 +40,7 @@ public final class DatabaseInstance {
   public static final long NO_RUN = 0;
 
   /** The refusal of a request for another run: the node has to make a new claim. */
-  public static final Refusal OTHER_RUN = Refusal.network("the database has restarted");
+  public static final Refusal OTHER_RUN = Refusal.Kind.OTHER_RUN.refusal();
 
   /** A database whose last heartbeat is older counts as stopped. */
   static final long TWIN_TIMEOUT_MILLIS = 10_000;

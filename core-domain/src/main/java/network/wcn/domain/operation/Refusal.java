@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * Why an operation was refused: the error that clients get.
  *
- * @param code what kind of refusal
+ * @param code the error code on the wire
  * @param message what was wrong and what to do, if there is more to say
  */
 public record Refusal(Code code, Optional<String> message) {
@@ -14,7 +14,7 @@ public record Refusal(Code code, Optional<String> message) {
   private static final String INVALID_PREFIX = "INVALID: ";
   private static final String THROTTLED_PREFIX = "THROTTLED: ";
 
-  /** Kinds of refusals the storage API knows. */
+  /** The error codes of the storage API. */
   public enum Code {
     /** The service failed; another node may succeed. Wire code 0. */
     INTERNAL,
@@ -22,6 +22,45 @@ public record Refusal(Code code, Optional<String> message) {
     UNAUTHORIZED,
     /** Caller and replica disagree on the keyspace's version; a retry may help. Wire code 2. */
     KEYSPACE_VERSION_MISMATCH
+  }
+
+  /**
+   * The refusals on which callers act. On the wire they differ only in their messages, so these
+   * texts are protocol: servers of other releases compare them.
+   */
+  public enum Kind {
+    /** A database has no space for the write, and has not stored it. */
+    DISK_FULL("the database's disk is full; delete records or add disk space"),
+    /** A database lacks the shard, and fetches it from the other replicas. */
+    REFILLING(NETWORK_PREFIX + "refilling"),
+    /** A node was asked to forward a call, and did not get through. */
+    NO_ROUTE(NETWORK_PREFIX + "no route to the replica"),
+    /** A node may not use its database yet. */
+    NOT_READY(NETWORK_PREFIX + "the database has not accepted this node"),
+    /** A database has restarted since it accepted the node. */
+    OTHER_RUN(NETWORK_PREFIX + "the database has restarted"),
+    /** A database has changed nothing, and leaves the request to the coordinator. */
+    DECLINED(INVALID_PREFIX + "this is a request for a coordinator"),
+    /** A write has lost to a version in the future. */
+    FUTURE_VERSION(
+        "the record has a version in the future, because it was written while a clock was ahead"),
+    /** No frame can carry a page of keys. */
+    PAGE_TOO_LARGE(
+        INVALID_PREFIX
+            + "the keys of one shard are too large to be listed together; give a longer prefix"),
+    /** Any other refusal. */
+    OTHER("");
+
+    private final String message;
+
+    Kind(String message) {
+      this.message = message;
+    }
+
+    /** Returns a refusal of this kind. */
+    public Refusal refusal() {
+      return this == OTHER ? internal() : internal(message);
+    }
   }
 
   public static Refusal internal() {
@@ -54,7 +93,7 @@ public record Refusal(Code code, Optional<String> message) {
 
   /** Returns the refusal of a database that lacks the shard and fetches it from the others. */
   public static Refusal refilling() {
-    return network("refilling");
+    return Kind.REFILLING.refusal();
   }
 
   /** Returns the refusal of a request or response for which a server has no memory right now. */
@@ -64,7 +103,7 @@ public record Refusal(Code code, Optional<String> message) {
 
   /** Returns the refusal of a write for which a database has no disk space. */
   public static Refusal diskFull() {
-    return internal("the database's disk is full; delete records or add disk space");
+    return Kind.DISK_FULL.refusal();
   }
 
   /** Returns the refusal of a write that could not survive a machine failure yet. */
@@ -74,7 +113,7 @@ public record Refusal(Code code, Optional<String> message) {
 
   /** Returns the refusal of a node that was asked to forward a call, and did not get through. */
   public static Refusal noRoute() {
-    return network("no route to the replica");
+    return Kind.NO_ROUTE.refusal();
   }
 
   /** Returns the refusal of a request that breaks a stated limit: no node will take it. */
@@ -85,6 +124,20 @@ public record Refusal(Code code, Optional<String> message) {
   /** Returns the refusal of a request beyond its client's rate limit: a later retry may succeed. */
   public static Refusal throttled(String reason) {
     return internal(THROTTLED_PREFIX + reason);
+  }
+
+  /** Returns the kind of this refusal, which {@link #withUnknownOutcome} does not change. */
+  public Kind kind() {
+    if (code != Code.INTERNAL || message.isEmpty()) {
+      return Kind.OTHER;
+    }
+    String cause = message.get().substring(hasUnknownOutcome() ? UNKNOWN_PREFIX.length() : 0);
+    for (Kind kind : Kind.values()) {
+      if (kind.message.equals(cause)) {
+        return kind;
+      }
+    }
+    return Kind.OTHER;
   }
 
   /** Returns whether this is a {@link #throttled} refusal. */

@@ -58,8 +58,7 @@ import network.wcn.domain.replication.StorageRequest;
  */
 public final class Replica {
   /** The refusal of a node that cannot decide yet. The caller should try another node. */
-  public static final Refusal NOT_READY =
-      Refusal.network("the database has not accepted this node");
+  public static final Refusal NOT_READY = Refusal.Kind.NOT_READY.refusal();
 
   private final Access access;
   private final ReplicaPhase writes;

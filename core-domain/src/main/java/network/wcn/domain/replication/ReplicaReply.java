@@ -1,6 +1,7 @@
 package network.wcn.domain.replication;
 
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.coordination.Coordination;
 
 /** How a call to a replica ended, for the {@link Coordination} that made it. */
@@ -8,6 +9,11 @@ public sealed interface ReplicaReply {
   /** Returns whether the replica took a write. */
   default boolean isDone() {
     return this instanceof Answered(StorageResponse.Succeeded(Answer.Done _, _));
+  }
+
+  /** Returns whether the replica answered with a refusal of this kind. */
+  default boolean isRefused(Refusal.Kind kind) {
+    return this instanceof Answered(StorageResponse.Refused(var refusal)) && refusal.kind() == kind;
   }
 
   /** The replica answered, maybe with a refusal. */

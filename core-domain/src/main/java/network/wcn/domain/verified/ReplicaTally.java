@@ -74,8 +74,7 @@ final class ReplicaTally {
    * that holds nothing: the old replica set has the data.
    */
   boolean isStillEmpty(int replica, ReplicaReply reply) {
-    return !sets.primary().replicas().contains(replica)
-        && reply.equals(new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
+    return !sets.primary().replicas().contains(replica) && reply.isRefused(Refusal.Kind.REFILLING);
   }
 
   void ask(int replica, ReplicaRequest request, Consumer<ReplicaReply> onReply) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RefusalTest {
   @Test
@@ -33,6 +35,21 @@ class RefusalTest {
     assertTrue(Refusal.invalid("too large").isInvalid());
     assertFalse(Refusal.invalid("too large").isRetryable());
     assertFalse(Refusal.unauthorized().isRetryable());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aRefusalHasItsKindWhetherOrNotTheOutcomeIsKnown(Refusal.Kind kind) {
+    assertEquals(kind, kind.refusal().kind());
+    assertEquals(kind, kind.refusal().withUnknownOutcome().kind());
+  }
+
+  @Test
+  void aKindNeedsTheWholeTextAndTheInternalCode() {
+    String text = Refusal.diskFull().message().orElseThrow();
+
+    assertEquals(Refusal.Kind.OTHER, Refusal.internal("one refused: " + text).kind());
+    assertEquals(Refusal.Kind.OTHER, Refusal.unauthorized(text).kind());
   }
 
   @Test

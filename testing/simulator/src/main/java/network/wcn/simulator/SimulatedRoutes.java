@@ -183,7 +183,9 @@ final class SimulatedRoutes implements ForwardingRoutes<SimulatedConnection> {
       Step<SimulatedConnection> next =
           switch (reply) {
             case ReplicaReply.Answered(StorageResponse response) ->
-                machine.answered(response.equals(NO_ROUTE), world.nowNanos());
+                machine.answered(
+                    new ReplicaReply.Answered(response).isRefused(Refusal.Kind.NO_ROUTE),
+                    world.nowNanos());
             case ReplicaReply.Failed(ReplicaReply.Reason reason) ->
                 machine.failed(reason, world.nowNanos());
           };

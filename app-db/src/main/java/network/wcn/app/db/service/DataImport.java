@@ -131,7 +131,7 @@ final class DataImport {
       Optional<Refusal> refusal = Optional.empty();
       while (inFlight.size() > some) {
         Optional<Refusal> next = inFlight.remove().join().filter(why -> !why.isInvalid());
-        if (next.filter(Refusal.diskFull()::equals).isPresent()) {
+        if (next.filter(why -> why.kind() == Refusal.Kind.DISK_FULL).isPresent()) {
           lacksSpace = true;
         } else {
           refusal = refusal.or(() -> next);

@@ -189,7 +189,7 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   }
 
   static CopyException refusal(DatabaseAddress database, Refusal why) {
-    if (why.equals(Refusal.refilling())) {
+    if (why.kind() == Refusal.Kind.REFILLING) {
       return new CopyException(
           CopyException.Kind.INCOMPLETE_SOURCE,
           database + " is being rebuilt and lacks data. Wait until its nodes are ready");

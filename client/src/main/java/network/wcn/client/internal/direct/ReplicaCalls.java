@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * Safe for use by many threads.
  */
 public final class ReplicaCalls {
-  private static final ReplicaReply NO_ROUTE =
-      new ReplicaReply.Answered(StorageResponse.of(Refusal.noRoute()));
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
@@ -218,7 +216,7 @@ public final class ReplicaCalls {
         }
         report(failure);
         ReplicaReply answer = new ReplicaReply.Answered(response);
-        carryOut(machine.answered(answer.equals(NO_ROUTE), ticker.nanos()), answer);
+        carryOut(machine.answered(answer.isRefused(Refusal.Kind.NO_ROUTE), ticker.nanos()), answer);
       }
 
       @Override

@@ -147,11 +147,17 @@ public final class OperationSender {
             .thenCompose(_ -> runner.begin().apply(operation));
   }
 
-  /** A full disk refuses to settle, but deleting records to free it takes reads. */
+  /** A full disk may be unable to settle a write, but deleting records to free it takes reads. */
   private static CompletableFuture<Boolean> unlessDiskIsFull(Throwable failure) {
-    return String.valueOf(failure.getMessage()).contains(Refusal.diskFull().message().orElseThrow())
+    return isDiskFull(failure)
         ? CompletableFuture.completedFuture(false)
         : CompletableFuture.failedFuture(failure);
+  }
+
+  private static boolean isDiskFull(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof OperationException e
+        && e.refusal().filter(refusal -> refusal.kind() == Refusal.Kind.DISK_FULL).isPresent();
   }
 
   /**
@@ -179,9 +185,12 @@ public final class OperationSender {
           }
           if (cause instanceof OperationException e
               && e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
-            throw Failures.of(
-                OperationException.Kind.TIMEOUT,
-                "an earlier compare-and-set of this record could not be settled yet; retry later");
+            // Only the earlier write is in doubt, so this operation has no unknown outcome.
+            throw isDiskFull(e)
+                ? Failures.of(new AttemptFailure.Refused(Refusal.diskFull()), e.attempts())
+                : Failures.of(
+                    OperationException.Kind.TIMEOUT,
+                    "an earlier compare-and-set of this record could not be settled yet; retry later");
           }
           if (cause != null) {
             throw new CompletionException(cause);

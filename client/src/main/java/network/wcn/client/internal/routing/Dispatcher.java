@@ -287,7 +287,7 @@ public final class Dispatcher implements AutoCloseable {
   private OperationException explain(PendingOperation pending, AttemptFailure last, int attempts) {
     if (pending.operation() instanceof Operation.CompareAndSet
         && pending.call().hasUnknownOutcome()) {
-      return Failures.unknownOutcome(last.toString(), attempts);
+      return Failures.unknownOutcome(last, attempts);
     }
     if (last.equals(new AttemptFailure.Refused(PendingOperation.NOT_KNOWN))) {
       return Failures.of(Kind.INVALID, PendingOperation.NOT_KNOWN.message().orElseThrow());

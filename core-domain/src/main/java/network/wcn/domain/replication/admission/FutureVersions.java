@@ -20,10 +20,8 @@ import network.wcn.domain.replication.ReplicaRequest;
  * @see "docs/internals/consistency.md#after-a-clock-correction"
  */
 public final class FutureVersions {
-  /** A database's response to a write that lost to a future version. Its text is protocol. */
-  public static final Refusal REFUSAL =
-      Refusal.internal(
-          "the record has a version in the future, because it was written while a clock was ahead");
+  /** A database's response to a write that lost to a future version. */
+  public static final Refusal REFUSAL = Refusal.Kind.FUTURE_VERSION.refusal();
 
   /** Synchronized clocks can be in adjacent seconds. */
   private static final long SKEW_SECONDS = 1;

@@ -31,9 +31,9 @@ public record LocalDecision(
     implements GuardedWrite {
   /**
    * Says that nothing was changed, and makes the coordinator run the steps itself. Databases of
-   * 0.5.0 always respond so, and the text is protocol.
+   * 0.5.0 always respond so.
    */
-  public static final Refusal DECLINED = Refusal.invalid("this is a request for a coordinator");
+  public static final Refusal DECLINED = Refusal.Kind.DECLINED.refusal();
 
   /**
    * Every engine takes keys of this size with the log's prefix, so it cannot store the record and

@@ -62,9 +62,6 @@ final class ConditionalCoordination extends Coordination {
 
   private static final int WAKE_RETRY = -1;
 
-  private static final ReplicaReply DISK_FULL =
-      new ReplicaReply.Answered(StorageResponse.of(Refusal.diskFull()));
-
   private sealed interface State {}
 
   private record Waiting() implements State {}
@@ -151,7 +148,7 @@ final class ConditionalCoordination extends Coordination {
       calls.answer(StorageResponse.of(decided));
       return;
     }
-    if (reply.equals(DISK_FULL)) {
+    if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
       hasProposed = false;
       refuse(Refusal.diskFull());
       return;
@@ -160,7 +157,7 @@ final class ConditionalCoordination extends Coordination {
         switch (reply) {
           case ReplicaReply.Failed(var reason) -> reason != ReplicaReply.Reason.UNREACHABLE;
           case ReplicaReply.Answered(StorageResponse.Refused(var refusal)) ->
-              !refusal.equals(LocalDecision.DECLINED);
+              refusal.kind() != Refusal.Kind.DECLINED;
           case ReplicaReply.Answered _ -> false;
         };
     prepare();

@@ -6,7 +6,6 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.quorum.JointQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
@@ -92,6 +91,6 @@ public record CoordinationContext(
    */
   boolean isStillEmpty(int replica, ReplicaReply reply) {
     return !quorum.primary().replicas().contains(replica)
-        && reply.equals(new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
+        && reply.isRefused(Refusal.Kind.REFILLING);
   }
 }

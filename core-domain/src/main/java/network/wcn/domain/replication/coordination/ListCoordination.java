@@ -103,10 +103,11 @@ final class ListCoordination extends Coordination {
           when page.endShard() > list.from().index() ->
           pages.put(replica, page);
       case StorageResponse.Succeeded _ -> ofEarlierRelease.add(replica);
-      case StorageResponse.Refused(Refusal refusal) when refusal.equals(KeyPages.TOO_LARGE) ->
+      case StorageResponse.Refused(Refusal refusal)
+          when refusal.kind() == Refusal.Kind.PAGE_TOO_LARGE ->
           refuse(refusal);
       case StorageResponse.Refused(Refusal refusal) -> {
-        if (refusal.equals(Refusal.refilling()) && !primary.members().contains(replica)) {
+        if (refusal.kind() == Refusal.Kind.REFILLING && !primary.members().contains(replica)) {
           // A joiner counts as empty, as in any read.
           pages.put(replica, new Answer.Keys(List.of(), ShardId.COUNT));
         } else {

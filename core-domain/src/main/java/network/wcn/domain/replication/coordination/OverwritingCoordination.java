@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * version}, it is repeated as an {@link Overwrite}.
  */
 final class OverwritingCoordination extends Coordination {
-  private static final ReplicaReply BLOCKED =
-      new ReplicaReply.Answered(StorageResponse.of(FutureVersions.REFUSAL));
   private static final int WAKE_OVERWRITE = -1;
 
   /** When a replica counts as slow. The plan of a write has no such estimate. */
@@ -57,7 +55,7 @@ final class OverwritingCoordination extends Coordination {
 
   @Override
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    if (!isBlocked && reply.equals(BLOCKED)) {
+    if (!isBlocked && reply.isRefused(Refusal.Kind.FUTURE_VERSION)) {
       // A silent replica must not keep the plain write undecided until the deadline.
       isBlocked = true;
       calls.wakeAfter(WAKE_OVERWRITE, HEDGE_DELAY);

@@ -18,9 +18,7 @@ import network.wcn.domain.replication.admission.RequestLimits;
 /** Limits the pages of a listing. A page has whole shards, so that a shard's index is a cursor. */
 public final class KeyPages {
   /** The refusal of a page that no frame can carry. */
-  public static final Refusal TOO_LARGE =
-      Refusal.invalid(
-          "the keys of one shard are too large to be listed together; give a longer prefix");
+  public static final Refusal TOO_LARGE = Refusal.Kind.PAGE_TOO_LARGE.refusal();
 
   static final long PAGE_BYTES = 1 << 20;
   private static final int MAX_COUNT = 2_000;

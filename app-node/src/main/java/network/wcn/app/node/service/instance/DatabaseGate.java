@@ -123,7 +123,7 @@ public final class DatabaseGate {
       Optional<Refusal> refusal =
           now.refusalAtNode(isForClients && !now.takesWrites() && isClientWrite(method, request));
       if (refusal.isPresent()) {
-        if (refusal.get().equals(Replica.NOT_READY)) {
+        if (refusal.get().kind() == Refusal.Kind.NOT_READY) {
           outcome.failed(closed()); // So that the caller tries the operator's other node.
         } else {
           outcome.answered(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
