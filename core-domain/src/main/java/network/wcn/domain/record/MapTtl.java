@@ -1,6 +1,8 @@
 package network.wcn.domain.record;
 
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import network.wcn.domain.Bytes;
 
 /**
  * The rules for a TTL on a whole map. Replicas expire only fields, so a map's expiration is copied
@@ -12,7 +14,24 @@ import java.util.function.BooleanSupplier;
  * the other's write, and corrects the field.
  */
 public final class MapTtl {
+  /**
+   * Followed by a map's key, this is the key of its <em>notes</em>: the separate record, and one
+   * field for each field that has its own expiration. Their values are empty.
+   */
+  public static final Bytes NOTE_PREFIX = Bytes.of((byte) 0xff).concat(Bytes.utf8("wcne"));
+
+  /** The largest stored value of a note: encryption adds a format byte, a nonce and a tag. */
+  public static final int MAX_NOTE_BYTES = 29;
+
   private MapTtl() {}
+
+  /** Returns the key of the map whose notes are at {@code key}, if any. Notes have no notes. */
+  public static Optional<Bytes> mapOfNote(Bytes key) {
+    return key.startsWith(NOTE_PREFIX)
+        ? Optional.of(key.slice(NOTE_PREFIX.size(), key.size()))
+            .filter(map -> !map.startsWith(NOTE_PREFIX))
+        : Optional.empty();
+  }
 
   /** Returns the expiration for a field that asks for {@code wanted}: none outlives its map. */
   public static Expiration limit(Expiration wanted, Expiration ofMap) {

@@ -13,16 +13,14 @@ import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.verified.SignedRecord;
 
 /**
  * Decides which limits apply to an operation. Immutable.
  *
  * <p>Records do not say who wrote them, so a limit applies to its client's namespace, whoever uses
  * it. If clients share a namespace, the lowest limit counts. Any client can make a new namespace by
- * generating a key, so limits also follow the client: with a storage quota it cannot store in a
+ * generating a key, so limits also follow the client: with a storage quota it cannot add data to a
  * namespace that has none, and its rate limit covers all namespaces that have none.
  *
  * @see "docs/operate/usage.md"
@@ -108,12 +106,9 @@ public final class Quotas {
     return own != null && own.limitsRate() ? own.namespace() : used;
   }
 
-  /** Returns why a storage quota forbids {@code operation}, given the usage of the network. */
-  public Optional<Refusal> storageRefusal(PeerId client, Operation operation, UsageReport usage) {
-    if (storage.isEmpty() || !storesValue(operation)) {
-      return Optional.empty();
-    }
-    ClientQuota quota = storage.get(operation.namespace());
+  /** Returns why {@code client} may not add data to {@code namespace}, or empty if it may. */
+  Optional<Refusal> storageRefusal(PeerId client, Namespace namespace, UsageReport usage) {
+    ClientQuota quota = storage.get(namespace);
     if (quota == null) {
       return Optional.ofNullable(byClient.get(client))
           .filter(ClientQuota::limitsStorage)
@@ -122,22 +117,12 @@ public final class Quotas {
                   own.name()
                       + " has a storage quota, so it cannot write to a namespace without one"));
     }
-    long usedBytes = usage.of(operation.namespace()).bytes();
+    long usedBytes = usage.of(namespace).bytes();
     return usedBytes < quota.maxBytes()
         ? Optional.empty()
         : Optional.of(
             Refusal.invalid(
                 "storage quota exceeded: %s stores %d of %d bytes; delete records, or ask the network's owner to raise the quota"
                     .formatted(quota.name(), usedBytes, quota.maxBytes())));
-  }
-
-  private static boolean storesValue(Operation operation) {
-    return switch (operation) {
-      case Operation.Set set ->
-          !(set.namespace().isVerified() && SignedRecord.isDeletion(set.value()));
-      case Operation.CompareAndSet conditional -> storesValue(conditional.write());
-      case Operation.Batch batch -> batch.parts().stream().anyMatch(Quotas::storesValue);
-      case Operation.Read _, Operation.ListKeys _, Operation.Del _, Operation.SetExp _ -> false;
-    };
   }
 }

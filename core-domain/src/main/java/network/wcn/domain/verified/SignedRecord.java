@@ -137,6 +137,14 @@ public final class SignedRecord {
         && bodyOf(envelope).filter(body -> body.size() == bodySize(0)).isPresent();
   }
 
+  /**
+   * Returns the size of an envelope without its {@link BatchProof}, whose size depends on how the
+   * record was signed. Nothing is verified.
+   */
+  public static int sizeWithoutProof(Bytes envelope) {
+    return bodyOf(envelope).map(body -> body.size() + SIGNATURE_SIZE_BYTES).orElse(envelope.size());
+  }
+
   private static int bodySize(int valueSizeBytes) {
     return OVERHEAD_BYTES - SIGNATURE_SIZE_BYTES + valueSizeBytes;
   }

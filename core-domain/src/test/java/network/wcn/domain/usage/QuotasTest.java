@@ -1,11 +1,8 @@
 package network.wcn.domain.usage;
 
-import static network.wcn.domain.usage.Examples.KEY;
-import static network.wcn.domain.usage.Examples.VERSION;
 import static network.wcn.domain.usage.Examples.client;
 import static network.wcn.domain.usage.Examples.namespace;
 import static network.wcn.domain.usage.Examples.peer;
-import static network.wcn.domain.usage.Examples.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,58 +10,39 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.wcn.domain.operation.Condition;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.Expiration;
 import org.junit.jupiter.api.Test;
 
 class QuotasTest {
   private final Quotas quotas =
       new Quotas(List.of(client(1, 1, 100, 50), client(2, 2, 0, 0), client(3, 1, 900, 10)));
 
-  private Optional<Refusal> refusal(int client, Operation operation, long storedBytes) {
+  private Optional<Refusal> refusal(int client, int namespace, long storedBytes) {
     return quotas.storageRefusal(
         peer(client),
-        operation,
-        new UsageReport(
-            1, 0, Map.of(operation.namespace(), NamespaceUsage.stored(1, storedBytes))));
+        namespace(namespace),
+        new UsageReport(1, 0, Map.of(namespace(namespace), NamespaceUsage.stored(1, storedBytes))));
   }
 
   @Test
   void aFullNamespaceRefusesValuesFromEveryClientWithoutARetry() {
-    assertThat(refusal(1, set(1), 99)).isEmpty();
+    assertThat(refusal(1, 1, 99)).isEmpty();
     for (int client = 1; client <= 4; client++) {
-      Refusal refusal = refusal(client, set(1), 100).orElseThrow();
+      Refusal refusal = refusal(client, 1, 100).orElseThrow();
       assertFalse(refusal.isRetryable());
       assertThat(refusal.message().orElseThrow()).contains("client1 stores 100 of 100 bytes");
     }
   }
 
   @Test
-  void aFullNamespaceStillServesReadsDeletesAndTtlChanges() {
-    assertThat(refusal(1, new Operation.Get(namespace(1), KEY), 500)).isEmpty();
-    assertThat(refusal(1, new Operation.Del(namespace(1), KEY, VERSION), 500)).isEmpty();
-    assertThat(refusal(1, new Operation.SetExp(namespace(1), KEY, Expiration.NEVER, VERSION), 500))
-        .isEmpty();
-  }
-
-  @Test
-  void aConditionalWriteIsJudgedByWhatItWrites() {
-    Operation.Del del = new Operation.Del(namespace(1), KEY, VERSION);
-    assertThat(refusal(1, new Operation.Conditional(set(1), Condition.ABSENT, 1), 500)).isPresent();
-    assertThat(refusal(1, new Operation.Conditional(del, Condition.ABSENT, 1), 500)).isEmpty();
-  }
-
-  @Test
   void aNewNamespaceIsNoWayAroundALimit() {
-    assertThat(refusal(1, set(9), 0)).isPresent();
+    assertThat(refusal(1, 9, 0)).isPresent();
     assertEquals(namespace(1), quotas.chargedTo(peer(1), namespace(9)));
   }
 
   @Test
   void otherClientsAreNotLimited() {
-    assertThat(refusal(2, set(2), Long.MAX_VALUE)).isEmpty();
+    assertThat(refusal(2, 2, Long.MAX_VALUE)).isEmpty();
     assertEquals(namespace(9), quotas.chargedTo(peer(2), namespace(9)));
     assertThat(quotas.rateLimit(namespace(2))).isEmpty();
   }

@@ -11,10 +11,12 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.AdmissionQueue;
 import network.wcn.domain.overload.OperationCost;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.usage.ClientAdmission;
+import network.wcn.domain.usage.Verdict;
 
 /**
- * Starts, delays or refuses the operations of clients at one node, as {@link ClientRights} and
- * {@link AdmissionQueue} decide. It lasts until the node crashes.
+ * Starts, delays or refuses the operations of clients at one node, as {@link ClientRights}, {@link
+ * ClientAdmission} and {@link AdmissionQueue} decide. It lasts until the node crashes.
  */
 final class SimulatedAdmission {
   private static final long CHECK_INTERVAL_NANOS = 50 * World.MILLI;
@@ -30,7 +32,7 @@ final class SimulatedAdmission {
   private boolean isCheckDue;
   private boolean isClosed;
 
-  private record Call(Object connection, Operation operation, Consumer<StorageResponse> answer) {}
+  private record Call(Object connection, Verdict verdict, Consumer<StorageResponse> answer) {}
 
   SimulatedAdmission(World world, SimulatedNode node) {
     this.world = world;
@@ -45,15 +47,27 @@ final class SimulatedAdmission {
   /** Serves an operation; {@code answer} hears nothing if the node is down or crashes meanwhile. */
   void serve(
       PeerId client, Object connection, Operation operation, Consumer<StorageResponse> answer) {
+    if (isClosed) {
+      return;
+    }
     long now = node.clock.unixSeconds();
-    if (!isClosed && !RIGHTS.mayUse(node.view(), client, operation.namespace(), Map.of(), now)) {
+    if (!RIGHTS.mayUse(node.view(), client, operation.namespace(), Map.of(), now)) {
       answer.accept(StorageResponse.of(Refusal.unauthorized()));
+      return;
+    }
+    Verdict verdict =
+        world
+            .quota
+            .admission()
+            .check(client, operation, node.isClockWrong(), node.view().settings().maxTtl(), now);
+    if (verdict instanceof Verdict.Refuse(Refusal refusal)) {
+      answer.accept(StorageResponse.of(refusal));
       return;
     }
     AdmissionQueue<Object, Call> queue =
         queues.computeIfAbsent(
             OperationCost.of(operation), cost -> new AdmissionQueue<>(cost, world.nowNanos()));
-    Call call = new Call(connection, operation, answer);
+    Call call = new Call(connection, verdict, answer);
     if (queue.admit(connection, call, world.nowNanos())) {
       start(queue, call, false);
     }
@@ -62,15 +76,18 @@ final class SimulatedAdmission {
 
   private void start(AdmissionQueue<Object, Call> queue, Call call, boolean hasWaited) {
     long startNanos = world.nowNanos();
-    node.coordinate(
-        call.operation(),
-        hasWaited,
+    Consumer<StorageResponse> whenEnded =
         response -> {
           queue.answered(call.connection(), world.nowNanos() - startNanos, world.nowNanos());
           call.answer().accept(response);
           queue.sent(call.connection(), 0);
           queue.next(world.nowNanos()).ifPresent(next -> carryOut(queue, next));
-        });
+        };
+    call.verdict()
+        .follow(
+            (read, whenRead) -> node.coordinate(read, hasWaited, whenRead),
+            admitted -> node.coordinate(admitted, hasWaited, whenEnded),
+            whenEnded);
   }
 
   private void carryOut(AdmissionQueue<Object, Call> queue, AdmissionQueue.Decision<Call> next) {

@@ -25,7 +25,6 @@ import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
@@ -363,11 +362,20 @@ final class SimulatedNode {
             response ->
                 DirectRights.refusalOfAnswer(request, response)
                     .ifPresentOrElse(refuse, () -> answer.accept(response));
-        if (to == slot) {
-          askDatabase(request, checked);
-        } else {
-          passOn(to, request, checked);
-        }
+        world
+            .quota
+            .admission()
+            .checkQuota(SimulatedChain.CLIENT, request.operation())
+            .follow(
+                (read, whenRead) -> coordinate(read, /* hasWaited= */ false, whenRead),
+                _ -> {
+                  if (to == slot) {
+                    askDatabase(request, checked);
+                  } else {
+                    passOn(to, request, checked);
+                  }
+                },
+                answer);
       }
     }
   }
@@ -400,19 +408,14 @@ final class SimulatedNode {
 
   /** Reads a record so that all replicas that lag are repaired. */
   void repair(Operation.RecordRead read) {
-    coordinate(read, context(read).forRepair(), _ -> {});
+    if (!isClockWrong()) {
+      coordinate(read, context(read).forRepair(), _ -> {});
+    }
   }
 
   private void coordinate(
       Operation operation, CoordinationContext context, Consumer<StorageResponse> answer) {
     if (!up) {
-      return;
-    }
-    Optional<Refusal> refusal =
-        CoordinatorAdmission.refusal(
-            operation, isClockWrong(), view.settings().maxTtl(), clock.unixSeconds());
-    if (refusal.isPresent()) {
-      answer.accept(StorageResponse.of(refusal.get()));
       return;
     }
     int born = incarnation;

@@ -24,6 +24,7 @@ final class World {
   final Scenario traits;
   final List<SimulatedOperator> operators = new ArrayList<>();
   final SimulatedChain chain;
+  final SimulatedQuota quota = new SimulatedQuota();
 
   /** Whether some clients call replicas themselves, routes are cut, and calls are forwarded. */
   final boolean hasDirectCalls;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.wire.Vectors;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +74,13 @@ class RecordCipherTest {
 
   static Stream<JsonNode> format2() {
     return Vectors.cases(OURS, "format_2");
+  }
+
+  @Test
+  void anEncryptedTtlNoteIsSmallEnoughToPassAQuota() {
+    for (EncryptionMode mode : EncryptionMode.values()) {
+      assertTrue(cipher(mode, SECRET).seal(PLACE, Bytes.empty()).size() <= MapTtl.MAX_NOTE_BYTES);
+    }
   }
 
   @ParameterizedTest

@@ -100,7 +100,7 @@ final class ServicesModule {
       ForwardingLinks replicas,
       CoordinatorService coordinator) {
     return new DirectService(
-        tracker, access, quotas, replicas, coordinator::repair, clock, clockCheck, ticker, metrics);
+        tracker, access, quotas, replicas, coordinator, clock, clockCheck, ticker, metrics);
   }
 
   @Provides

@@ -2,6 +2,7 @@ package network.wcn.gateway.command;
 
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.MapTtl;
 
 /**
  * One of a namespace's numbered databases. Database 0 stores keys unchanged, so that other clients
@@ -20,7 +21,6 @@ record Database(int index) {
   static final Database FIRST = new Database(0);
 
   private static final Bytes RESERVED = Bytes.of((byte) 0xff).concat(Bytes.utf8("wcn"));
-  private static final Bytes TTL_OF_HASH = RESERVED.concat(Bytes.utf8("e"));
 
   /** Returns whether {@code key} is a {@link ReservedKey}, which has two possible locations. */
   boolean isReserved(Bytes key) {
@@ -55,7 +55,7 @@ record Database(int index) {
     int tag = Byte.toUnsignedInt(stored.unsafeArray()[RESERVED.size()]);
     return tag == 0
         ? stored.startsWith(FIRST.stored(RESERVED))
-        : tag < COUNT || stored.startsWith(TTL_OF_HASH);
+        : tag < COUNT || stored.startsWith(MapTtl.NOTE_PREFIX);
   }
 
   private Bytes prefix() {
@@ -64,6 +64,6 @@ record Database(int index) {
 
   /** Returns the key of the {@link HashTtl} records of the hash at {@code stored}. */
   static Bytes ttlOfHash(Bytes stored) {
-    return TTL_OF_HASH.concat(stored);
+    return MapTtl.NOTE_PREFIX.concat(stored);
   }
 }

@@ -266,7 +266,8 @@ public record DecisionLog(
             .orElse(0));
   }
 
-  private static boolean holds(Condition condition, Optional<StoredRecord> live) {
+  /** Returns whether {@code condition} holds for the {@linkplain #digestOf digest} {@code live}. */
+  public static boolean holds(Condition condition, Optional<StoredRecord> live) {
     return live.map(digest ->
             digest.header().version().equals(condition.version())
                 && condition.valueHash().stream().allMatch(digest.payload()::equals))

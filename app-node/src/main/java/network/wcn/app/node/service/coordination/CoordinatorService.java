@@ -26,10 +26,10 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.usage.OperationMeter;
+import network.wcn.domain.usage.Verdict;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
@@ -123,25 +123,40 @@ public final class CoordinatorService implements RpcService {
       new BatchCall(call, batch, (own, part) -> serve(own, part, view)).runStage();
       return;
     }
-    Optional<Refusal> refusal =
-        CoordinatorAdmission.refusal(
-                operation, clockCheck.isWrong(), view.settings().maxTtl(), clock.unixSeconds())
-            .or(() -> quotas.admit(call.peer(), operation, OperationMeter.WHOLE));
-    if (refusal.isPresent()) {
-      call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
+    Verdict checked =
+        quotas
+            .admission()
+            .check(
+                call.peer(),
+                operation,
+                clockCheck.isWrong(),
+                view.settings().maxTtl(),
+                clock.unixSeconds());
+    Verdict verdict = quotas.meter(call.peer(), operation, OperationMeter.WHOLE, checked);
+    if (verdict instanceof Verdict.Refuse(Refusal refusal)) {
+      call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal)));
       return;
     }
     AdmissionControl admission =
         Objects.requireNonNull(admissions.get(OperationCost.of(operation)));
     admission.submit(
         call,
-        (client, hasWaited) -> {
-          CoordinationContext context = context(view, operation, clock.unixMicros());
-          begin(
-              Coordination.of(operation, context.withOverload(hasWaited), view),
-              call.deadline(),
-              client);
-        });
+        (client, hasWaited) ->
+            verdict.follow(
+                (read, whenRead) -> coordinate(view, read, hasWaited, call.deadline(), whenRead),
+                admitted -> coordinate(view, admitted, hasWaited, call.deadline(), client),
+                client));
+  }
+
+  /** Starts an operation without any checks. Never blocks. */
+  void coordinate(
+      ClusterView view,
+      Operation operation,
+      boolean hasWaited,
+      Deadline deadline,
+      Consumer<StorageResponse> whenEnded) {
+    CoordinationContext context = context(view, operation, clock.unixMicros());
+    begin(Coordination.of(operation, context.withOverload(hasWaited), view), deadline, whenEnded);
   }
 
   /**

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import network.wcn.app.node.service.auth.ClientAccess;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.OperatorLink;
@@ -57,7 +56,7 @@ public final class DirectService implements RpcService {
   private final ClientAccess access;
   private final QuotaGate quotas;
   private final OperatorLinks replicas;
-  private final Consumer<Operation.RecordRead> repair;
+  private final CoordinatorService coordinator;
   private final WallClock clock;
   private final ClockCheck clockCheck;
   private final Ticker ticker;
@@ -66,14 +65,14 @@ public final class DirectService implements RpcService {
   private final Semaphore repairs = new Semaphore(MAX_REPAIRS);
 
   /**
-   * @param repair reads a record from all replicas and repairs them; blocks
+   * @param coordinator runs the reads that repair a record, or find its size for a quota
    */
   public DirectService(
       ViewSource views,
       ClientAccess access,
       QuotaGate quotas,
       OperatorLinks replicas,
-      Consumer<Operation.RecordRead> repair,
+      CoordinatorService coordinator,
       WallClock clock,
       ClockCheck clockCheck,
       Ticker ticker,
@@ -82,7 +81,7 @@ public final class DirectService implements RpcService {
     this.access = access;
     this.quotas = quotas;
     this.replicas = replicas;
-    this.repair = repair;
+    this.coordinator = coordinator;
     this.clock = clock;
     this.clockCheck = clockCheck;
     this.ticker = ticker;
@@ -147,17 +146,25 @@ public final class DirectService implements RpcService {
             clockCheck.isWrong(),
             KeyspaceSchedule.unixNanos(clock.unixMicros()));
     switch (verdict) {
-      case DirectRights.Verdict.Serve(int slot, StorageRequest request) -> {
-        int cost = OperationMeter.costAtReplica(request.operation(), view.primary().replicaCount());
-        quotas
-            .admit(call.peer(), request.operation(), cost)
-            .ifPresentOrElse(
-                refusal -> call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal))),
-                () -> passOn(call, slot, request));
-      }
+      case DirectRights.Verdict.Serve(int slot, StorageRequest request) ->
+          passOnWithinQuota(call, view, slot, request);
       case DirectRights.Verdict.Refuse(DirectRefusal reason) ->
           refuse(call, reason, direct.request().operation());
     }
+  }
+
+  private void passOnWithinQuota(
+      InboundCall call, ClusterView view, int slot, StorageRequest request) {
+    Operation operation = request.operation();
+    int cost = OperationMeter.costAtReplica(operation, view.primary().replicaCount());
+    quotas
+        .meter(call.peer(), operation, cost, quotas.admission().checkQuota(call.peer(), operation))
+        .follow(
+            (read, whenRead) ->
+                coordinator.coordinate(
+                    view, read, /* hasWaited= */ false, call.deadline(), whenRead),
+            _ -> passOn(call, slot, request),
+            refused -> call.answer(StorageCodec.encodeResponse(refused)));
   }
 
   private void passOn(InboundCall call, int slot, StorageRequest request) {
@@ -212,7 +219,7 @@ public final class DirectService implements RpcService {
           .name("direct-repair")
           .start(() -> {
             try {
-              repair.accept(read);
+              coordinator.repair(read);
             } finally {
               repairs.release();
             }

@@ -10,11 +10,13 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.usage.ClientAdmission;
 import network.wcn.domain.usage.ClientQuota;
 import network.wcn.domain.usage.NamespaceUsage;
 import network.wcn.domain.usage.OperationMeter;
 import network.wcn.domain.usage.Quotas;
 import network.wcn.domain.usage.UsageReport;
+import network.wcn.domain.usage.Verdict;
 import network.wcn.port.time.Ticker;
 
 /** Counts the operations of this node's clients, and applies the {@link Quotas}. Thread-safe. */
@@ -41,26 +43,45 @@ public final class QuotaGate {
     this.ticker = ticker;
   }
 
+  /** Returns the storage quotas with the latest usage. */
+  public ClientAdmission admission() {
+    return new ClientAdmission(quotas, network);
+  }
+
   /**
-   * Counts an operation, and returns why it is refused, if it is. Never blocks.
+   * Applies the rate limit to an operation that {@code verdict} has not refused already, and counts
+   * the operation once the verdict is final. Never blocks.
    *
    * @param cost in the unit of {@link OperationMeter#WHOLE}
    */
-  public Optional<Refusal> admit(PeerId client, Operation operation, int cost) {
+  public Verdict meter(PeerId client, Operation operation, int cost, Verdict verdict) {
+    if (verdict instanceof Verdict.Refuse) {
+      return verdict;
+    }
     Quotas current = quotas;
     Namespace charged = current.chargedTo(client, operation.namespace());
-    Optional<Refusal> refusal = current.storageRefusal(client, operation, network);
     Optional<ClientQuota> limit = current.rateLimit(charged);
     OperationMeter meter = meterOf(charged);
     synchronized (meter) {
-      if (refusal.isEmpty() && limit.isPresent()) {
-        refusal =
-            meter.throttle(
-                limit.get(), cost, otherNodes.of(charged).requestsPerSecond(), ticker.nanos());
-      }
-      meter.count(operation, cost, refusal.isPresent());
+      Optional<Refusal> throttled =
+          limit.flatMap(quota ->
+              meter.throttle(
+                  quota, cost, otherNodes.of(charged).requestsPerSecond(), ticker.nanos()));
+      return counted(
+          throttled.<Verdict>map(Verdict.Refuse::new).orElse(verdict), meter, operation, cost);
     }
-    return refusal;
+  }
+
+  private static Verdict counted(
+      Verdict verdict, OperationMeter meter, Operation operation, int cost) {
+    if (verdict instanceof Verdict.ReadFirst(var read, var next)) {
+      return new Verdict.ReadFirst(
+          read, next.andThen(later -> counted(later, meter, operation, cost)));
+    }
+    synchronized (meter) {
+      meter.count(operation, cost, verdict instanceof Verdict.Refuse);
+    }
+    return verdict;
   }
 
   private OperationMeter meterOf(Namespace namespace) {

@@ -12,6 +12,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.usage.OperationMeter;
 import network.wcn.domain.usage.Quotas;
 import network.wcn.domain.usage.UsageReport;
+import network.wcn.domain.usage.Verdict;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
@@ -22,9 +23,9 @@ class UsageGaugesTest {
   private final PeerId client = SecretKey.random().peerId();
 
   private void read(Namespace namespace) {
-    assertThat(
-            gate.admit(client, new Operation.Get(namespace, Bytes.empty()), OperationMeter.WHOLE))
-        .isEmpty();
+    Operation read = new Operation.Get(namespace, Bytes.empty());
+    Verdict run = new Verdict.Run(read);
+    assertEquals(run, gate.meter(client, read, OperationMeter.WHOLE, run));
   }
 
   private String export() {
