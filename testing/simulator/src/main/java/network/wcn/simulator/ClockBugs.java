@@ -23,7 +23,7 @@ final class ClockBugs {
               "aRetryOverwritesALaterWrite",
               1,
               "Overwrite",
-              "other.id() == id || isReplacedBy(other)",
+              "other.id() == id || isReplacedBy(other, nowUnixSeconds)",
               "false"),
           bug("futureRequestsStayInTheLog", 1, "DecisionLog", ".withoutFutureRequests(now)", ""));
 

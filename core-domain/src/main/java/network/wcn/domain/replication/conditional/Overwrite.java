@@ -60,7 +60,8 @@ public record Overwrite(Operation.Write write) {
     long id = id();
     Proposal unchanged =
         new Proposal(log, new Answer.Decided(Answer.Decided.Outcome.APPLIED, write.version()));
-    if (log.decisions().stream().anyMatch(other -> other.id() == id || isReplacedBy(other))) {
+    if (log.decisions().stream()
+        .anyMatch(other -> other.id() == id || isReplacedBy(other, nowUnixSeconds))) {
       return unchanged;
     }
     Optional<StoredRecord> current =
@@ -87,8 +88,10 @@ public record Overwrite(Operation.Write write) {
         : log.withWrite(written).adding(new Decision(id, write.version(), next));
   }
 
-  private boolean isReplacedBy(Decision other) {
+  /** A request dated in the future was made under a wrong clock, and so is not the later one. */
+  private boolean isReplacedBy(Decision other, long nowUnixSeconds) {
     return isOverwrite(other)
+        && !FutureVersions.isAhead(other.requested(), nowUnixSeconds)
         && other.requested().isAfter(write.version())
         && (write instanceof Operation.SetExp || (other.id() & TTL_CHANGE) == 0);
   }

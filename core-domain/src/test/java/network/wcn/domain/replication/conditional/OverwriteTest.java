@@ -55,6 +55,15 @@ class OverwriteTest {
   }
 
   @Test
+  void aWriteAfterASecondCorrectionReplacesOneFromBetweenTheTwo() {
+    set("while 150 s ahead", NOW + 150);
+
+    assertEquals(Outcome.APPLIED, set("right", NOW));
+
+    assertEquals(stored("right", Expiration.NEVER, 2), log.write());
+  }
+
+  @Test
   void aTtlChangeKeepsAValueThatIsNotCommittedYet() {
     set("new", NOW);
     decide(new Operation.SetExp(KEY, new Expiration(NOW + 60), at(NOW + 1)));
