@@ -151,6 +151,7 @@ public final class MigrationDriver {
       nextStepAt = Long.MIN_VALUE;
       nextCheckAt = Long.MIN_VALUE;
       schedule = Optional.empty();
+      progress.reload();
     }
     latest = nowUnixNanos;
     OptionalInt slot = slot();
@@ -350,7 +351,7 @@ public final class MigrationDriver {
       loadedAt = nowUnixNanos;
       // Delay the next check, so that the pending step uses this record while it is fresh.
       nextCheckAt = Math.max(nextCheckAt, nowUnixNanos + SECOND);
-      if (progress.loaded(found)) {
+      if (progress.loaded(found, nowUnixNanos)) {
         state = state.moveTo(MigrationState.LOADING);
         schedule = Optional.empty(); // Another node may have removed what this one has copied.
       }

@@ -32,7 +32,7 @@ public record TransferRecord(
   }
 
   TransferRecord savedBy(PeerId node, long now) {
-    return new TransferRecord(node, now, stage, isClean, since, copied);
+    return new TransferRecord(node, now, stage, isClean, Math.min(since, now), copied);
   }
 
   TransferRecord cleaned(long now) {

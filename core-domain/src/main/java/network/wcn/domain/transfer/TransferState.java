@@ -31,6 +31,9 @@ final class TransferState {
   /** Whether the chain has taken back a later stage, so that the record may be too new. */
   private boolean isUndone;
 
+  /** Whether the record was saved while the clocks were ahead. It has to be claimed again. */
+  private boolean isFromFuture;
+
   private boolean isLoaded;
   private boolean isUnsaved;
 
@@ -63,10 +66,11 @@ final class TransferState {
    * Notes what the database says, and returns whether that is new. If not, this node may know more:
    * what it has done since. Forgetting shards may also remove the record.
    */
-  boolean loaded(Optional<TransferRecord> found) {
+  boolean loaded(Optional<TransferRecord> found, long now) {
     boolean isNew = !isLoaded || !found.map(this::isKnown).orElse(isUnsaved || record.isEmpty());
     if (isNew) {
       record = found;
+      isFromFuture = found.filter(known -> known.savedAt() - now > LEASE).isPresent();
       isUnsaved = false;
     }
     isLoaded = true;
@@ -163,7 +167,7 @@ final class TransferState {
   /** Returns the other node of our operator that copies shards, if one does. */
   Optional<PeerId> otherDriver(long now) {
     return record
-        .filter(known -> needsOneDriver() && isOfThisStage(known))
+        .filter(known -> needsOneDriver() && isOfThisStage(known) && !isFromFuture)
         .filter(known -> !known.driver().equals(self) && now - known.savedAt() < LEASE)
         .map(TransferRecord::driver);
   }
@@ -180,6 +184,7 @@ final class TransferState {
   /** Returns whether the work is ours, as the database says. */
   boolean isOurs() {
     return isLoaded
+        && !isFromFuture
         && record
             .filter(this::isOfThisStage)
             .filter(known -> known.driver().equals(self) || !needsOneDriver())
@@ -214,6 +219,7 @@ final class TransferState {
   boolean saved(TransferRecord written) {
     boolean isClaim = !isOurs();
     record = Optional.of(written);
+    isFromFuture = false;
     isUnsaved = false;
     // Another node may have claimed it at the same moment: the database knows who came last.
     isLoaded &= !isClaim;

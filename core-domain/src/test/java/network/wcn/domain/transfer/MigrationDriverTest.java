@@ -548,6 +548,22 @@ class MigrationDriverTest {
     assertEquals(ShardSet.EMPTY, missing.shards());
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aRecordSavedWhileTheClocksWereAheadDoesNotHoldUpARebuild(int nextNode) {
+    long year = 365 * 86_400 * SECOND;
+    MigrationDriver first = driver(0, ViewFixture.peer(0, 0));
+    now += year;
+    run(first, 10);
+    now -= year;
+    missing = MissingShards.all(7);
+
+    run(nextNode == 0 ? first : driver(0, ViewFixture.peer(0, 1)), 20);
+
+    assertEquals(ShardSet.EMPTY, missing.shards());
+    assertTrue(disk.orElseThrow().savedAt() <= now && disk.orElseThrow().since() <= now);
+  }
+
   @Test
   void aDatabaseThatComesBackEmptyAfterLongIsAskedSoon() {
     MigrationDriver driver = driver(2, ViewFixture.peer(2, 0));

@@ -23,7 +23,8 @@ class TransferStateTest {
 
   /** Returns whether the record was news. */
   private boolean load(PeerId driver, long savedAt, TransferRecord.Stage stage) {
-    return state.loaded(Optional.of(new TransferRecord(driver, savedAt, stage, true, 0, SOME)));
+    return state.loaded(
+        Optional.of(new TransferRecord(driver, savedAt, stage, true, 0, SOME)), savedAt);
   }
 
   @Test
@@ -39,8 +40,8 @@ class TransferStateTest {
   @Test
   void theLossOfTheRecordIsReportedOnce() {
     assertTrue(load(SELF, 10, FIRST));
-    assertTrue(state.loaded(Optional.empty()));
-    assertFalse(state.loaded(Optional.empty()));
+    assertTrue(state.loaded(Optional.empty(), 0));
+    assertFalse(state.loaded(Optional.empty(), 0));
   }
 
   @Test

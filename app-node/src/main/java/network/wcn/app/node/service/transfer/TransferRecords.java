@@ -2,6 +2,7 @@ package network.wcn.app.node.service.transfer;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
@@ -16,6 +17,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.TransferRecord;
@@ -46,6 +48,9 @@ public final class TransferRecords {
   private final Supplier<Optional<OperatorId>> operator;
   private final WallClock clock;
   private final Ticker ticker;
+
+  /** Of the record that was read or written last. */
+  private volatile RecordVersion storedVersion = RecordVersion.NONE;
 
   /**
    * Connects it to its parts.
@@ -79,10 +84,14 @@ public final class TransferRecords {
 
   /** Reads the record; nothing if there is none, or none that this version can read. */
   Optional<TransferRecord> load() throws InterruptedException {
-    Answer answer = call(new Operation.Get(new RecordKey.Single(Namespace.OF_NODES, key())));
+    Answer answer =
+        call(
+            StorageRequest.ofClient(
+                new Operation.Get(new RecordKey.Single(Namespace.OF_NODES, key()))));
     if (!(answer instanceof Answer.Found(Optional<LiveRecord> found))) {
       throw new TransferException("the operator's database sent an unexpected response");
     }
+    storedVersion = found.map(LiveRecord::version).orElse(RecordVersion.NONE);
     try {
       return found.map(record -> decode(record.value()));
     } catch (MalformedMessageException | IllegalArgumentException _) {
@@ -90,25 +99,32 @@ public final class TransferRecords {
     }
   }
 
-  /** Writes the record, and returns once it is on disk; fails as {@link #load} does. */
+  /**
+   * Writes the record, and returns once it is on disk; fails as {@link #load} does. If the last one
+   * was written while the clocks were ahead, this is sent as a repair, which may follow its
+   * version.
+   */
   void save(TransferRecord record) throws InterruptedException {
     long now = clock.unixMicros();
     Expiration expiration = new Expiration(now / 1_000_000 + LIFE.toSeconds());
-    call(
+    RecordVersion version = new RecordVersion(Math.max(now, storedVersion.micros() + 1));
+    Operation.Set write =
         new Operation.Set(
-            new RecordKey.Single(Namespace.OF_NODES, key()),
-            encode(record),
-            expiration,
-            new RecordVersion(now)));
+            new RecordKey.Single(Namespace.OF_NODES, key()), encode(record), expiration, version);
+    Optional<RequestTrailer> trailer =
+        write
+            .incoming()
+            .filter(_ -> version.micros() > now)
+            .map(incoming -> new RequestTrailer.Repair(incoming.header()));
+    call(new StorageRequest(write, OptionalLong.empty(), trailer));
+    storedVersion = version;
   }
 
-  private Answer call(Operation operation) throws InterruptedException {
-    RpcMethod method = StorageCodec.method(operation);
+  private Answer call(StorageRequest request) throws InterruptedException {
+    RpcMethod method = StorageCodec.method(request.operation());
     Bytes response =
         database.callAndWait(
-            method,
-            StorageCodec.encodeRequest(StorageRequest.ofClient(operation)),
-            Deadline.after(ticker, TIMEOUT));
+            method, StorageCodec.encodeRequest(request), Deadline.after(ticker, TIMEOUT));
     return switch (StorageCodec.decodeResponse(method, response)) {
       case StorageResponse.Succeeded(Answer answer, var _) -> answer;
       case StorageResponse.Refused(Refusal refusal) ->
