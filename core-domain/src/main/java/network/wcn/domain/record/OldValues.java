@@ -16,7 +16,8 @@ public final class OldValues {
     return header.kind() == PayloadKind.VALUE && isOld(header.payloadVersion(), nowUnixSeconds);
   }
 
-  private static boolean isOld(RecordVersion version, long nowUnixSeconds) {
+  /** Returns whether a delete that followed a write with this version may have been forgotten. */
+  public static boolean isOld(RecordVersion version, long nowUnixSeconds) {
     return version.unixSeconds() + Retention.OLD_VALUE_AGE_SECONDS <= nowUnixSeconds;
   }
 

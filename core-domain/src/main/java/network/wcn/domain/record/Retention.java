@@ -107,30 +107,6 @@ public record Retention(long maxTtlSeconds) {
   }
 
   /**
-   * Returns the time to use for GC: the earlier of the database's clock and the version of its
-   * newest write. A clock that jumps ahead therefore removes nothing too early.
-   *
-   * @param newestWriteSeconds the time of the newest write, or 0 if there has been none
-   * @return seconds since the Unix epoch, or {@link #FORGET_NOTHING} if the clock is behind or
-   *     there has been no write
-   */
-  public static long confirmedSeconds(long clockUnixSeconds, long newestWriteSeconds) {
-    boolean isBehind = newestWriteSeconds - clockUnixSeconds > LEEWAY_SECONDS;
-    return isBehind || newestWriteSeconds == 0
-        ? FORGET_NOTHING
-        : Math.min(clockUnixSeconds, newestWriteSeconds);
-  }
-
-  /**
-   * Returns whether a write with this version counts as the newest write of {@link
-   * #confirmedSeconds}. Other implementations may send versions far in the future, which say
-   * nothing about the time.
-   */
-  public static boolean confirmsClock(long versionSeconds, long clockUnixSeconds) {
-    return versionSeconds <= clockUnixSeconds + LEEWAY_SECONDS;
-  }
-
-  /**
    * Pauses GC if its time has moved backwards. In that case either the current or the earlier time
    * is wrong.
    *

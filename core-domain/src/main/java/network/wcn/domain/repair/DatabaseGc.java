@@ -18,12 +18,6 @@ public final class DatabaseGc {
   /** Nodes check in every second. One that is silent for this long no longer counts. */
   public static final long LEASE_SECONDS = 10;
 
-  /** Long enough for anti-entropy to visit every shard, even with two of five replicas down. */
-  private static final long TRUST_CLOCK_AFTER_SECONDS = 13 * 3_600;
-
-  /** On a single machine, no other clock confirms the time and no replica has another copy. */
-  private static final long TRUST_ONLY_CLOCK_AFTER_SECONDS = 7 * 86_400;
-
   private GcState state;
   private long generation;
   private Health health = Health.INCOMPLETE;
@@ -63,9 +57,9 @@ public final class DatabaseGc {
   /**
    * Advances the time, and returns how far GC may go.
    *
-   * @param confirmedSeconds the result of {@link Retention#confirmedSeconds}
+   * @param newestWriteSeconds see {@link GcClock#newestWrite}
    */
-  public GcCutoff tick(long uptimeSeconds, long wallSeconds, long confirmedSeconds, Health now) {
+  public GcCutoff tick(long uptimeSeconds, long wallSeconds, long newestWriteSeconds, Health now) {
     long elapsed = uptimeSeconds - tickSeconds;
     tickSeconds = uptimeSeconds;
     if (now != health) {
@@ -78,7 +72,7 @@ public final class DatabaseGc {
               .forgettingUpTo(wallSeconds)
               .withHistory(state.history().map(RepairHistory::afterLoss));
     }
-    if (wallSeconds - confirmedSeconds <= Retention.LEEWAY_SECONDS) {
+    if (Math.abs(wallSeconds - newestWriteSeconds) <= Retention.LEEWAY_SECONDS) {
       // The time in which the process was suspended does not count.
       unattendedSeconds += Math.min(elapsed, LEASE_SECONDS);
     }
@@ -86,8 +80,8 @@ public final class DatabaseGc {
       hasRepairingNodes = false;
       state = state.withHistory(Optional.empty());
     }
-    state = state.withClock(state.clock().advance(elapsed, wallSeconds, trustAfterSeconds()));
-    long expirySeconds = Math.min(state.clock().unixSeconds(), confirmedSeconds);
+    state = state.advance(elapsed, wallSeconds);
+    long expirySeconds = state.clock().expirySeconds(wallSeconds, newestWriteSeconds);
     // A rebuild brings tombstones that its sources keep for an absent replica.
     boolean awaitsEvidence =
         health == Health.INCOMPLETE || (hasRepairingNodes && state.history().isEmpty());
@@ -95,15 +89,6 @@ public final class DatabaseGc {
         awaitsEvidence ? new GcCutoff(expirySeconds, 0) : state.cutoffAt(expirySeconds);
     state = state.after(cutoff);
     return cutoff;
-  }
-
-  private long trustAfterSeconds() {
-    if (state.isOnlyReplica()) {
-      return TRUST_ONLY_CLOCK_AFTER_SECONDS;
-    }
-    // Writes from other machines still have to confirm the time.
-    boolean mayHavePeers = state.history().isPresent() || unattendedSeconds > LEASE_SECONDS;
-    return health == Health.DISK_FULL && mayHavePeers ? 0 : TRUST_CLOCK_AFTER_SECONDS;
   }
 
   /** Notes that shards arrive from other replicas, which may have purged more tombstones. */

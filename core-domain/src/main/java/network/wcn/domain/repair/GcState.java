@@ -2,6 +2,7 @@ package network.wcn.domain.repair;
 
 import java.util.Optional;
 import network.wcn.domain.record.GcCutoff;
+import network.wcn.domain.record.Retention;
 
 /**
  * What a database stores about garbage collection.
@@ -51,8 +52,14 @@ public record GcState(
     return new GcState(clock, expiredBySeconds, Math.max(forgottenBySeconds, unixSeconds), history);
   }
 
-  GcState withClock(GcClock next) {
-    return new GcState(next, expiredBySeconds, forgottenBySeconds, history);
+  /**
+   * Returns the state after some more running time. GC or a copy under a clock that was ahead can
+   * only have cost the tombstones that exist by now, so the wrong time is not kept.
+   */
+  GcState advance(long elapsedSeconds, long wallSeconds) {
+    GcClock next = clock.advance(elapsedSeconds, wallSeconds, isOnlyReplica());
+    long latest = Math.max(next.unixSeconds(), wallSeconds) + Retention.TOMBSTONE_TTL_SECONDS;
+    return new GcState(next, expiredBySeconds, Math.min(forgottenBySeconds, latest), history);
   }
 
   GcState withHistory(Optional<RepairHistory> next) {

@@ -66,11 +66,6 @@ public record Neighbours(
     return sets.isEmpty() || sets.stream().anyMatch(set -> 1 + count(set, such) >= set.majority());
   }
 
-  /** Returns whether such peers form a majority for one of our shards without us. */
-  boolean outvoteUs(IntPredicate such) {
-    return sets.stream().anyMatch(set -> count(set, such) >= set.majority());
-  }
-
   private long count(ReplicaSet set, IntPredicate such) {
     return set.slots().stream().filter(slot -> slot != ownSlot && such.test(slot)).count();
   }

@@ -3,11 +3,9 @@ package network.wcn.domain.repair;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import network.wcn.domain.Backoff;
@@ -34,7 +32,7 @@ public final class RepairDriver {
   private final long id;
   private final Neighbours neighbours;
   private final Map<Integer, Work> work = new TreeMap<>();
-  private final Set<Integer> leftBehindBy = new HashSet<>();
+
   private Optional<RepairReply.Status> lease = Optional.empty();
   private RepairHistory history = RepairHistory.EMPTY;
   private RepairProgress progress = RepairProgress.NONE;
@@ -80,10 +78,6 @@ public final class RepairDriver {
   /** Returns what to send to our database now. Call this every second. */
   public RepairRequest checkIn(IntPredicate isReachable, boolean isClockWrong) {
     reachable = neighbours.slots().stream().filter(isReachable::test).toList();
-    if (!leftBehindBy.isEmpty() && neighbours.outvoteUs(leftBehindBy::contains)) {
-      leftBehindBy.clear();
-      return new RepairRequest.Rebuild();
-    }
     return new RepairRequest.CheckIn(
         id,
         isViewConfirmed && !isClockWrong && neighbours.haveAnyQuorum(isReachable),
@@ -96,7 +90,6 @@ public final class RepairDriver {
   public void onStatus(RepairReply.Status status, long nowUnixSeconds) {
     if (!status.isCallerLeader() || status.generation() != generation()) {
       work.clear();
-      leftBehindBy.clear();
       history = status.history();
       progress = status.progress();
     }
@@ -105,9 +98,6 @@ public final class RepairDriver {
         .forEach(each ->
             each.session.ifPresent(session -> session.onForgotten(status.forgottenBySeconds())));
     history = history.following(neighbours, nowUnixSeconds);
-    if (status.health() == DatabaseGc.Health.DISK_FULL) {
-      history = history.onFullDisk();
-    }
     noteIfCaughtUp();
   }
 
@@ -124,11 +114,15 @@ public final class RepairDriver {
     if (lease.isEmpty() || history.caughtUpGeneration() == generation()) {
       return;
     }
-    if (neighbours.haveQuorum(slot -> !isUrgent(slot) && !history.peer(slot).isLegacy())
-        || (neighbours.haveQuorum(slot -> !isUrgent(slot))
-            && reachable.stream().noneMatch(this::isUrgent))) {
+    if (neighbours.haveQuorum(slot -> isDone(slot) && !history.peer(slot).isLegacy())
+        || (neighbours.haveQuorum(this::isDone) && reachable.stream().allMatch(this::isDone))) {
       history = history.withCaughtUp(generation());
     }
+  }
+
+  private boolean isDone(int slot) {
+    RepairHistory.Peer peer = history.peer(slot);
+    return !isUrgent(slot) && (peer.isLegacy() || peer.fetchedSeconds() != 0);
   }
 
   /** Returns the session that should make a step now, if any. */
@@ -158,7 +152,7 @@ public final class RepairDriver {
   private boolean isDue(int slot, long nowUnixSeconds) {
     RepairHistory.Peer peer = history.peer(slot);
     long period = peer.isLegacy() ? TimeoutGc.PROBE_SECONDS : RepairHistory.PERIOD_SECONDS;
-    return isUrgent(slot) || nowUnixSeconds >= peer.confirmedSeconds() + period;
+    return isUrgent(slot) || nowUnixSeconds >= peer.syncedSeconds() + period;
   }
 
   private boolean isUrgent(int slot) {
@@ -184,9 +178,7 @@ public final class RepairDriver {
     current.unansweredCalls =
         step instanceof RepairSession.Step.Unsupported ? current.unansweredCalls + 1 : 0;
     switch (step) {
-      case RepairSession.Step.Begun(boolean isLeftBehind) -> {
-        boolean _ = isLeftBehind ? leftBehindBy.add(slot) : leftBehindBy.remove(slot);
-      }
+      case RepairSession.Step.Voting _ -> {}
       case RepairSession.Step.Advanced(var more) -> progress = progress.plus(more);
       case RepairSession.Step.Failed(String reason) -> {
         current.problem = Optional.of(reason);
@@ -196,7 +188,7 @@ public final class RepairDriver {
         current.notBeforeNanos = retryNanos;
         if (TimeoutGc.appliesToPeer(history.peer(slot), current.unansweredCalls)) {
           work.remove(slot);
-          record(slot, new RepairHistory.Peer(generation(), nowUnixSeconds, 0, true));
+          record(slot, RepairHistory.Peer.legacy(generation(), nowUnixSeconds));
         }
       }
       case RepairSession.Step.Finished result -> finish(slot, result, nowNanos);
@@ -208,17 +200,16 @@ public final class RepairDriver {
 
   private void finish(int slot, RepairSession.Step.Finished result, long nowNanos) {
     RepairHistory.Peer before = history.peer(slot);
-    long fetchedIn = result.hasFetchedAll() ? generation() : before.generation();
+    long confirmedBefore = before.isLegacy() ? 0 : before.confirmedSeconds();
     history = history.withHeldBytes(result.heldBytes());
     record(
         slot,
-        result.isPeerConfirmed()
-            ? new RepairHistory.Peer(fetchedIn, result.startSeconds(), 0, false)
-            : new RepairHistory.Peer(
-                fetchedIn,
-                before.isLegacy() ? 0 : before.confirmedSeconds(),
-                before.missedRounds(),
-                false));
+        new RepairHistory.Peer(
+            result.hasFetchedAll() ? generation() : before.generation(),
+            result.hasFetchedAll() ? result.startSeconds() : before.fetchedSeconds(),
+            result.isPeerConfirmed() ? result.startSeconds() : confirmedBefore,
+            result.isPeerConfirmed() ? 0 : before.missedRounds(),
+            /* isLegacy= */ false));
     if (result.hasFetchedAll() && result.isPeerConfirmed()) {
       work.remove(slot);
       return;

@@ -1,20 +1,27 @@
 package network.wcn.domain.repair;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
+import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.record.Retention;
 
 /**
  * What a database knows about its <em>peers</em>, the operators that share a shard with it. This is
  * the evidence for tombstone GC: a tombstone is purged only once every peer is known to have it.
  *
- * <p>A <em>round</em> ends when a majority of each shard's replicas has been confirmed again, which
- * happens at most every 12 hours. A peer that misses a week of rounds is given up: GC no longer
- * waits for it, and it must be rebuilt. Rounds need a majority, so neither a clock nor a single
- * peer can bring that about, and an outage of the whole network counts as one round.
+ * <p>A <em>round</em> ends when the database has again been found in sync with a majority of each
+ * shard's replicas, which happens at most every 12 hours. A peer that misses a week of rounds is
+ * given up: GC no longer waits for it. Rounds need a majority, so neither a clock nor a single peer
+ * can bring that about, and an outage of the whole network counts as one round.
+ *
+ * <p>Being in sync includes having fetched all that the peer has. So a database that purges a
+ * tombstone without a peer can always {@linkplain #completeSeconds vouch} that the value which the
+ * peer still holds was deleted. One that cannot store what it has missed finishes no round, and
+ * gives nobody up.
  *
  * @param keyspaceVersion with {@code isMigrating}, the placement of shards that the evidence is for
  * @param peers by slot
@@ -47,12 +54,23 @@ public record RepairHistory(
    * The results of the repairs with one peer.
    *
    * @param generation the latest one in which we fetched all that the peer had; 0 if never
+   * @param fetchedSeconds we have all records that the peer had at this Unix time
    * @param confirmedSeconds the peer has all our records that were a day old at this Unix time
    * @param missedRounds how many rounds have ended without it since then
    * @param isLegacy whether it falls under {@link TimeoutGc}
    */
-  public record Peer(long generation, long confirmedSeconds, int missedRounds, boolean isLegacy) {
-    static final Peer UNKNOWN = new Peer(0, 0, 0, false);
+  public record Peer(
+      long generation,
+      long fetchedSeconds,
+      long confirmedSeconds,
+      int missedRounds,
+      boolean isLegacy) {
+    static final Peer UNKNOWN = new Peer(0, 0, 0, 0, false);
+
+    /** Returns a peer that takes no part in full repair, as found out at the given time. */
+    static Peer legacy(long generation, long nowUnixSeconds) {
+      return new Peer(generation, 0, nowUnixSeconds, 0, true);
+    }
 
     public boolean isGivenUp() {
       return missedRounds > MAX_MISSED_ROUNDS;
@@ -63,12 +81,23 @@ public record RepairHistory(
       return missedRounds > 1;
     }
 
-    private Peer unconfirmed() {
-      return new Peer(generation, 0, missedRounds, isLegacy);
+    /** Returns the time at which we were last in sync in both directions. */
+    long syncedSeconds() {
+      return isLegacy ? confirmedSeconds : Math.min(fetchedSeconds, confirmedSeconds);
     }
 
-    private Peer withMissedRounds(int rounds) {
-      return isLegacy ? this : new Peer(generation, confirmedSeconds, rounds, false);
+    public Peer withFetchedSeconds(long unixSeconds) {
+      return new Peer(generation, unixSeconds, confirmedSeconds, missedRounds, isLegacy);
+    }
+
+    private Peer withoutEvidence() {
+      return new Peer(generation, 0, 0, missedRounds, isLegacy);
+    }
+
+    private Peer afterMissedRound() {
+      return isLegacy
+          ? this
+          : new Peer(generation, fetchedSeconds, confirmedSeconds, missedRounds + 1, false);
     }
   }
 
@@ -91,68 +120,90 @@ public record RepairHistory(
   }
 
   /**
-   * Returns whether this database may have purged tombstones that another replica has never seen.
+   * Returns the Unix time up to which the database has every acknowledged write of a shard, or 0 if
+   * that is unknown. Each such write is on a majority, which overlaps with the majority that
+   * consists of the database and the peers that it has fetched from.
    *
-   * @param forgottenBySeconds of that replica, which is recent if it has been rebuilt
+   * @param primaryVersion the version of the keyspace in force
+   * @param replicas of the shard in that keyspace, including this database
    */
-  boolean hasLeftBehind(int slot, long forgottenBySeconds) {
-    return peer(slot).isGivenUp() && forgottenBySeconds + PERIOD_SECONDS < roundSeconds;
+  long completeSeconds(long primaryVersion, ReplicaSet replicas) {
+    if (primaryVersion != primaryVersion(keyspaceVersion, isMigrating)) {
+      return 0;
+    }
+    return replicas.slots().stream()
+        .map(slot -> peer(slot).fetchedSeconds)
+        .sorted(Comparator.reverseOrder())
+        .limit(replicas.majority() - 1L)
+        .min(Comparator.naturalOrder())
+        .orElse(0L);
+  }
+
+  /** The contract raises its version when a migration starts. */
+  static long primaryVersion(long keyspaceVersion, boolean isMigrating) {
+    return isMigrating ? keyspaceVersion - 1 : keyspaceVersion;
   }
 
   /**
-   * Starts over if the shards have moved, or if the evidence was dated by a clock that was ahead.
+   * Starts over if the shards are moving or have moved, or if the evidence was dated by a clock
+   * that was ahead. What was fetched stays valid until the database holds other shards: it may have
+   * copied these from a single replica that had missed writes.
    */
   RepairHistory following(Neighbours neighbours, long nowUnixSeconds) {
-    long latest = peers.values().stream().mapToLong(Peer::confirmedSeconds).max().orElse(0);
-    if (keyspaceVersion == neighbours.keyspaceVersion()
-        && isMigrating == neighbours.isMigrating()
-        && peers.keySet().equals(neighbours.slots())
-        && Math.max(latest, roundSeconds) <= nowUnixSeconds + Retention.LEEWAY_SECONDS) {
+    long latest =
+        peers.values().stream()
+            .mapToLong(peer -> Math.max(peer.fetchedSeconds, peer.confirmedSeconds))
+            .reduce(roundSeconds, Math::max);
+    boolean isStillValid =
+        latest <= nowUnixSeconds + Retention.LEEWAY_SECONDS
+            && peers.keySet().equals(neighbours.slots())
+            && primaryVersion(keyspaceVersion, isMigrating)
+                == primaryVersion(neighbours.keyspaceVersion(), neighbours.isMigrating());
+    if (isStillValid && isMigrating == neighbours.isMigrating()) {
       return this;
     }
     SortedMap<Integer, Peer> next = new TreeMap<>();
-    neighbours.slots().forEach(slot -> next.put(slot, peer(slot).unconfirmed()));
+    for (int slot : neighbours.slots()) {
+      Peer peer = peer(slot);
+      next.put(
+          slot, peer.withoutEvidence().withFetchedSeconds(isStillValid ? peer.fetchedSeconds : 0));
+    }
     return new RepairHistory(
         neighbours.keyspaceVersion(),
         neighbours.isMigrating(),
         next,
         Math.min(roundSeconds, nowUnixSeconds),
-        caughtUpGeneration,
+        isStillValid ? caughtUpGeneration : 0,
         0);
   }
 
-  /** A rebuild brings records that no peer has been asked about. */
+  /** The database may lack what it had fetched, and a rebuild brings unconfirmed records. */
   RepairHistory afterLoss() {
-    return mapPeers((_, peer) -> peer.unconfirmed(), roundSeconds);
-  }
-
-  /** A full disk cannot wait a week, so the peers that are overdue are given up now. */
-  RepairHistory onFullDisk() {
-    return mapPeers(
-        (_, peer) ->
-            peer.isOverdue() && !peer.isGivenUp()
-                ? peer.withMissedRounds(MAX_MISSED_ROUNDS + 1)
-                : peer,
-        roundSeconds);
+    return mapPeers((_, peer) -> peer.withoutEvidence(), roundSeconds);
   }
 
   /** Records the result of a repair, which may end a round. */
   RepairHistory with(int slot, Peer result, Neighbours neighbours) {
     RepairHistory next = mapPeers((other, peer) -> other == slot ? result : peer, roundSeconds);
-    IntPredicate isFresh =
-        other -> next.peer(other).confirmedSeconds >= roundSeconds + PERIOD_SECONDS;
-    if (!neighbours.haveQuorum(isFresh)) {
+    long dueSeconds = roundSeconds + PERIOD_SECONDS;
+    IntPredicate isInSync = other -> next.peer(other).syncedSeconds() >= dueSeconds;
+    if (!neighbours.haveQuorum(isInSync)) {
       return next;
     }
-    long confirmed =
+    long synced =
         peers.keySet().stream()
-            .filter(isFresh::test)
-            .mapToLong(other -> next.peer(other).confirmedSeconds)
+            .filter(isInSync::test)
+            .mapToLong(other -> next.peer(other).syncedSeconds())
             .min()
             .orElseThrow();
     return next.mapPeers(
-        (other, peer) -> isFresh.test(other) ? peer : peer.withMissedRounds(peer.missedRounds + 1),
-        confirmed);
+        (_, peer) -> peer.confirmedSeconds >= dueSeconds ? peer : peer.afterMissedRound(), synced);
+  }
+
+  /** Returns this history with other results for each peer. */
+  public RepairHistory withPeers(SortedMap<Integer, Peer> next) {
+    return new RepairHistory(
+        keyspaceVersion, isMigrating, next, roundSeconds, caughtUpGeneration, heldBytes);
   }
 
   RepairHistory withCaughtUp(long generation) {

@@ -3,6 +3,9 @@ package network.wcn.domain.repair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 
@@ -23,9 +26,29 @@ public sealed interface RepairReply {
       DatabaseGc.Health health,
       boolean isCallerLeader)
       implements RepairReply {
-    /** Returns whether the database has every write that was acknowledged while it was away. */
+    /**
+     * Returns whether the database has every write that was acknowledged while it was away. One
+     * that refuses writes may miss more at any moment.
+     */
     public boolean isCaughtUp() {
-      return history.caughtUpGeneration() == generation;
+      return health == DatabaseGc.Health.OK && history.caughtUpGeneration() == generation;
+    }
+
+    /**
+     * Returns the Unix time up to which the database vouches for deletes in a shard: if it lacks a
+     * value that was {@linkplain network.wcn.domain.record.OldValues old} then, that value was
+     * deleted or never acknowledged. It has to have fetched everything by that time. For later
+     * times than GC has reached, it shows its tombstones instead.
+     */
+    public long vouchedSeconds(ClusterView view, ShardId shard) {
+      long primaryVersion =
+          RepairHistory.primaryVersion(
+              view.contract().keyspaceVersion(), view.migration().isPresent());
+      return vouchedSeconds(primaryVersion, view.primaryReplicas(shard));
+    }
+
+    long vouchedSeconds(long primaryVersion, ReplicaSet replicas) {
+      return Math.min(forgottenBySeconds, history.completeSeconds(primaryVersion, replicas));
     }
 
     /** Returns the slots of the peers from which it has not fetched in this generation. */

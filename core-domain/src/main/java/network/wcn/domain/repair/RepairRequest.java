@@ -52,6 +52,6 @@ public sealed interface RepairRequest {
   /** Starts a repair with all peers now. */
   record RepairNow() implements RepairRequest {}
 
-  /** Starts a rebuild, because a majority has given the database up. */
+  /** Starts a rebuild. Only nodes of 0.6.0 send it, when a majority has given the database up. */
   record Rebuild() implements RepairRequest {}
 }

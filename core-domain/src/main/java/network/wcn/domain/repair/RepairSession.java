@@ -10,9 +10,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
 
 /**
  * Compares all shards that our database shares with one peer. It fetches what we have missed, and
@@ -22,24 +25,30 @@ import network.wcn.domain.record.StoredRecord;
  * both read their disks in full, but traffic and writes are proportional to the difference. A
  * session writes only to our own database; the peer runs a session of its own.
  *
+ * <p>If only one side has an old value, the other has either missed it or purged its tombstone.
+ * That is decided by a quorum read, which also removes the value where it was deleted. This is how
+ * a replica that was given up gets rid of its stale values, while it serves and even on a full
+ * disk.
+ *
  * <p>Not thread-safe. After a failed step, the next one resumes at the same place.
  */
 public final class RepairSession {
   /** The calls that a session makes. Each returns when it has ended. */
+  @FunctionalInterface
   public interface Replicas {
     /** Asks the database of the operator in {@code slot}, which may be our own. */
     RepairReply ask(int slot, RepairRequest request);
-
-    /** Reads a record from all replicas, which repairs them. Returns whether that succeeded. */
-    boolean readRepair(RecordKey key);
   }
 
   /** The result of a step. */
   public sealed interface Step {
-    /** The peer has answered, and has told whether it has purged tombstones without us. */
-    record Begun(boolean isLeftBehind) implements Step {}
-
     record Advanced(RepairProgress progress) implements Step {}
+
+    /**
+     * The caller has to run these reads on all replicas, concurrently, and then call {@link
+     * #onVotes}.
+     */
+    record Voting(List<Operation.Get> reads) implements Step {}
 
     /**
      * Everything has been compared.
@@ -57,10 +66,16 @@ public final class RepairSession {
     record Unsupported() implements Step {}
   }
 
+  private static final int MAX_CONCURRENT_VOTES = 64;
+
+  /** An old value that only one side has; {@code ofPeer} is empty if that side is ours. */
+  private record Dispute(RecordKey key, Optional<StoredRecord> ofPeer) {}
+
   private final Neighbours neighbours;
   private final int peer;
   private volatile long ownForgottenBy;
-  private final Deque<RecordKey> votes = new ArrayDeque<>();
+  private final Deque<Dispute> disputes = new ArrayDeque<>();
+  private final List<RepairReply.Row> missed = new ArrayList<>();
   private Optional<RecordRepair> rule = Optional.empty();
   private long peerForgottenBy;
   private Optional<RepairRange> unhashed = Optional.empty();
@@ -89,8 +104,15 @@ public final class RepairSession {
     if (rule.isEmpty()) {
       return begin(replicas, nowUnixSeconds);
     }
-    if (!votes.isEmpty()) {
-      return vote(replicas);
+    if (!missed.isEmpty()) {
+      return storeMissed(replicas);
+    }
+    if (!disputes.isEmpty()) {
+      return new Step.Voting(
+          disputes.stream()
+              .limit(MAX_CONCURRENT_VOTES)
+              .map(dispute -> new Operation.Get(dispute.key()))
+              .toList());
     }
     if (differing.isPresent()) {
       return fetch(replicas, differing.get(), rule.get());
@@ -108,7 +130,7 @@ public final class RepairSession {
     peerForgottenBy = Math.min(now, status.forgottenBySeconds());
     rule = Optional.of(new RecordRepair(now, Math.clamp(ownForgottenBy, peerForgottenBy, now)));
     unhashed = Optional.of(RepairRange.allOf(neighbours.sharedWith(peer)));
-    return new Step.Begun(status.history().hasLeftBehind(neighbours.ownSlot(), ownForgottenBy));
+    return new Step.Advanced(RepairProgress.NONE);
   }
 
   private Step compare(Replicas replicas, RepairRange rest, RecordRepair times) {
@@ -150,19 +172,23 @@ public final class RepairSession {
       return failure(reply);
     }
     Predicate<RecordKey> isCovered = sent.cutAt(ours.cutAt()).keys();
-    List<RepairReply.Row> missed =
-        reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), records);
-    // The session goes on without them, because a full disk needs the evidence to free space.
-    boolean areStored =
-        missed.isEmpty()
-            || replicas.ask(neighbours.ownSlot(), new RepairRequest.Store(missed))
-                instanceof RepairReply.Status;
-    hasFetchedAll &= areStored;
+    reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), records);
     differing =
         ours.cutAt()
             .or(theirs::cutAt)
             .map(last -> new RepairRequest.Read(read.range().startingAfter(last), read.buckets()));
-    return new Step.Advanced(new RepairProgress(0, areStored ? missed.size() : 0));
+    return missed.isEmpty() ? new Step.Advanced(RepairProgress.NONE) : storeMissed(replicas);
+  }
+
+  /** The session goes on after a failure, because a full disk needs the evidence to free space. */
+  private Step storeMissed(Replicas replicas) {
+    List<RepairReply.Row> rows = List.copyOf(missed);
+    missed.clear();
+    boolean areStored =
+        replicas.ask(neighbours.ownSlot(), new RepairRequest.Store(rows))
+            instanceof RepairReply.Status;
+    hasFetchedAll &= areStored;
+    return new Step.Advanced(new RepairProgress(0, areStored ? rows.size() : 0));
   }
 
   private static Map<RecordKey, StoredRecord> byKey(
@@ -174,38 +200,46 @@ public final class RepairSession {
     return records;
   }
 
-  /** Returns the records that we have to store, and notes what the peer lacks. */
-  private List<RepairReply.Row> reconcile(
+  /** Notes what each side lacks. */
+  private void reconcile(
       Map<RecordKey, StoredRecord> ours,
       Map<RecordKey, StoredRecord> theirs,
       RecordRepair records) {
     long now = records.nowUnixSeconds();
-    List<RepairReply.Row> missed = new ArrayList<>();
     theirs.forEach((key, record) -> {
       switch (records.needOf(
           key, Optional.ofNullable(ours.get(key)), record, Math.min(now, ownForgottenBy))) {
         case NOTHING -> {}
         case MERGE -> missed.add(new RepairReply.Row(key, record));
-        case VOTE -> votes.add(key);
+        case VOTE -> disputes.add(new Dispute(key, Optional.of(record)));
       }
     });
     ours.forEach((key, record) -> {
       switch (records.needOf(key, Optional.ofNullable(theirs.get(key)), record, peerForgottenBy)) {
         case NOTHING -> {}
         case MERGE -> isPeerConfirmed &= !OldValues.isForgotten(record.header().version(), now);
-        case VOTE -> votes.add(key);
+        case VOTE -> disputes.add(new Dispute(key, Optional.empty()));
       }
     });
-    return missed;
   }
 
-  private Step vote(Replicas replicas) {
-    if (!replicas.readRepair(votes.remove())) {
-      hasFetchedAll = false;
-      isPeerConfirmed = false;
-      votes.clear(); // They would fail for the same reason.
+  /**
+   * Takes the responses to the reads of {@link Step.Voting}, in their order. A read succeeds
+   * without repairing every replica, so the session stores what we lack itself.
+   */
+  public void onVotes(List<StorageResponse> responses) {
+    for (StorageResponse response : responses) {
+      Dispute dispute = disputes.remove();
+      if (!(response instanceof StorageResponse.Succeeded(Answer.Found(var found), var _))) {
+        hasFetchedAll = false;
+        isPeerConfirmed = false;
+      } else if (found.isPresent()) {
+        dispute.ofPeer().ifPresent(value -> missed.add(new RepairReply.Row(dispute.key(), value)));
+      }
     }
-    return new Step.Advanced(RepairProgress.NONE);
+    if (responses.stream().allMatch(StorageResponse.Refused.class::isInstance)) {
+      disputes.clear(); // The others would fail for the same reason.
+    }
   }
 
   private static Step failureOfPeer(RepairReply reply) {

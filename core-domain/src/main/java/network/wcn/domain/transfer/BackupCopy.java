@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ReplicaSet;
@@ -52,9 +53,15 @@ public final class BackupCopy {
 
   /**
    * Plans the copy; nothing if a shard has no majority without the slots that have {@code failed}.
+   *
+   * @param vouchedSeconds the time up to which the replica in a slot vouches for a shard's deletes
    */
   public static Optional<BackupCopy> of(
-      Keyspace keyspace, ShardSet shards, Set<Integer> failed, long nowUnixSeconds) {
+      Keyspace keyspace,
+      ShardSet shards,
+      Set<Integer> failed,
+      ToLongBiFunction<Integer, ShardId> vouchedSeconds,
+      long nowUnixSeconds) {
     BackupCopy backup = new BackupCopy();
     for (ShardId shard : shards.stream().toList()) {
       ReplicaSet replicas = keyspace.replicas(shard);
@@ -69,8 +76,13 @@ public final class BackupCopy {
               OptionalInt.empty(),
               replicas.slots(),
               ShardTransfer.Purpose.JOIN);
+      Map<ShardCopy.Pass, Long> vouched = new HashMap<>();
+      for (int slot : asked) {
+        vouched.put(new ShardCopy.Pass.Copy(slot), vouchedSeconds.applyAsLong(slot, shard));
+      }
       backup.copies.put(
-          shard, new ShardCopy(new TransferSchedule.Attempt(0, transfer, asked), nowUnixSeconds));
+          shard,
+          new ShardCopy(new TransferSchedule.Attempt(0, transfer, asked), vouched, nowUnixSeconds));
       for (int slot : asked) {
         backup.sources.computeIfAbsent(
             slot, _ -> shards.filter(each -> keyspace.replicas(each).contains(slot)));

@@ -8,14 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Supplier;
-import network.wcn.domain.keyspace.Keyspace;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.repair.GivenUpReplicas;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 
@@ -33,6 +29,12 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * value is kept when in doubt. A partial copy has a single source, and so stores everything. A copy
  * without sources, whose majority is empty, only removes old values.
  *
+ * <p>Doubt remains if some replicas cannot be read, as in every rebuild. With three replicas, A has
+ * an old value and C lacks it: did C miss the write, or did A miss its deletion? C knows if it has
+ * fetched everything since the value became old, and it purges tombstones without A only then. So a
+ * value needs a full majority of holders if a replica that {@linkplain
+ * network.wcn.domain.repair.RepairReply.Status#vouchedSeconds vouches} for its time lacks it.
+ *
  * <p>An expired value is always stored. Otherwise the first holder's copy could be skipped, and the
  * second holder may have missed the TTL change that made it expire.
  *
@@ -47,8 +49,10 @@ public final class ShardCopy {
   private final List<Pass> passes = new ArrayList<>();
   private final List<Integer> witnesses;
   private final boolean isPartial;
-  private final boolean isRebuild;
+  private final int majority;
   private final int minHolders;
+
+  private final Map<Pass, Long> vouchedSeconds;
   private final long nowUnixSeconds;
 
   /**
@@ -74,22 +78,40 @@ public final class ShardCopy {
     record Sweep() implements Pass {}
   }
 
-  public ShardCopy(Attempt attempt, long nowUnixSeconds) {
-    Purpose purpose = attempt.transfer().purpose();
-    if (purpose == Purpose.STAY) {
-      passes.add(new Pass.Vote());
-    }
-    attempt.sources().forEach(slot -> passes.add(new Pass.Copy(slot)));
+  /**
+   * Plans a copy.
+   *
+   * @param vouchedSeconds the time up to which the database of each of the {@link #voters} vouches
+   *     for deletes, asked before it is read. Those that are missing vouch for nothing
+   */
+  public ShardCopy(Attempt attempt, Map<Pass, Long> vouchedSeconds, long nowUnixSeconds) {
+    passes.addAll(reads(attempt));
+    this.vouchedSeconds = Map.copyOf(vouchedSeconds);
     this.witnesses = attempt.witnesses();
-    this.isRebuild = purpose == Purpose.REFILL;
     this.isPartial = attempt.isPartial();
-    this.minHolders =
-        passes.isEmpty() ? 1 : passes.size() - witnesses.size() - attempt.transfer().majority() + 1;
+    this.majority = attempt.transfer().majority();
+    this.minHolders = passes.isEmpty() ? 1 : passes.size() - witnesses.size() - majority + 1;
     this.nowUnixSeconds = nowUnixSeconds;
     // A joining replica has already deleted its stale copy of the shards.
-    if (purpose != Purpose.JOIN && minHolders > 0) {
+    if (attempt.transfer().purpose() != Purpose.JOIN && minHolders > 0) {
       passes.add(new Pass.Sweep());
     }
+  }
+
+  private static List<Pass> reads(Attempt attempt) {
+    List<Pass> reads = new ArrayList<>();
+    if (attempt.transfer().purpose() == Purpose.STAY) {
+      reads.add(new Pass.Vote());
+    }
+    attempt.sources().forEach(slot -> reads.add(new Pass.Copy(slot)));
+    return reads;
+  }
+
+  /** Returns the passes that vote on old values; none if fewer than a majority are read. */
+  public static List<Pass> voters(Attempt attempt) {
+    List<Pass> reads = reads(attempt);
+    boolean isMajority = reads.size() - attempt.witnesses().size() >= attempt.transfer().majority();
+    return isMajority ? reads : List.of();
   }
 
   /** Returns the passes in order. Each must finish before the next one starts. */
@@ -115,24 +137,6 @@ public final class ShardCopy {
   }
 
   /**
-   * Returns whether a record must not be passed to {@link #toStore}, because its source was given
-   * up.
-   *
-   * @param givenUp is asked only about the old values of a rebuild
-   */
-  public boolean ignores(
-      Pass pass,
-      RecordKey key,
-      RecordHeader header,
-      Keyspace keyspace,
-      Supplier<GivenUpReplicas> givenUp) {
-    return isRebuild
-        && pass instanceof Pass.Copy(int slot)
-        && OldValues.isOldValue(header, nowUnixSeconds)
-        && givenUp.get().mayBeDeleted(slot, key, header, keyspace.replicas(ShardId.of(key.key())));
-  }
-
-  /**
    * Returns what to store for a record that {@code pass} has read. Passing a record twice is
    * harmless.
    */
@@ -147,12 +151,14 @@ public final class ShardCopy {
     return switch (pass) {
       case Pass.Vote _ -> {
         if (isVotedOn) {
-          countHolder(pass, key);
+          int _ = countHolder(pass, key);
         }
         yield Optional.empty();
       }
       case Pass.Copy _ ->
-          !isVotedOn || countHolder(pass, key) >= minHolders || !header.isLive(nowUnixSeconds)
+          !isVotedOn
+                  || hasEnoughHolders(countHolder(pass, key), header)
+                  || !header.isLive(nowUnixSeconds)
               ? Optional.of(record)
               : Optional.empty();
       case Pass.Sweep _ ->
@@ -162,14 +168,30 @@ public final class ShardCopy {
     };
   }
 
-  /** Returns how many passes had the value so far, this one included. */
+  /** Returns the passes that had the value so far, this one included. */
   private int countHolder(Pass pass, RecordKey key) {
-    return Integer.bitCount(holders.merge(hash(key), 1 << passes.indexOf(pass), (a, b) -> a | b));
+    return holders.merge(hash(key), bitOf(pass), (a, b) -> a | b);
+  }
+
+  /** A recent TTL change counts too: a replica that has missed it may have dropped the value. */
+  private boolean hasEnoughHolders(int holdingPasses, RecordHeader header) {
+    int count = Integer.bitCount(holdingPasses);
+    if (count < minHolders) {
+      return false;
+    }
+    return count >= majority
+        || vouchedSeconds.entrySet().stream()
+            .filter(voter -> OldValues.isOld(header.version(), voter.getValue()))
+            .allMatch(voter -> (holdingPasses & bitOf(voter.getKey())) != 0);
+  }
+
+  private int bitOf(Pass pass) {
+    return 1 << passes.indexOf(pass);
   }
 
   /** As in a read, a value is kept for an hour after it becomes old, to allow for clock skew. */
   private boolean isToBeRemoved(RecordKey key, RecordHeader header) {
-    return Integer.bitCount(holders.getOrDefault(hash(key), 0)) < minHolders
+    return !hasEnoughHolders(holders.getOrDefault(hash(key), 0), header)
         && OldValues.isForgotten(header.payloadVersion(), nowUnixSeconds);
   }
 

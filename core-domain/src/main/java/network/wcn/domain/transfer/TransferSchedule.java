@@ -124,6 +124,11 @@ public final class TransferSchedule {
       return transfer.shards();
     }
 
+    /** Returns one of the shards. They all have the same replicas, if there are any sources. */
+    public ShardId anyShard() {
+      return transfer.ranges().getFirst().first();
+    }
+
     /** Returns the sources that send only their verified records: those after the replaced one. */
     List<Integer> witnesses() {
       boolean isFromReplaced = transfer.replaced().stream().anyMatch(sources::contains);

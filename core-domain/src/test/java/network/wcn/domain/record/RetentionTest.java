@@ -4,16 +4,12 @@ import static network.wcn.domain.record.Retention.Verdict.DROP_PAYLOAD;
 import static network.wcn.domain.record.Retention.Verdict.KEEP;
 import static network.wcn.domain.record.Retention.Verdict.REMOVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Retention.Verdict;
 import network.wcn.domain.replication.admission.RequestLimits;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks when a database may forget expired and deleted records. */
 final class RetentionTest {
@@ -132,25 +128,6 @@ final class RetentionTest {
   void aClockBefore1970IsRefused() {
     StoredRecord deleted = StoredRecord.tombstone(WRITTEN_NOW);
     assertThrows(IllegalArgumentException.class, () -> verdictOn(deleted, -1));
-  }
-
-  @Test
-  void aVersionOfTheFarFutureConfirmsNoClock() {
-    assertTrue(Retention.confirmsClock(1_000 + 180, 1_000));
-    assertFalse(Retention.confirmsClock(1_000 + 181, 1_000));
-  }
-
-  @Test
-  void nothingIsForgottenWhileTheClockIsSetBack() {
-    assertEquals(1_000, Retention.unlessSetBack(1_000, 1_180));
-    assertEquals(Retention.FORGET_NOTHING, Retention.unlessSetBack(1_000, 1_181));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1000,900,900", "1000,1180,1000", "1000,1181,-1", "1000,0,-1"})
-  void aDatabaseForgetsByItsClockAsFarAsItsNewestWriteConfirmsIt(
-      long clock, long newestWrite, long expected) {
-    assertEquals(expected, Retention.confirmedSeconds(clock, newestWrite));
   }
 
   @Test

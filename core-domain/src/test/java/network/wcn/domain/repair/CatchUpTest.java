@@ -117,6 +117,15 @@ class CatchUpTest {
   }
 
   @Test
+  void aReplicaThatRefusesWritesDoesNotStayCaughtUp() {
+    c.health = DatabaseGc.Health.DISK_FULL;
+    network.settle();
+
+    assertThat(c.gc.status().pendingPeers()).isEmpty();
+    assertThat(c.gc.status().isCaughtUp()).isFalse();
+  }
+
+  @Test
   void aPeerThatInventsEndlessPagesDoesNotHoldUpTheOthers() {
     MapKey map = new MapKey(ThreeReplicas.NAMESPACE, Bytes.utf8("invented"));
     AtomicInteger pages = new AtomicInteger(100_000);

@@ -81,6 +81,36 @@ class DatabaseGcTest {
     assertThat(run(DAY)).isEqualTo(GcCutoff.at(wall));
   }
 
+  @Test
+  void aFullDiskIsNoReasonToTrustAJump() {
+    startWith(
+        new RepairHistory(1, false, new TreeMap<>(Map.of(1, RepairHistory.Peer.UNKNOWN)), 0, 0, 0));
+    health = DatabaseGc.Health.DISK_FULL;
+    restartAfter(YEAR);
+
+    assertThat(run(HOUR).expirySeconds()).isEqualTo(START + HOUR);
+  }
+
+  @Test
+  void aRebuildUnderAClockThatWasAheadCostsOnlyTheTombstonesOfThatTime() {
+    health = DatabaseGc.Health.INCOMPLETE;
+    restartAfter(YEAR);
+    health = DatabaseGc.Health.OK;
+
+    restartAfter(-YEAR);
+
+    assertThat(gc.state().forgottenBySeconds()).isEqualTo(START + DAY);
+  }
+
+  @Test
+  void aClockThatIsBehindDoesNotBringPurgedTombstonesBack() {
+    run(2 * DAY);
+
+    restartAfter(-YEAR);
+
+    assertThat(gc.state().forgottenBySeconds()).isEqualTo(START + 2 * DAY);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {YEAR, -YEAR})
   void aCorrectedClockLeavesNoTrace(long jump) {

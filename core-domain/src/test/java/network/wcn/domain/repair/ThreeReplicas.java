@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -15,14 +16,20 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.GcCutoff;
+import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.listing.KeyScan;
 
 /** Three replicas in memory that repair each other, with a clock that the test moves. */
@@ -121,11 +128,16 @@ final class ThreeReplicas {
       driver.onStatus((RepairReply.Status) serve(driver.checkIn(isReachable, false)), now);
       long nanos = now * 1_000_000_000L;
       for (int step = 0; step < 100; step++) {
-        driver
-            .next(isReachable, now, nanos)
-            .ifPresent(session ->
-                driver.onStep(session, session.step(this, now), Duration.ofMillis(1), now, nanos));
+        driver.next(isReachable, now, nanos).ifPresent(session -> step(session, nanos));
       }
+    }
+
+    private void step(RepairSession session, long nanos) {
+      RepairSession.Step step = session.step(this, now);
+      if (step instanceof RepairSession.Step.Voting(var reads)) {
+        session.onVotes(reads.stream().map(read -> vote(read.recordKey())).toList());
+      }
+      var _ = driver.onStep(session, step, Duration.ofMillis(1), now, nanos);
     }
 
     @Override
@@ -139,10 +151,28 @@ final class ThreeReplicas {
       return reply;
     }
 
-    @Override
-    public boolean readRepair(RecordKey key) {
+    /** Reads an old value. The read removes it if a majority lacks it, but its repairs get lost. */
+    private StorageResponse vote(RecordKey key) {
       votes.add(key);
-      return running().count() == all.size();
+      List<Member> holders =
+          running()
+              .filter(each -> each.records.containsKey(key) && each.records.get(key).isLive(now))
+              .toList();
+      if (holders.size() >= 2) {
+        return StorageResponse.of(
+            new Answer.Found(LiveRecord.of(holders.getFirst().records.get(key), now)));
+      }
+      if (running().count() - holders.size() < 2) {
+        return StorageResponse.of(Refusal.network("undecided"));
+      }
+      holders.forEach(holder -> holder.records.remove(key));
+      return StorageResponse.of(new Answer.Found(Optional.empty()));
+    }
+
+    /** Returns whether this replica would vouch that {@code value} was deleted if it lacked it. */
+    boolean vouchesFor(StoredRecord value) {
+      long vouched = gc.status().vouchedSeconds(1, KEYSPACE.replicas(new ShardId(0)));
+      return OldValues.isOldValue(value.header(), vouched);
     }
 
     private RepairReply serve(RepairRequest request) {
@@ -155,10 +185,6 @@ final class ThreeReplicas {
             new RepairReply.Failed("full");
         case RepairRequest.Store(var rows) -> {
           rows.forEach(row -> records.merge(row.key(), row.record(), StoredRecord::merge));
-          yield gc.status();
-        }
-        case RepairRequest.Rebuild _ -> {
-          health = DatabaseGc.Health.INCOMPLETE;
           yield gc.status();
         }
         default -> gc.status();

@@ -2,7 +2,7 @@ package network.wcn.domain.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
+import java.util.List;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
@@ -23,9 +23,11 @@ class TombstoneGcTest {
   private final ThreeReplicas.Member b = network.b;
   private final ThreeReplicas.Member c = network.c;
 
+  private final StoredRecord value = network.value();
+
   @BeforeEach
   void writeAValue() {
-    network.write(KEY, network.value());
+    network.write(KEY, value);
     network.settle();
   }
 
@@ -84,7 +86,7 @@ class TombstoneGcTest {
   }
 
   @Test
-  void afterAWeekTheAbsentReplicaIsGivenUpAndRebuiltWhenItReturns() {
+  void afterAWeekTheAbsentReplicaIsGivenUpAndDropsTheValueWhenItReturns() {
     c.isUp = false;
     delete();
     network.passDays(8);
@@ -94,12 +96,14 @@ class TombstoneGcTest {
     c.restart();
     network.settle();
 
-    assertThat(c.health).isEqualTo(DatabaseGc.Health.INCOMPLETE);
+    assertThat(c.records).isEmpty();
+    assertThat(c.gc.status().isCaughtUp()).isTrue();
+    assertThat(third().isGivenUp()).isFalse();
     assertThat(a.records).isEmpty();
   }
 
   @Test
-  void oneReplicaAloneCannotForceARebuildButDoesNotCopyTheOldValue() {
+  void aReplicaThatHasPurgedATombstoneVouchesForItAndDoesNotCopyTheValue() {
     c.isUp = false;
     delete();
     network.passDays(8);
@@ -112,13 +116,90 @@ class TombstoneGcTest {
     assertThat(c.gc.status().isCaughtUp()).isFalse();
     assertThat(a.records).isEmpty();
     assertThat(network.votes).contains(KEY);
-    GivenUpReplicas rebuild = new GivenUpReplicas(Map.of(0, a.gc.status(), 2, c.gc.status()));
+    assertThat(a.vouchesFor(value)).isTrue();
+    assertThat(a.vouchesFor(network.value())).isFalse();
+    assertThat(c.vouchesFor(value)).isFalse();
+  }
+
+  @Test
+  void aReplicaThatRefusesEveryWriteForAWeekIsGivenUpLikeAnAbsentOne() {
+    c.isUp = false;
+    delete();
+    c.health = DatabaseGc.Health.FAILING;
+    c.restart();
+
+    network.passDays(8);
+
+    assertThat(a.records).isEmpty();
+    assertThat(a.vouchesFor(value)).isTrue();
+    assertThat(c.vouchesFor(value)).isFalse();
+  }
+
+  @Test
+  void aReplicaThatCannotStoreWhatItHasMissedNeitherVouchesNorGivesUpAPeer() {
+    c.health = DatabaseGc.Health.DISK_FULL;
+    StoredRecord missed = network.value();
+    List.of(a, b).forEach(member -> member.records.put(ThreeReplicas.key(2), missed));
+    network.passDays(1);
+    a.isUp = false;
+
+    network.passDays(30);
+
+    assertThat(c.vouchesFor(missed)).isFalse();
+    assertThat(c.gc.status().history().peer(0).isGivenUp()).isFalse();
+  }
+
+  @Test
+  void aFullReplicaThatLacksAValueStillPurgesTombstonesThatTheOthersHave() {
+    delete();
+    c.health = DatabaseGc.Health.DISK_FULL;
+    StoredRecord missed = network.value();
+    List.of(a, b).forEach(member -> member.records.put(ThreeReplicas.key(2), missed));
+
+    network.passDays(3);
+
+    assertThat(c.records).isEmpty();
+    assertThat(c.gc.status().forgottenBySeconds()).isGreaterThan(network.now - ThreeReplicas.DAY);
+    assertThat(c.vouchesFor(missed)).as("the vote has succeeded, but it stored nothing").isFalse();
+
+    c.health = DatabaseGc.Health.OK;
+    network.settle();
+
+    assertThat(c.records).containsOnlyKeys(ThreeReplicas.key(2));
+  }
+
+  @Test
+  void aReplicaVouchesDuringAMigrationButNotForTheShardsOfTheNextKeyspace() {
+    network.passDays(2);
+    b.isUp = false;
+    c.isUp = false;
+    RepairHistory history = a.gc.status().history();
     ReplicaSet replicas = ThreeReplicas.KEYSPACE.replicas(ShardId.of(KEY.key()));
-    assertThat(rebuild.mayBeDeleted(2, KEY, c.records.firstEntry().getValue().header(), replicas))
-        .isTrue();
-    assertThat(rebuild.mayBeDeleted(2, KEY, network.value().header(), replicas)).isFalse();
-    assertThat(rebuild.mayBeDeleted(0, KEY, c.records.firstEntry().getValue().header(), replicas))
-        .isFalse();
+
+    RepairHistory during = history.following(neighbours(2, true), network.now);
+    RepairHistory after = during.following(neighbours(2, false), network.now);
+
+    assertThat(during.completeSeconds(1, replicas))
+        .isPositive()
+        .isEqualTo(history.completeSeconds(1, replicas));
+    assertThat(during.completeSeconds(2, replicas)).isZero();
+    assertThat(after.completeSeconds(2, replicas)).isZero();
+    assertThat(after.caughtUpGeneration()).isZero();
+  }
+
+  private static Neighbours neighbours(long keyspaceVersion, boolean isMigrating) {
+    return Neighbours.of(keyspaceVersion, isMigrating, ThreeReplicas.KEYSPACE, 0, ShardSet.ALL);
+  }
+
+  @Test
+  void aReplicaThatHasLostDataVouchesForNothing() {
+    network.passDays(2);
+    assertThat(a.vouchesFor(value)).isTrue();
+
+    a.health = DatabaseGc.Health.INCOMPLETE;
+    network.settle();
+
+    assertThat(a.vouchesFor(value)).isFalse();
   }
 
   @Test
@@ -132,7 +213,7 @@ class TombstoneGcTest {
   }
 
   @Test
-  void aFullDiskGivesUpAnOverdueReplicaAtOnce() {
+  void aFullDiskWaitsForAnAbsentReplicaAsLongAsAnyOther() {
     c.isUp = false;
     delete();
     network.passDays(2);
@@ -140,8 +221,7 @@ class TombstoneGcTest {
     a.health = DatabaseGc.Health.DISK_FULL;
     network.settle();
 
-    assertThat(a.records).isEmpty();
-    assertThat(b.records).containsKey(KEY);
+    assertThat(a.records).containsKey(KEY);
   }
 
   @Test
@@ -210,7 +290,7 @@ class TombstoneGcTest {
 
   @Test
   void aMigrationKeepsTombstonesForTheJoiningReplicas() {
-    a.driver = new RepairDriver(1, Neighbours.of(2, true, ThreeReplicas.KEYSPACE, 0, ShardSet.ALL));
+    a.driver = new RepairDriver(1, neighbours(2, true));
     a.driver.onViewConfirmed();
     delete();
 

@@ -35,7 +35,7 @@ class BackupCopyTest {
   }
 
   private static BackupCopy without(Integer... failed) {
-    return BackupCopy.of(THREE, SHARD, Set.of(failed), NOW).orElseThrow();
+    return BackupCopy.of(THREE, SHARD, Set.of(failed), (_, _) -> 0, NOW).orElseThrow();
   }
 
   @Test
@@ -61,8 +61,17 @@ class BackupCopyTest {
   }
 
   @Test
+  void aValueThatTheOtherReplicaVouchesToBeDeletedIsLeftOut() {
+    BackupCopy copy =
+        BackupCopy.of(THREE, SHARD, Set.of(1), (slot, _) -> slot == 2 ? NOW : 0, NOW).orElseThrow();
+
+    assertFalse(copy.keeps(0, KEY, value("deleted", 48)));
+    assertTrue(copy.keeps(0, KEY, value("recent", 1)));
+  }
+
+  @Test
   void thereIsNoBackupWithoutAMajority() {
-    assertEquals(Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), NOW));
+    assertEquals(Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), (_, _) -> 0, NOW));
   }
 
   @Test
@@ -70,7 +79,7 @@ class BackupCopyTest {
     ShardSet part = BackupCopy.parts().getFirst();
     Keyspace four = Keyspace.of(Placements.unlabelled(3, List.of(0, 1, 2, 3)), part);
     Map<Integer, ShardSet> sources =
-        BackupCopy.of(four, part, Set.of(), NOW).orElseThrow().sources();
+        BackupCopy.of(four, part, Set.of(), (_, _) -> 0, NOW).orElseThrow().sources();
     sources.forEach((slot, shards) -> assertTrue(four.holdsAll(slot, shards)));
     assertEquals(3 * part.count(), sources.values().stream().mapToInt(ShardSet::count).sum());
   }

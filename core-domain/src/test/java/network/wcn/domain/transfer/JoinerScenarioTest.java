@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -113,7 +114,7 @@ class JoinerScenarioTest {
     RecordVersion version = new RecordVersion((nowSeconds - age.toSeconds()) * 1_000_000);
     StoredRecord value =
         StoredRecord.value(Bytes.utf8("value"), new Expiration(nowSeconds + 3_600), version);
-    ShardCopy copy = new ShardCopy(attempts.getFirst(), nowSeconds);
+    ShardCopy copy = new ShardCopy(attempts.getFirst(), Map.of(), nowSeconds);
     return copy.passes().stream()
         .filter(pass -> holders.contains(pass.source().orElse(JOINER)))
         .anyMatch(pass -> copy.toStore(pass, KEY, value).isPresent());

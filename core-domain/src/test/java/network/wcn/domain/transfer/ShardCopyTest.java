@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -25,7 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Checks what a database holds after a copy. Replicas are written as one letter each, ours first:
  * {@code o} an old value, {@code O} a later old value, {@code y} a young one, {@code d} one of 23
- * and a half hours, {@code x} an old value whose lifetime was cut short, and {@code -} nothing.
+ * and a half hours, {@code x} an old value whose lifetime was cut short, {@code e} an old value
+ * with a recent TTL change, {@code -} nothing, and {@code !} nothing on a replica that vouches for
+ * the time of {@code o}, but not of {@code O}.
  */
 class ShardCopyTest {
   private static final long NOW = 1_800_000_000;
@@ -47,6 +51,12 @@ class ShardCopyTest {
                       StoredRecord.bareExpiration(
                           new Expiration(NOW - 48 * HOUR),
                           valueAged(71 * HOUR).header().version())));
+      case 'e' ->
+          Optional.of(
+              valueAged(72 * HOUR)
+                  .merge(
+                      StoredRecord.bareExpiration(
+                          Expiration.NEVER, valueAged(2 * HOUR).header().version())));
       case 'y' -> Optional.of(valueAged(HOUR));
       default -> Optional.empty();
     };
@@ -59,15 +69,26 @@ class ShardCopyTest {
 
   /** Returns a copy of a shard with five replicas, from the first {@code sources} others. */
   private static ShardCopy copy(Purpose purpose, int sources) {
+    return copy(purpose, sources, Map.of());
+  }
+
+  private static ShardCopy copy(Purpose purpose, int sources, Map<ShardCopy.Pass, Long> vouched) {
     List<Integer> others = purpose == Purpose.JOIN ? List.of(1, 2, 3, 4, 5) : List.of(1, 2, 3, 4);
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), others, purpose);
-    return new ShardCopy(new Attempt(1, transfer, others.subList(0, sources)), NOW);
+    return new ShardCopy(new Attempt(1, transfer, others.subList(0, sources)), vouched, NOW);
   }
 
   /** Returns the live record that our database ends with. */
   private static Optional<StoredRecord> afterCopy(Purpose purpose, String replicas) {
-    ShardCopy copy = copy(purpose, replicas.length() - 1);
+    Map<ShardCopy.Pass, Long> vouched = new HashMap<>();
+    for (int slot = 0; slot < replicas.length(); slot++) {
+      if (replicas.charAt(slot) == '!') {
+        vouched.put(
+            slot == 0 ? new ShardCopy.Pass.Vote() : new ShardCopy.Pass.Copy(slot), NOW - 30 * HOUR);
+      }
+    }
+    ShardCopy copy = copy(purpose, replicas.length() - 1, vouched);
     Optional<StoredRecord> own = record(replicas.charAt(0));
     for (ShardCopy.Pass pass : copy.passes()) {
       Optional<StoredRecord> read =
@@ -92,6 +113,14 @@ class ShardCopyTest {
     "REFILL, d----,  d, a value is not removed in the first hour in which it is old",
     "REFILL, y----,  y, a young value stays whoever lacks it",
     "REFILL, -y---,  y, and is copied whoever lacks it",
+    "REFILL, -o-!,   -, one holder is not enough if another replica vouches for the delete",
+    "REFILL, -!oo-,  -, nor are two",
+    "REFILL, oo-!,   -, and our own copy is removed",
+    "REFILL, -ooo!,  o, but a majority outweighs it",
+    "REFILL, -O-!,   O, it cannot vouch for a later time than it has fetched",
+    "REFILL, -e-!,   e, nor for a value whose TTL change it may have missed",
+    "STAY,   !oo,    -, a replica that stays can vouch itself",
+    "JOIN,   -oo!,   -, a joiner does not copy from two stale replicas either",
     "STAY,   ---oo,  -, a replica that stays does not copy what only two leavers have",
     "STAY,   oo---,  -, and removes what it shares with one other replica",
     "STAY,   --ooo,  o, but copies what a majority has",
@@ -146,7 +175,7 @@ class ShardCopyTest {
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.of(5), List.of(1, 2, 3, 4))
             .withWitnesses();
-    ShardCopy copy = new ShardCopy(new Attempt(1, transfer, List.of(5, 1, 2)), NOW);
+    ShardCopy copy = new ShardCopy(new Attempt(1, transfer, List.of(5, 1, 2)), Map.of(), NOW);
     StoredRecord old = valueAged(72 * HOUR);
 
     assertEquals(Optional.of(old), copy.toStore(copy.passes().getFirst(), KEY, old));
@@ -167,7 +196,7 @@ class ShardCopyTest {
   void onlyAPartialCopyOrOurOwnSweepReadsAnIncompleteDatabase() {
     ShardTransfer lost =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
-    ShardCopy partial = new ShardCopy(new Attempt(1, lost, List.of(1), true), NOW);
+    ShardCopy partial = new ShardCopy(new Attempt(1, lost, List.of(1), true), Map.of(), NOW);
     ShardCopy whole = copy(Purpose.REFILL, 3);
 
     assertTrue(partial.isPartial());

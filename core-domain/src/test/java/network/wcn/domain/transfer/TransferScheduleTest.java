@@ -331,7 +331,8 @@ class TransferScheduleTest {
     List<TransferSchedule.Attempt> attempts = schedule.next(nowNanos);
     assertEquals(1, attempts.size());
     assertEquals(
-        List.of(new ShardCopy.Pass.Sweep()), new ShardCopy(attempts.getFirst(), 0).passes());
+        List.of(new ShardCopy.Pass.Sweep()),
+        new ShardCopy(attempts.getFirst(), Map.of(), 0).passes());
     return attempts.getFirst().id();
   }
 

@@ -27,8 +27,8 @@ final class AbsenceBugs {
           bug(
               "rebuildsTrustReplicasThatWereGivenUp",
               5,
-              "GivenUpReplicas",
-              "history.peer(slot).isGivenUp()",
+              "ShardCopy",
+              "OldValues.isOld(header.version(), voter.getValue())",
               "false"));
 
   private AbsenceBugs() {}

@@ -1,11 +1,13 @@
 package network.wcn.simulator;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.Neighbours;
 import network.wcn.domain.repair.RepairDriver;
@@ -13,6 +15,7 @@ import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairRights;
 import network.wcn.domain.repair.RepairSession;
+import network.wcn.domain.replication.StorageResponse;
 
 /**
  * Runs an operator's {@link RepairDriver} on one of its nodes, with the production page sizes for
@@ -79,9 +82,6 @@ final class SimulatedFullRepair implements RepairSession.Replicas {
     if (ask(slot, request) instanceof RepairReply.Status status) {
       current.onStatus(status, node.clock.unixSeconds());
     }
-    if (request instanceof RepairRequest.Rebuild) {
-      world.operator(slot).nodes.forEach(SimulatedNode::checkDatabase);
-    }
     if (!isWorking) {
       work();
     }
@@ -93,9 +93,34 @@ final class SimulatedFullRepair implements RepairSession.Replicas {
     Optional<RepairSession> session = current.next(this::isReachable, now, world.nowNanos());
     isWorking = session.isPresent() && node.upSince(driverNanos);
     if (isWorking) {
-      RepairSession.Step step = session.orElseThrow().step(this, now);
-      Duration pause = current.onStep(session.orElseThrow(), step, STEP, now, world.nowNanos());
-      world.after(STEP.plus(pause).toNanos(), this::work);
+      RepairSession running = session.orElseThrow();
+      RepairSession.Step step = running.step(this, now);
+      Duration pause = current.onStep(running, step, STEP, now, world.nowNanos());
+      Runnable goOn = () -> world.after(STEP.plus(pause).toNanos(), this::work);
+      if (step instanceof RepairSession.Step.Voting(var reads)) {
+        vote(running, reads, goOn);
+      } else {
+        goOn.run();
+      }
+    }
+  }
+
+  private void vote(RepairSession session, List<Operation.Get> reads, Runnable then) {
+    SortedMap<Integer, StorageResponse> responses = new TreeMap<>();
+    for (int i = 0; i < reads.size(); i++) {
+      int index = i;
+      Consumer<StorageResponse> answer =
+          response -> {
+            if (responses.putIfAbsent(index, response) == null
+                && responses.size() == reads.size()) {
+              session.onVotes(List.copyOf(responses.values()));
+              then.run();
+            }
+          };
+      node.repair(reads.get(i), answer);
+      world.after(
+          2 * SimulatedNode.DEADLINE_NANOS,
+          () -> answer.accept(StorageResponse.of(Refusal.network("the node has crashed"))));
     }
   }
 
@@ -122,14 +147,5 @@ final class SimulatedFullRepair implements RepairSession.Replicas {
             request, asked.view(), node.peer, other, false, _ -> true, asked.clock.unixSeconds())
         .<RepairReply>map(RepairReply.Failed::new)
         .orElseGet(() -> asked.database().gc.serve(request, checkIns));
-  }
-
-  /** The read ends later, so its result is predicted: it can decide if all replicas answer. */
-  @Override
-  public boolean readRepair(RecordKey key) {
-    node.repair(new Operation.Get(key));
-    return node.view().primaryReplicas(ShardId.of(key.key())).slots().stream()
-        .allMatch(
-            other -> isReachable(other) && !world.operator(other).database.lacks(ShardSet.ALL));
   }
 }

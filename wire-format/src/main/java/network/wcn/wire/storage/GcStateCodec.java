@@ -36,6 +36,7 @@ public final class GcStateCodec {
           out.u64(state.expiredBySeconds());
           out.u64(state.forgottenBySeconds());
           out.option(state.history(), GcStateCodec::writeHistory);
+          state.history().ifPresent(history -> writeFetchTimes(out, history));
         });
     return content.concat(ReplicaMetadata.hash(content));
   }
@@ -55,7 +56,7 @@ public final class GcStateCodec {
         new GcClock(in.u64(), in.u64(), in.u64()),
         in.u64(),
         in.u64(),
-        in.option(GcStateCodec::readHistory));
+        in.option(GcStateCodec::readHistory).map(history -> withFetchTimes(in, history)));
   }
 
   static void writeHistory(PostcardWriter out, RepairHistory history) {
@@ -80,10 +81,27 @@ public final class GcStateCodec {
         in.u64(),
         in.bool(),
         readMap(
-            in, peer -> new RepairHistory.Peer(peer.u64(), peer.u64(), peer.u32(), peer.bool())),
+            in, peer -> new RepairHistory.Peer(peer.u64(), 0, peer.u64(), peer.u32(), peer.bool())),
         in.u64(),
         in.u64(),
         in.u64());
+  }
+
+  /** Ends a file or message that contains {@code history}. Release 0.6.0 ignores this part. */
+  static void writeFetchTimes(PostcardWriter out, RepairHistory history) {
+    if (history.peers().values().stream().anyMatch(peer -> peer.fetchedSeconds() != 0)) {
+      history.peers().values().forEach(peer -> out.u64(peer.fetchedSeconds()));
+    }
+  }
+
+  /** Reads what {@link #writeFetchTimes} has written, if anything. */
+  static RepairHistory withFetchTimes(PostcardReader in, RepairHistory history) {
+    if (in.remaining() == 0) {
+      return history;
+    }
+    SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>(history.peers());
+    peers.replaceAll((_, peer) -> peer.withFetchedSeconds(in.u64()));
+    return history.withPeers(peers);
   }
 
   /** Writes a map whose keys have 16 bits. */

@@ -1,11 +1,13 @@
 package network.wcn.wire.storage;
 
 import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRange;
 import network.wcn.domain.repair.RepairReply;
@@ -73,6 +75,7 @@ public final class RepairCodec {
           out.u64(node.generation());
           out.option(node.history(), GcStateCodec::writeHistory);
           writeProgress(out, node.progress());
+          node.history().ifPresent(history -> GcStateCodec.writeFetchTimes(out, history));
         }
       }
     });
@@ -86,16 +89,24 @@ public final class RepairCodec {
       case 2 -> new RepairRequest.Hash(readRange(in), in.u8(), in.u64(), in.u64());
       case 3 -> new RepairRequest.Read(readRange(in), in.list(1, PostcardReader::u16));
       case 4 -> new RepairRequest.Store(readRows(in));
-      case 5 ->
-          new RepairRequest.CheckIn(
-              in.u64(),
-              in.bool(),
-              in.u64(),
-              in.option(GcStateCodec::readHistory),
-              readProgress(in));
+      case 5 -> readCheckIn(in);
       case 6 -> new RepairRequest.RepairNow();
       default -> new RepairRequest.Rebuild();
     };
+  }
+
+  private static RepairRequest readCheckIn(PostcardReader in) {
+    long id = in.u64();
+    boolean isConnected = in.bool();
+    long generation = in.u64();
+    Optional<RepairHistory> history = in.option(GcStateCodec::readHistory);
+    RepairProgress progress = readProgress(in);
+    return new RepairRequest.CheckIn(
+        id,
+        isConnected,
+        generation,
+        history.map(known -> GcStateCodec.withFetchTimes(in, known)),
+        progress);
   }
 
   public static Bytes encodeReply(RepairReply reply) {
@@ -110,6 +121,7 @@ public final class RepairCodec {
           writeProgress(out, status.progress());
           out.variant(HEALTH.indexOf(status.health()));
           out.bool(status.isCallerLeader());
+          GcStateCodec.writeFetchTimes(out, status.history());
         }
         case RepairReply.Hashes hashes -> {
           GcStateCodec.writeMap(out, hashes.sums(), PostcardWriter::u64);
@@ -133,14 +145,7 @@ public final class RepairCodec {
       return new RepairReply.Failed("its database is not in service");
     }
     return switch (in.variant(REPLIES.size())) {
-      case 0 ->
-          new RepairReply.Status(
-              in.u64(),
-              in.u64(),
-              GcStateCodec.readHistory(in),
-              readProgress(in),
-              HEALTH.get(in.variant(HEALTH.size())),
-              in.bool());
+      case 0 -> readStatus(in);
       case 1 ->
           new RepairReply.Hashes(
               GcStateCodec.readMap(in, PostcardReader::u64),
@@ -151,6 +156,22 @@ public final class RepairCodec {
       case 3 -> new RepairReply.Failed(in.string());
       default -> new RepairReply.Unsupported();
     };
+  }
+
+  private static RepairReply readStatus(PostcardReader in) {
+    long generation = in.u64();
+    long forgottenBySeconds = in.u64();
+    RepairHistory history = GcStateCodec.readHistory(in);
+    RepairProgress progress = readProgress(in);
+    DatabaseGc.Health health = HEALTH.get(in.variant(HEALTH.size()));
+    boolean isCallerLeader = in.bool();
+    return new RepairReply.Status(
+        generation,
+        forgottenBySeconds,
+        GcStateCodec.withFetchTimes(in, history),
+        progress,
+        health,
+        isCallerLeader);
   }
 
   private static void writeRange(PostcardWriter out, RepairRange range) {

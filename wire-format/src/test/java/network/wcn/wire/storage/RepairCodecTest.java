@@ -42,7 +42,7 @@ class RepairCodecTest {
   private static final String RANGE_HEX = "ff".repeat(8_192) + "01" + KEY_HEX + "00";
   private static final RepairHistory HISTORY =
       new RepairHistory(
-          1, true, new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 4, 5, false))), 6, 7, 8);
+          1, true, new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 0, 4, 5, false))), 6, 7, 8);
   private static final String HISTORY_HEX = "0101" + "010203040500" + "060708";
   private static final RepairProgress PROGRESS = new RepairProgress(300, 2);
   private static final Bytes FILE_OF_FORMAT_1 =
@@ -107,6 +107,27 @@ class RepairCodecTest {
 
     assertEquals(state, GcStateCodec.decode(FILE_OF_FORMAT_1));
     assertEquals(FILE_OF_FORMAT_1, GcStateCodec.encode(state));
+  }
+
+  @Test
+  void fetchTimesFollowEverythingThatRelease060Reads() {
+    RepairHistory history =
+        HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 5, false))));
+    RepairRequest checkIn = new RepairRequest.CheckIn(9, true, 3, Optional.of(history), PROGRESS);
+    RepairReply status =
+        new RepairReply.Status(3, 4, history, PROGRESS, DatabaseGc.Health.OK, true);
+    GcState state = new GcState(new GcClock(10, 11, 12), 13, 14, Optional.of(history));
+    Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + "09");
+    Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + "09");
+    Bytes file =
+        Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "09" + "d4d3fa511344390b");
+
+    assertEquals(request, RepairCodec.encodeRequest(checkIn));
+    assertEquals(checkIn, RepairCodec.decodeRequest(request));
+    assertEquals(reply, RepairCodec.encodeReply(status));
+    assertEquals(status, RepairCodec.decodeReply(reply));
+    assertEquals(file, GcStateCodec.encode(state));
+    assertEquals(state, GcStateCodec.decode(file));
   }
 
   @Test

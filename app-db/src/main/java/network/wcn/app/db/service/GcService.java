@@ -101,7 +101,8 @@ final class GcService {
 
   @CanIgnoreReturnValue
   private synchronized GcCutoff advance() {
-    return gc.tick(uptimeSeconds(), clock.unixSeconds(), engineClock.confirmedSeconds(), health());
+    return gc.tick(
+        uptimeSeconds(), clock.unixSeconds(), engineClock.newestWriteSeconds(), health());
   }
 
   DatabaseGc.Health health() {

@@ -95,7 +95,7 @@ class GcServiceTest {
         new RepairHistory(
             1,
             false,
-            new TreeMap<>(Map.of(1, new RepairHistory.Peer(1, seconds, 0, false))),
+            new TreeMap<>(Map.of(1, new RepairHistory.Peer(1, seconds, seconds, 0, false))),
             seconds,
             1,
             0);

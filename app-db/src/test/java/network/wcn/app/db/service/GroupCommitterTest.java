@@ -16,7 +16,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
@@ -100,8 +99,7 @@ class GroupCommitterTest {
     assertMerged(committer(8, MUCH).submitAll(List.of(copied)));
 
     assertEquals(
-        Retention.Verdict.KEEP,
-        Retention.STANDARD.verdictOn(copied.incoming().header(), retention.unixSeconds()));
+        copied.incoming().header().version().unixSeconds(), retention.newestWriteSeconds());
   }
 
   @Test

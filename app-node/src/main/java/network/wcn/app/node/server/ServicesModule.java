@@ -196,7 +196,7 @@ final class ServicesModule {
             tracker,
             replicas,
             database.bulk(),
-            coordinator::repair,
+            coordinator::startRepair,
             migration::viewEvidence,
             clockCheck,
             clock,

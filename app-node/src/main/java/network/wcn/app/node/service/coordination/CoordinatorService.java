@@ -165,13 +165,20 @@ public final class CoordinatorService implements RpcService {
    */
   @CanIgnoreReturnValue
   public boolean repair(Operation.Read read) {
+    return startRepair(read).join() instanceof StorageResponse.Succeeded;
+  }
+
+  /** Starts such a read without waiting for it. */
+  public CompletableFuture<StorageResponse> startRepair(Operation.Read read) {
     if (clockCheck.isWrong()) {
-      return false; // It would take young records for old ones.
+      // It would take young records for old ones.
+      return CompletableFuture.completedFuture(
+          StorageResponse.of(Refusal.network("the node's clock is wrong")));
     }
     CompletableFuture<StorageResponse> answer = new CompletableFuture<>();
     CoordinationContext context = context(views.view(), read, clock.unixMicros()).forRepair();
     begin(Coordination.of(read, context), Deadline.after(ticker, REPAIR), answer::complete);
-    return answer.join() instanceof StorageResponse.Succeeded;
+    return answer;
   }
 
   private void begin(Coordination machine, Deadline deadline, Consumer<StorageResponse> client) {

@@ -57,14 +57,14 @@ public record RepairAdvice(JsonNode repair) {
       case OVERDUE ->
           Optional.of(
               ("tombstone GC is waiting for %s, which costs about %d MB. Bring that replica back or"
-                      + " replace it. It will be given up within %d hours, and then needs a rebuild")
+                      + " replace it. It will be given up within %d hours")
                   .formatted(
                       nameOf(peer),
                       Math.ceilDiv(repair.path("held_bytes").asLong(), 1_000_000),
                       TimeUnit.SECONDS.toHours(roundsLeft * RepairHistory.PERIOD_SECONDS)));
       case GIVEN_UP ->
           Optional.of(
-              "tombstone GC has given up on %s. Replace that replica, or start it and it rebuilds itself"
+              "tombstone GC has given up on %s. Replace that replica, or start it and it catches up by itself"
                   .formatted(nameOf(peer)));
       default -> Optional.empty();
     };

@@ -2,11 +2,13 @@ package network.wcn.app.node.service.repair;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.OperatorLinks;
@@ -15,13 +17,13 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.Neighbours;
 import network.wcn.domain.repair.RepairDriver;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairSession;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.ViewEvidence;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcLink;
@@ -40,7 +42,7 @@ public final class RepairService implements AutoCloseable {
   private final ViewSource views;
   private final OperatorLinks replicas;
   private final RpcLink database;
-  private final Predicate<Operation.Read> quorumRead;
+  private final Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead;
   private final Supplier<ViewEvidence> viewEvidence;
   private final ClockCheck clockCheck;
   private final WallClock clock;
@@ -57,12 +59,12 @@ public final class RepairService implements AutoCloseable {
   private volatile RepairReply latest = new RepairReply.Failed("the node is starting");
   private volatile long latestNanos;
 
-  /** {@code quorumRead} repairs a record on all replicas, and returns whether it could. */
+  /** {@code quorumRead} starts a read that repairs the record on all replicas. */
   public RepairService(
       ViewSource views,
       OperatorLinks replicas,
       RpcLink database,
-      Predicate<Operation.Read> quorumRead,
+      Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead,
       Supplier<ViewEvidence> viewEvidence,
       ClockCheck clockCheck,
       WallClock clock,
@@ -154,8 +156,13 @@ public final class RepairService implements AutoCloseable {
     if (session.isEmpty()) {
       return POLL_INTERVAL;
     }
+    int ownSlot = current.neighbours().ownSlot();
     RepairSession.Step step =
-        session.get().step(new Calls(current.neighbours().ownSlot()), clock.unixSeconds());
+        session.get().step((slot, request) -> ask(slot, ownSlot, request), clock.unixSeconds());
+    if (step instanceof RepairSession.Step.Voting(var reads)) {
+      List<CompletableFuture<StorageResponse>> running = reads.stream().map(quorumRead).toList();
+      session.get().onVotes(running.stream().map(CompletableFuture::join).toList());
+    }
     long endNanos = ticker.nanos();
     Duration pause;
     synchronized (current) {
@@ -175,24 +182,10 @@ public final class RepairService implements AutoCloseable {
     return pause;
   }
 
-  private final class Calls implements RepairSession.Replicas {
-    private final int ownSlot;
-
-    Calls(int ownSlot) {
-      this.ownSlot = ownSlot;
-    }
-
-    @Override
-    public RepairReply ask(int slot, RepairRequest request) {
-      return (slot == ownSlot ? Optional.of(database) : replicas.operator(slot).anyOpen())
-          .map(link -> RepairCalls.ask(link, request, ticker))
-          .orElseGet(() -> new RepairReply.Failed("it cannot be reached"));
-    }
-
-    @Override
-    public boolean readRepair(RecordKey key) {
-      return quorumRead.test(new Operation.Get(key));
-    }
+  private RepairReply ask(int slot, int ownSlot, RepairRequest request) {
+    return (slot == ownSlot ? Optional.of(database) : replicas.operator(slot).anyOpen())
+        .map(link -> RepairCalls.ask(link, request, ticker))
+        .orElseGet(() -> new RepairReply.Failed("it cannot be reached"));
   }
 
   /** Returns the database's status, if it has told it recently. */

@@ -43,7 +43,7 @@ final class DatabaseWriter implements AutoCloseable {
   /** Makes a transfer without records, which tells the database that shards were copied. */
   void sendNothing() {
     var _ = open();
-    end();
+    boolean _ = end();
   }
 
   private FrameStream open() {
@@ -58,12 +58,17 @@ final class DatabaseWriter implements AutoCloseable {
     return out.get();
   }
 
-  /** Ends the transfer and returns once all of its records are stored. */
-  void end() {
-    if (out.isPresent()) {
-      send(out.get(), new DataItem.Done(count));
-      readAnswers(out.get());
+  /** Ends the transfer and waits for the database. Returns false if it lacked space for records. */
+  boolean end() {
+    if (out.isEmpty()) {
+      return true;
     }
+    send(out.get(), new DataItem.Done(count));
+    Optional<Refusal> refusal = readAnswer(out.get());
+    if (refusal.isPresent() && refusal.get().kind() != Refusal.Kind.DISK_FULL) {
+      throw refused(refusal.get());
+    }
+    return refusal.isEmpty();
   }
 
   private static void send(FrameStream to, DataItem item) {
@@ -76,28 +81,29 @@ final class DatabaseWriter implements AutoCloseable {
       }
     } catch (LinkException _) {
       // A database that refuses says why before it ends the call.
-      readAnswers(to);
-      throw new TransferException("the operator's database ended a transfer prematurely");
+      throw readAnswer(to)
+          .map(DatabaseWriter::refused)
+          .orElseGet(
+              () -> new TransferException("the operator's database ended a transfer prematurely"));
     }
   }
 
-  /** Reads the answer and returns if all is stored. */
-  private static void readAnswers(FrameStream from) {
-    Optional<Refusal> refusal;
+  /** Returns the database's refusal, or empty if it has stored everything. */
+  private static Optional<Refusal> readAnswer(FrameStream from) {
     try {
       Bytes answer =
           from.receive()
               .orElseThrow(() -> new TransferException("the operator's database did not answer"));
-      refusal = DataTransferCodec.decodeOutcome(answer);
+      return DataTransferCodec.decodeOutcome(answer);
     } catch (LinkException e) {
       throw broken(e);
     } catch (MalformedMessageException e) {
       throw new TransferException("the operator's database sent a malformed response", e);
     }
-    if (refusal.isPresent()) {
-      throw new TransferException(
-          "the operator's database refused the data: " + words(refusal.get()));
-    }
+  }
+
+  static TransferException refused(Refusal refusal) {
+    return new TransferException("the operator's database refused the data: " + words(refusal));
   }
 
   static String words(Refusal refusal) {

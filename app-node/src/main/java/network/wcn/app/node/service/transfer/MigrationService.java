@@ -37,7 +37,6 @@ import network.wcn.domain.transfer.FirstWrites;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.MigrationStatus;
-import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.ViewEvidence;
@@ -306,13 +305,13 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   private void copy(MigrationEffect.Copy effect) {
     TransferSchedule.Attempt wanted = effect.attempt();
     ShardCopier open = copier();
-    ShardCopy copy = new ShardCopy(wanted, parts.adapters.clock().unixSeconds());
+    ClusterView view = newest.orElseThrow();
+    long nowUnixSeconds = parts.adapters.clock().unixSeconds();
     threads.start(
         "pull-" + wanted.id(),
         () -> {
           try {
-            Optional<ShardCopier.Failure> failure =
-                open.copy(wanted.shards(), copy, effect.keyspaceVersion());
+            Optional<ShardCopier.Failure> failure = open.copy(effect, view, nowUnixSeconds);
             return () -> ended(effect, failure);
           } catch (TransferException e) {
             return () -> {

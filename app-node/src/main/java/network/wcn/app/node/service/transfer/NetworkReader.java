@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -21,6 +22,7 @@ import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.ViewUpdate;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.BackupCopy;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.port.rpc.LinkTarget;
@@ -52,6 +54,7 @@ public final class NetworkReader implements AutoCloseable {
   private final ClusterViewReader reader;
   private final Ticker ticker = Ticker.system();
   private final TransferTimeouts watch = new TransferTimeouts(TransferTimeouts.OF_SHARDS, ticker);
+  private final RepairStatuses statuses = new RepairStatuses(ticker);
   private final Timer timer = new Timer();
   private final Map<LinkTarget, RpcLink> links = new HashMap<>();
   private final Map<Integer, String> failures = new TreeMap<>();
@@ -112,11 +115,33 @@ public final class NetworkReader implements AutoCloseable {
   private boolean tryRead(ClusterView view, ShardSet shards, Consumer<DataItem.Frame> receiver) {
     Optional<BackupCopy> copy;
     do {
+      Map<Integer, RepairReply> replies = statusesOf(view);
       copy =
           BackupCopy.of(
-              view.primary(), shards, failures.keySet(), WallClock.system().unixSeconds());
+              view.primary(),
+              shards,
+              failures.keySet(),
+              (slot, shard) ->
+                  RepairStatuses.vouchedSeconds(
+                      Objects.requireNonNull(replies.get(slot)), view, shard),
+              WallClock.system().unixSeconds());
     } while (copy.isPresent() && !tryCopy(view, copy.get(), receiver));
     return copy.isPresent();
+  }
+
+  /** Asks every member that has not failed; one that does not answer has failed afterwards. */
+  private Map<Integer, RepairReply> statusesOf(ClusterView view) {
+    Map<Integer, RepairReply> replies = new HashMap<>();
+    for (int slot : view.primary().members()) {
+      try {
+        if (!failures.containsKey(slot)) {
+          replies.put(slot, statuses.ask(anyNodeOf(view, slot)));
+        }
+      } catch (ShardReader.MissedException e) {
+        noteFailure(view, slot, e);
+      }
+    }
+    return replies;
   }
 
   private boolean tryCopy(ClusterView view, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
@@ -137,15 +162,19 @@ public final class NetworkReader implements AutoCloseable {
                   }
                 });
       } catch (ShardReader.MissedException e) {
-        String name =
-            view.operator(slot).orElse(null) instanceof NodeOperator named
-                ? named.name()
-                : "slot " + slot;
-        failures.put(slot, name + ": " + e.miss().why());
+        noteFailure(view, slot, e);
         return false;
       }
     }
     return true;
+  }
+
+  private void noteFailure(ClusterView view, int slot, ShardReader.MissedException failure) {
+    String name =
+        view.operator(slot).orElse(null) instanceof NodeOperator named
+            ? named.name()
+            : "slot " + slot;
+    failures.put(slot, name + ": " + failure.miss().why());
   }
 
   private RpcLink anyNodeOf(ClusterView view, int slot) throws ShardReader.MissedException {

@@ -1,51 +1,56 @@
 package network.wcn.app.node.service.transfer;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import network.wcn.app.node.service.membership.OperatorLinks;
+import java.util.concurrent.ConcurrentHashMap;
 import network.wcn.app.node.service.repair.RepairCalls;
-import network.wcn.domain.repair.GivenUpReplicas;
+import network.wcn.app.node.service.transfer.ShardReader.MissedException;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.transfer.TransferSchedule;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
 /**
- * Asks the other operators whom they have given up, once in a while during a rebuild. Thread-safe.
+ * Asks the replicas of a copy or backup up to which time they vouch for deletes. A reply is used
+ * for a minute. Thread-safe.
  */
 final class RepairStatuses {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-  private final OperatorLinks sources;
   private final Ticker ticker;
-  private final Map<Integer, Known> known = new HashMap<>();
+  private final Map<LinkTarget, Known> known = new ConcurrentHashMap<>();
 
   private record Known(RepairReply reply, Deadline validUntil) {}
 
-  RepairStatuses(OperatorLinks sources, Ticker ticker) {
-    this.sources = sources;
+  RepairStatuses(Ticker ticker) {
     this.ticker = ticker;
   }
 
-  /** Blocks while it asks those that can be reached and have not answered recently. */
-  synchronized GivenUpReplicas among(List<Integer> slots) {
-    known.values().removeIf(each -> each.validUntil().hasPassed(ticker));
-    Map<Integer, RepairReply.Status> statuses = new HashMap<>();
-    for (int slot : slots) {
-      if (!known.containsKey(slot)) {
-        sources
-            .operator(slot)
-            .anyOpen()
-            .map(link -> RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker))
-            .filter(reply -> !(reply instanceof RepairReply.Failed))
-            .ifPresent(reply -> known.put(slot, new Known(reply, Deadline.after(ticker, MAX_AGE))));
-      }
-      if (known.get(slot) instanceof Known(RepairReply.Status status, var _)) {
-        statuses.put(slot, status);
-      }
+  /**
+   * Returns the status of the database behind {@code link}, and may block for that.
+   *
+   * @throws MissedException if it does not answer; copying from it anyway could undo deletes
+   */
+  RepairReply ask(RpcLink link) throws MissedException {
+    Known recent = known.get(link.target());
+    if (recent != null && !recent.validUntil().hasPassed(ticker)) {
+      return recent.reply();
     }
-    return new GivenUpReplicas(statuses);
+    RepairReply reply = RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker);
+    if (reply instanceof RepairReply.Failed(String reason)) {
+      throw new MissedException(reason, TransferSchedule.Miss.FAILED);
+    }
+    known.put(link.target(), new Known(reply, Deadline.after(ticker, MAX_AGE)));
+    return reply;
+  }
+
+  /** Returns 0 for a server that does not support full repair. */
+  static long vouchedSeconds(RepairReply reply, ClusterView view, ShardId shard) {
+    return reply instanceof RepairReply.Status status ? status.vouchedSeconds(view, shard) : 0;
   }
 }

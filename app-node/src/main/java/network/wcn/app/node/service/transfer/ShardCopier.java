@@ -4,13 +4,13 @@ import static network.wcn.domain.transfer.TransferSchedule.Miss.FAILED;
 import static network.wcn.domain.transfer.TransferSchedule.Miss.LACKS_THEM;
 import static network.wcn.domain.transfer.TransferSchedule.Miss.UNUSABLE;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiPredicate;
-import java.util.function.Supplier;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.base.memory.LargeTransfers;
 import network.wcn.app.base.memory.MemoryBudget;
@@ -18,15 +18,15 @@ import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.transfer.ShardReader.Miss;
 import network.wcn.app.node.service.transfer.ShardReader.MissedException;
-import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.repair.GivenUpReplicas;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardCopy.Pass;
 import network.wcn.domain.transfer.TransferSchedule;
+import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -56,7 +56,7 @@ final class ShardCopier implements AutoCloseable {
   private final LongAdder bytes = new LongAdder();
   private final Ticker ticker;
   private final RepairStatuses statuses;
-  private volatile Optional<Keyspace> keyspace = Optional.empty();
+
   private final AtomicBoolean hasWarnedOfSweep = new AtomicBoolean();
   private final AtomicBoolean hasWarnedOfParts = new AtomicBoolean();
 
@@ -74,7 +74,7 @@ final class ShardCopier implements AutoCloseable {
     this.pace = pace;
     this.watch = watch;
     this.ticker = ticker;
-    this.statuses = new RepairStatuses(sources, ticker);
+    this.statuses = new RepairStatuses(ticker);
   }
 
   long records() {
@@ -87,7 +87,7 @@ final class ShardCopier implements AutoCloseable {
 
   /** Follows the cluster, so that operators' new nodes are found. */
   void follow(ClusterView view) {
-    keyspace = Optional.of(view.primary());
+
     sources.onView(view, Optional.empty());
   }
 
@@ -120,35 +120,71 @@ final class ShardCopier implements AutoCloseable {
   }
 
   /**
-   * Carries out the passes of {@code copy}; returns nothing if all are complete, else why not.
+   * Copies the shards of {@code effect}; returns nothing if that is complete, else why not.
    *
-   * @throws TransferException if our own database fails
+   * @throws TransferException if our own database fails, or has no space for all records
    */
+  Optional<Failure> copy(MigrationEffect.Copy effect, ClusterView view, long nowUnixSeconds) {
+    Attempt attempt = effect.attempt();
+    Map<Pass, Long> vouched = new HashMap<>();
+    for (Pass voter : ShardCopy.voters(attempt)) {
+      try {
+        RepairReply status = statuses.ask(linkOf(voter));
+        vouched.put(voter, RepairStatuses.vouchedSeconds(status, view, attempt.anyShard()));
+      } catch (MissedException e) {
+        return failureOf(voter, e.miss());
+      }
+    }
+    return copy(
+        attempt.shards(),
+        new ShardCopy(attempt, vouched, nowUnixSeconds),
+        effect.keyspaceVersion());
+  }
+
+  /** All passes run even if the disk is full, because the later ones may free space. */
   Optional<Failure> copy(ShardSet shards, ShardCopy copy, long keyspaceVersion) {
     if (copy.isPartial() && hasWarnedOfParts.compareAndSet(false, true)) {
       log.warn(
           "No majority of complete replicas is available, so the rebuild merges the data"
               + " of all replicas. Writes that are on no disk are lost, and deleted records may come back");
     }
+    boolean isStored = true;
     for (Pass pass : copy.passes()) {
       try {
-        RpcLink link = pass instanceof Pass.Copy(int slot) ? anyNodeOf(slot) : database;
-        carryOut(copy, pass, link, shards, keyspaceVersion);
+        isStored &= carryOut(copy, pass, linkOf(pass), shards, keyspaceVersion);
       } catch (MissedException e) {
-        if (pass instanceof Pass.Copy(int slot)) {
-          return Optional.of(new Failure(slot, e.miss()));
+        if (!(pass instanceof Pass.Sweep && e.miss().kind() == LACKS_THEM)) {
+          return failureOf(pass, e.miss());
         }
-        ownDatabaseMissed(pass, e.miss());
+        warnOfMissingSweep();
       }
+    }
+    if (!isStored) {
+      throw DatabaseWriter.refused(Refusal.diskFull());
     }
     return Optional.empty();
   }
 
-  /** Reads {@code shards} from {@code link}, and returns once our database has stored its part. */
-  void carryOut(ShardCopy copy, Pass pass, RpcLink link, ShardSet shards, long keyspaceVersion)
+  private RpcLink linkOf(Pass pass) throws MissedException {
+    return pass instanceof Pass.Copy(int slot) ? anyNodeOf(slot) : database;
+  }
+
+  private static Optional<Failure> failureOf(Pass pass, Miss miss) {
+    if (pass instanceof Pass.Copy(int slot)) {
+      return Optional.of(new Failure(slot, miss));
+    }
+    throw new TransferException("the operator's own records cannot be read: " + miss.why());
+  }
+
+  /**
+   * Reads {@code shards} from {@code link} to their end, and waits until our database has stored
+   * its part. Returns false if it had no space for some records.
+   */
+  @CanIgnoreReturnValue
+  boolean carryOut(ShardCopy copy, Pass pass, RpcLink link, ShardSet shards, long keyspaceVersion)
       throws MissedException {
     ShardReader reader = new ShardReader(link, keyspaceVersion, scopeOf(copy, pass), watch, ticker);
-    BiPredicate<RecordKey, StoredRecord> isIgnored = ignoredIn(copy, pass);
+
     // Most shards of a small network are empty, and need no call to our database.
     try (LargeTransfers.Permit permit = largeCopies.newPermit();
         DatabaseWriter writer = new DatabaseWriter(database, watch, ticker)) {
@@ -161,27 +197,13 @@ final class ShardCopier implements AutoCloseable {
             if (pass instanceof Pass.Copy) {
               received(ShardReader.sizeOf(frame));
             }
-            if (isIgnored.test(key, record)) {
-              return;
-            }
+
             copy.toStore(pass, key, record)
                 .map(stored -> stored.equals(record) ? frame : DataItem.Frame.of(key, stored))
                 .ifPresent(writer::take);
           });
-      writer.end();
+      return writer.end();
     }
-  }
-
-  /** The other operators are asked at most once in a pass, and only if it matters. */
-  private BiPredicate<RecordKey, StoredRecord> ignoredIn(ShardCopy copy, Pass pass) {
-    Optional<Keyspace> current = keyspace;
-    AtomicReference<GivenUpReplicas> asked = new AtomicReference<>();
-    Supplier<GivenUpReplicas> givenUp =
-        () ->
-            asked.updateAndGet(
-                known -> known != null ? known : statuses.among(current.orElseThrow().members()));
-    return (key, record) ->
-        current.isPresent() && copy.ignores(pass, key, record.header(), current.get(), givenUp);
   }
 
   private static ShardReader.Scope scopeOf(ShardCopy copy, Pass pass) {
@@ -200,10 +222,7 @@ final class ShardCopier implements AutoCloseable {
   }
 
   /** A database of an earlier release sends nothing while it is refilled, and is filled anyway. */
-  private void ownDatabaseMissed(Pass pass, Miss miss) {
-    if (!(pass instanceof Pass.Sweep && miss.kind() == LACKS_THEM)) {
-      throw new TransferException("the operator's own records cannot be read: " + miss.why());
-    }
+  private void warnOfMissingSweep() {
     if (hasWarnedOfSweep.compareAndSet(false, true)) {
       log.warn(
           "The database runs an earlier release, so values whose deletion it missed remain"

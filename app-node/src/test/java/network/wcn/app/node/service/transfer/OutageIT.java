@@ -151,9 +151,10 @@ class OutageIT extends InProcessNetwork {
   private void giveUpTheSecond(int slot) {
     long now = clock.unixSeconds();
     RepairHistory.Peer givenUp =
-        new RepairHistory.Peer(1, 0, RepairHistory.MAX_MISSED_ROUNDS + 1, false);
+        new RepairHistory.Peer(1, 0, 0, RepairHistory.MAX_MISSED_ROUNDS + 1, false);
+    RepairHistory.Peer inSync = new RepairHistory.Peer(1, now, now, 0, false);
     RepairHistory history =
-        new RepairHistory(1, false, new TreeMap<>(Map.of(1, givenUp)), now, 1, 0);
+        new RepairHistory(1, false, new TreeMap<>(Map.of(1, givenUp, 2 - slot, inSync)), now, 1, 0);
     GcFile.save(directoryOf(slot), new GcState(GcClock.at(now), now, now, Optional.of(history)));
     try (RecordStore store =
         RocksRecordStore.open(

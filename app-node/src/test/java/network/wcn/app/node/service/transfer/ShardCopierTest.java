@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
@@ -121,7 +122,7 @@ class ShardCopierTest {
   private static ShardCopy copy(ShardSet shards, OptionalInt replaced, Integer... sources) {
     ShardTransfer transfer = new ShardTransfer(shards.ranges(), replaced, List.of(1, 2, 3, 4));
     long twoDaysLater = TestNetwork.NOW_SECONDS + 2 * 86_400;
-    return new ShardCopy(new Attempt(1, transfer, List.of(sources)), twoDaysLater);
+    return new ShardCopy(new Attempt(1, transfer, List.of(sources)), Map.of(), twoDaysLater);
   }
 
   private Optional<ShardReader.Miss> copy(FrameStream source, FrameStream database) {
@@ -321,6 +322,17 @@ class ShardCopierTest {
   }
 
   @Test
+  void aFullDiskDoesNotEndACopyWhoseSourceWasReadToTheEnd() throws Exception {
+    ShardCopy copy = copy(SHARDS, OptionalInt.of(0), 0);
+    QueuedFrames full = sending(DataTransferCodec.encodeOutcome(Optional.of(Refusal.diskFull())));
+    RpcLink source = FakeLink.streaming(sendingAllAnd(item(new DataItem.Done(3))));
+
+    assertFalse(
+        copier(FakeLink.streaming(full))
+            .carryOut(copy, copy.passes().getFirst(), source, SHARDS, VERSION));
+  }
+
+  @Test
   void ourDatabasesRefusalEndsEverything() {
     Bytes refusal =
         DataTransferCodec.encodeOutcome(Optional.of(Refusal.network("the disk is full")));
@@ -346,6 +358,7 @@ class ShardCopierTest {
     ShardCopy copy =
         new ShardCopy(
             new TransferSchedule.Attempt(1, refill, List.of(1), true),
+            Map.of(),
             TestNetwork.NOW_SECONDS + 2 * 86_400);
     QueuedFrames source = sendingAllAnd(item(new DataItem.Done(3)));
     QueuedFrames database = sending(STORED);
